@@ -59,8 +59,8 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     check_tampering(&whole);
 }
 
-/// Checks that all nodes have the same head at a revision, signed with different keys, and returns
-/// the heads.
+/// Checks that all nodes have the same journal head (root hash) at a revision, each signed with a
+/// different key, and returns the heads.
 async fn check_equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
     let revision = revision.to_string();
     let until = Instant::now() + Duration::from_secs(20);
@@ -142,7 +142,8 @@ async fn check_foreign_export(cluster: &Cluster, directory: &Path) {
     assert!(!file.exists());
 }
 
-/// Checks that a single flipped bit is detected and its batch is located.
+/// Checks that verifying an export detects a single flipped bit and names the batch that contains
+/// it.
 fn check_tampering(whole: &Path) {
     let original = fs::read(whole).expect("the export exists");
     let forged = whole.with_extension("forged");

@@ -31,7 +31,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     for file in &files {
         let name = file.display().to_string();
         let output = cluster.cli(&["facility", "import", &name, "-o", "csv"]).await;
-        // Rejected rows give exit code 1.
+        // The import exits with 1 if it rejected some rows, which is acceptable here.
         assert!(matches!(output.code, Some(0 | 1)), "{}", output.err);
         let rejected = output.out.lines().filter(|line| line.contains("refused")).count();
         assert!(rejected < 100, "{rejected} rows were rejected: {}", output.err);
@@ -131,8 +131,8 @@ async fn make_bookable(cluster: &Cluster) -> SyntheticCountry {
     country
 }
 
-/// Unpacks the published files, and returns them with the minimum number of facilities they
-/// contain.
+/// Unpacks the officially published facility catalogue. Returns the files' paths and the minimum
+/// number of facilities that they contain.
 fn published_files(directory: &Path) -> (Vec<PathBuf>, u64) {
     let shared =
         std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set to the data folder");

@@ -15,7 +15,7 @@ use tempfile::TempDir;
 const CURP: &str = "HEGG560427MVZRRL04";
 
 /// Expiry of the consents in this test, far in the future.
-const UNTIL: &str = "2090-01-01T00:00:00Z";
+const CONSENT_EXPIRY: &str = "2090-01-01T00:00:00Z";
 
 const OPERATOR: [&str; 2] = ["--author", "operator:1"];
 const DESK: [&str; 4] = ["--author", "desk:7", "--on-behalf-of", "IMS"];
@@ -144,7 +144,7 @@ impl Scenario {
         self.assert_rejected(&confirm, 8, "AWAITING_ANSWER").await;
         let permissions = self.permissions(ana).await;
         let request = text(&permissions["requests"][0]["id"]);
-        let answer = ["consent", "answer", &request, "--yes-until", UNTIL, "-o", "json"];
+        let answer = ["consent", "answer", &request, "--yes-until", CONSENT_EXPIRY, "-o", "json"];
         let unwitnessed = [&answer[..], &["--channel", "counter"], &DESK].concat();
         self.assert_rejected(&unwitnessed, 2, "WITNESS_MISSING").await;
         let answered = self.json(&[&answer[..], &BY_COUNTER, &DESK].concat()).await;
@@ -180,7 +180,7 @@ impl Scenario {
         // Consent to booking does not cover sharing documents.
         self.assert_rejected(&attach, 8, "NEEDS_PERMISSION").await;
         let documents = ["--purpose", "referral-documents", "--institution", "IMB"];
-        let grant = ["consent", "grant", "--number", ana, "--until", UNTIL];
+        let grant = ["consent", "grant", "--number", ana, "--until", CONSENT_EXPIRY];
         self.run_ok(&[&grant[..], &documents, &BY_COUNTER, &DESK].concat()).await;
         // Seal with a key that the facility never published.
         let other = self.path("other.toml");
@@ -263,7 +263,7 @@ impl Scenario {
             "cross-institution access needs a legal basis"
         );
         let enter = ["order", "enter", "--number", newborn, "--purpose", "booking", "-o", "json"];
-        let court = ["--issuer", "Juzgado Primero", "--case", "17/2026", "--until", UNTIL];
+        let court = ["--issuer", "Juzgado Primero", "--case", "17/2026", "--until", CONSENT_EXPIRY];
         let enter = [&enter[..], &court].concat();
         self.assert_rejected(&[&enter[..], &DESK].concat(), 8, "ROLE_MISSING").await;
         let order = text(&self.json(&[&enter[..], &OPERATOR].concat()).await["id"]);

@@ -360,7 +360,7 @@ async fn last_message_and_calendar_match_after_random_changes() {
         Appointment { name, slot, modality: "video", closed: false, cancelled: false };
     appointment.assert_matches_message(&fixture.last_message().await);
     let mut previous = fixture.events(0).pop();
-    // Every kind of change in turn, and then a random sequence.
+    // Apply a fixed sequence that covers every kind of change, followed by a random sequence.
     let actions = [0, 0, 0, 1, 1, 2, 1, 2, 3, 0].into_iter();
     let actions: Vec<_> = actions.chain((0..15).map(|_| rng.random_range(0..4))).collect();
     for (step, action) in actions.into_iter().enumerate() {

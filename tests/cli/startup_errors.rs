@@ -46,7 +46,7 @@ fn edit(file: &Path, from: &str, to: &str) {
 }
 
 /// Returns the largest file in a directory.
-fn largest(folder: &Path) -> PathBuf {
+fn largest_file(folder: &Path) -> PathBuf {
     let entries = fs::read_dir(folder).expect("a directory");
     let files = entries.map(|entry| entry.expect("an entry").path());
     let size = |path: &PathBuf| path.metadata().map_or(0, |metadata| metadata.len());
@@ -147,10 +147,11 @@ async fn startup_failures_report_reason_and_remedy() {
     edit(&files.node, "node = 2", "node = 2\nworker_thread = 3");
     check(&run_failing_server(&files, &[]), 2, "CONFIGURATION_KEY_UNKNOWN", "worker_threads");
     let files = copy("damaged-identity");
-    fs::write(largest(&files.data.join("node")), b"something else").expect("the file is writable");
+    fs::write(largest_file(&files.data.join("node")), b"something else")
+        .expect("the file is writable");
     check(&run_failing_server(&files, &[]), 1, "STORE_DAMAGED", "cupo cluster replace");
     let files = copy("damaged-log");
-    let log = largest(&files.data.join("log"));
+    let log = largest_file(&files.data.join("log"));
     let mut bytes = fs::read(&log).expect("the log file is readable");
     // Corrupt the middle: corruption at the end would look like a torn write after a crash.
     let middle = bytes.iter().rposition(|byte| *byte != 0).expect("the log is not empty") / 2;

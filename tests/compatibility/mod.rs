@@ -56,7 +56,7 @@ async fn data_of_every_released_format_opens_and_accepts_writes() {
         data.node.start();
         data.wait_until_ready().await;
         data.assert_responses_preserved().await;
-        assert_eq!(field(&data.run(&add), "number"), field_of(&added, "number"));
+        assert_eq!(field(&data.run(&add), "number"), json_field(&added, "number"));
         let verified = data.run(&["snapshot", "verify", "-o", "json"]).json();
         assert_eq!(verified[0]["equal"], true, "{verified}");
         data.node.stop().await;
@@ -189,11 +189,11 @@ fn rows(text: &str) -> Vec<Value> {
 }
 
 fn field(output: &CommandOutput, key: &str) -> Option<String> {
-    field_of(&output.out, key)
+    json_field(&output.out, key)
 }
 
 /// Returns a string field of the JSON record in `out` or, if `out` is a list, of its first record.
-fn field_of(out: &str, key: &str) -> Option<String> {
+fn json_field(out: &str, key: &str) -> Option<String> {
     let value: Value = serde_json::from_str(out).ok()?;
     value.get(0).unwrap_or(&value)[key].as_str().map(str::to_owned)
 }

@@ -36,7 +36,7 @@ impl SmallDisk {
         mounted.then(|| Self(directory.to_owned()))
     }
 
-    /// Fills the disk until this many bytes are free; with 0, until writes fail.
+    /// Fills the disk until only `free` bytes are left. If `free` is 0, fills it until writes fail.
     fn fill(&self, free: u64) {
         let df_output = Command::new("df").args(["-B1", "--output=avail"]).arg(&self.0).output();
         let df_output =

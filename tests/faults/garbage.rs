@@ -30,7 +30,7 @@ const UNIMPLEMENTED: &str = "12";
 /// in which a peer identifies itself.
 const EMPTY_PARTS_CASE: &str = "half a million empty parts";
 
-/// The length of a long run of garbage, in bytes.
+/// The size of the large malformed inputs, in bytes.
 const LONG_GARBAGE_BYTES: usize = 1 << 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -23,7 +23,7 @@ const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The `--timeout` passed to a CLI command, in seconds. With one hung server, the command must
 /// still finish within `COMMAND_DELAY_MAX`.
-const COMMAND_SECONDS: u64 = 16;
+const COMMAND_TIMEOUT_SECONDS: u64 = 16;
 const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 
 /// The number of reads, and of bookings, queued in a hung node's sockets until it resumes.
@@ -126,7 +126,7 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
     let servers = order.map(|at| cluster.nodes[at].address.clone()).join(",");
     let place = desk.country.capacities.keys().rfind(|name| name.contains("/services/"));
     let place = place.expect("the country has wards");
-    let (person, timeout) = (uuid::Uuid::now_v7(), format!("{COMMAND_SECONDS}s"));
+    let (person, timeout) = (uuid::Uuid::now_v7(), format!("{COMMAND_TIMEOUT_SECONDS}s"));
     desk.history.record(person.as_bytes(), Outcome::Unknown);
     let began = Instant::now();
     let args = ["booking", "create", place, "--person", &person.to_string(), "-o", "json"];

@@ -9,7 +9,7 @@ use rand::rngs::StdRng;
 use std::time::Duration;
 
 /// Default duration of fault injection, in seconds. Set `CUPO_SECONDS` for more.
-const SECONDS: u64 = 8;
+const DEFAULT_FAULT_SECONDS: u64 = 8;
 
 /// A link fault.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +37,7 @@ const FAULT_KINDS: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_writes_survive_link_faults_exactly_once() {
-    let scenario = Scenario::generate(SECONDS, "cargo test -p tests links");
+    let scenario = Scenario::generate(DEFAULT_FAULT_SECONDS, "cargo test -p tests links");
     let (mut cluster, proxy) = Cluster::behind_proxy(scenario.seed).await;
     let links = &proxy.links;
     let inject = async |kind, rng: &mut StdRng| {

@@ -91,7 +91,8 @@ impl Scenario {
         let status = client.status(1).await.expect("the node returns its status");
         assert_eq!((status.incarnation, status.level), (2, status.known_level));
         assert_eq!(status.task_failures, []);
-        // A ward's beds can be booked only after it reports its census to the new incarnation.
+        // A ward's beds can be booked only after the ward sends a bed report to the restored
+        // cluster, under its new incarnation number.
         let ward = self.country.ward().clone();
         let book = format!("cupo booking create {ward} -o json");
         let rejected = self.terminal.run(&book);
@@ -192,7 +193,7 @@ async fn manual_recovers_from_loss_of_one_node() {
     scenario.assert_missing(&[]);
 }
 
-/// A cluster of one node with one registered person and a backup in `copies`.
+/// A single-node cluster with one registered person, and a backup of it in the directory `copies`.
 struct SingleNode(Terminal);
 
 impl SingleNode {

@@ -37,7 +37,7 @@ const TRANSIENT_REASONS: [ErrorReason; 4] = [
     ErrorReason::OutcomeUnknown,
 ];
 
-/// The number of unread watches.
+/// The number of watch streams that the test opens and never reads.
 const WATCHES: usize = 32;
 
 /// The number of operations per message of a bulk stream.
@@ -117,9 +117,9 @@ struct ReportingWard {
 }
 
 impl ReportingWard {
-    /// Sends ward reports that alternate between two bed counts, until `messages` messages' worth
-    /// are accepted. Rejected reports are made up for by retrying, because the leader may change on
-    /// a slow machine.
+    /// Sends ward reports that alternate between two bed counts, until the cluster has accepted
+    /// `messages * REPORTS_PER_MESSAGE` of them. Sends extra reports to replace rejected ones,
+    /// because the leader may change on a slow machine.
     async fn send(&mut self, messages: u64) {
         let mut left = messages;
         for _ in 0..20 {

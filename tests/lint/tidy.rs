@@ -28,7 +28,7 @@ fn sources_follow_conventions() {
     for path in sources() {
         let text = std::fs::read_to_string(&path).expect("a source file is UTF-8 text");
         let name = path.strip_prefix(root()).expect("the file is inside the workspace");
-        for problem in problems(name, &text) {
+        for problem in find_violations(name, &text) {
             writeln!(found, "{}:{problem}", name.display())
                 .expect("writing to a String cannot fail");
         }
@@ -70,7 +70,7 @@ fn architecture_doc_lists_every_crate() {
     }
 }
 
-fn problems(path: &Path, text: &str) -> Vec<String> {
+fn find_violations(path: &Path, text: &str) -> Vec<String> {
     let mut found = Vec::new();
     for (number, line) in text.lines().enumerate() {
         let number = number + 1;

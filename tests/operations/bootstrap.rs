@@ -3,7 +3,7 @@
 
 use crate::support::Cluster;
 
-const INIT: [&str; 2] = ["cluster", "init"];
+const INIT_ARGS: [&str; 2] = ["cluster", "init"];
 const OPERATOR: [&str; 2] = ["--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -14,7 +14,7 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
     assert_eq!(cluster.cli(&show).await.code, Some(3), "there is no policy yet");
 
     for non_operator in [&[][..], &["--author", "desk:1"]] {
-        let output = cluster.cli(&[&INIT[..], non_operator].concat()).await;
+        let output = cluster.cli(&[&INIT_ARGS[..], non_operator].concat()).await;
         assert_eq!(
             (output.code, output.stderr_field("reason")),
             (Some(8), Some("ROLE_MISSING")),
@@ -31,7 +31,7 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
     // Bootstrap resumes even though one node is down.
     let other = (cluster.leader().await + 1) % cluster.nodes.len();
     cluster.nodes[other].kill();
-    let init = [&INIT[..], &OPERATOR].concat();
+    let init = [&INIT_ARGS[..], &OPERATOR].concat();
     let output = cluster.cli(&init).await;
     assert!(
         output.err.contains("version 1") && output.err.contains("cupo policy put"),

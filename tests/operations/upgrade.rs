@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 /// Every request must complete within this time, even while a node is replaced.
 const DEADLINE: Duration = Duration::from_secs(5);
 
-const UPGRADE: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
+const UPGRADE_ARGS: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs released programs"]
@@ -40,7 +40,7 @@ async fn upgrade(packed: &Path) {
     cluster.bootstrap().await;
     let old = supported_level(&cluster, 0).await;
     if old > 1 {
-        cluster.cli(&UPGRADE).await.expect_success();
+        cluster.cli(&UPGRADE_ARGS).await.expect_success();
         assert!(cluster.wait_until_converged().await.iter().all(|status| status.level == old));
     }
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
@@ -55,10 +55,11 @@ async fn upgrade(packed: &Path) {
     // so `new` may equal `old`.
     let new = supported_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
-    let early_upgrade = cluster.cli(&UPGRADE).await;
+    let early_upgrade = cluster.cli(&UPGRADE_ARGS).await;
     if new > old {
         assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
-        // Any node may respond, and the releases say "knows".
+        // Either binary may respond. Its error says "supports" in the current one and "knows" in
+        // the released ones.
         let expected = ["supports", "knows"].map(|verb| format!("node {} {verb} {old}", last + 1));
         assert!(
             expected.iter().any(|text| early_upgrade.err.contains(text)),
@@ -72,7 +73,7 @@ async fn upgrade(packed: &Path) {
     restart_with_binary(&mut cluster, &desk, first, None).await;
     restart_with_binary(&mut cluster, &desk, last, None).await;
 
-    cluster.cli(&UPGRADE).await.expect_success();
+    cluster.cli(&UPGRADE_ARGS).await.expect_success();
     wait_for_booking(&desk, "after the level was raised").await;
     // Under load the nodes are rarely at the same revision, so poll each node's level separately.
     for index in 0..cluster.nodes.len() {

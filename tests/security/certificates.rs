@@ -181,7 +181,7 @@ async fn only_browsers_get_the_public_certificate() {
     let [own, public] = ["own", "public"].map(|name| Certificates(cluster.directory().join(name)));
     own.run_command("authority three");
     own.issue_node_certs(30);
-    // A second CA stands in for a public one.
+    // Create a second certificate authority, which plays the role of a public one.
     public.run_command("authority public");
     public.run_command(&format!("node 1 --address {HOST}"));
     let (certificate, key) = (public.0.join("node-1.pem"), public.0.join("node-1.key"));

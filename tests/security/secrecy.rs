@@ -29,7 +29,8 @@ const PEOPLE: usize = 300;
 /// Number of people who get a sealed note. Small, because each takes six CLI runs.
 const PEOPLE_WITH_NOTES: usize = 4;
 
-/// A phone, an e-mail address, a birth date and the reason of a case.
+/// Patient details that must not leak: a phone number, an e-mail address, a birth date, and the
+/// medical reason in a case summary.
 const DETAILS: [&str; 4] = ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
 
 fn by_curp(text: &str) -> Option<v1::PersonReference> {

@@ -63,7 +63,7 @@ impl Cluster {
         Self::with_settings("").await
     }
 
-    /// Like [`Self::with_identity_keys`], with further tables in `cluster.toml`.
+    /// Like [`Self::with_identity_keys`], but also adds the TOML text `tables` to `cluster.toml`.
     pub async fn with_settings(tables: &str) -> Self {
         let mut cluster = Self::configure().await;
         let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");

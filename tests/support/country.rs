@@ -19,8 +19,8 @@ use wire::v1::{
 /// Timeout of each setup request.
 const SETUP_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Number of slots per clinic. `SLOT_CAPACITY` is the capacity of each slot.
-const SLOTS: u32 = 14 * 32;
+/// Number of slots per clinic: 32 a day for 14 days.
+const SLOTS_PER_CLINIC: u32 = 14 * 32;
 const SLOT_CAPACITY: u32 = 2;
 
 /// Number of beds per hospital, all free.
@@ -155,7 +155,7 @@ pub async fn publish_slots(client: &Client, facility: &str) -> BTreeMap<String, 
         length_seconds: 900,
         columns: 32,
         row_seconds: 86_400,
-        rows: SLOTS / 32,
+        rows: SLOTS_PER_CLINIC / 32,
         capacity: SLOT_CAPACITY,
     };
     let request = PublishAgendaRequest {
@@ -172,7 +172,7 @@ pub async fn publish_slots(client: &Client, facility: &str) -> BTreeMap<String, 
         .await
         .expect("the agenda is published");
     let name = |index| format!("{facility}/slots/{}-{index}", agenda.agenda);
-    (0..SLOTS).map(|index| (name(index), SLOT_CAPACITY)).collect()
+    (0..SLOTS_PER_CLINIC).map(|index| (name(index), SLOT_CAPACITY)).collect()
 }
 
 /// Reports all beds of a hospital's ward as free, and returns the ward's capacity.

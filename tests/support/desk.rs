@@ -22,7 +22,7 @@ use wire::v1::{
 pub const HOLD_SECONDS: u32 = 5;
 
 /// Pause between two patients at one desk.
-const PAUSE: Duration = Duration::from_millis(5);
+const PAUSE_BETWEEN_PATIENTS: Duration = Duration::from_millis(5);
 
 /// Half of all requests pick their candidates from only this many places. Those places fill up
 /// quickly, so the test also checks that rejected requests have no effect.
@@ -41,7 +41,7 @@ pub struct Desk {
     pub retry_timeout: Duration,
 }
 
-/// Desks that run until they are stopped.
+/// Background load: simulated desks that keep booking until they are stopped.
 pub struct Load {
     stop: Arc<AtomicBool>,
     desks: JoinSet<()>,
@@ -58,7 +58,7 @@ impl Load {
             load.desks.spawn(async move {
                 while !stop.load(Ordering::Relaxed) {
                     desk.serve_patient(&mut rng).await;
-                    tokio::time::sleep(PAUSE).await;
+                    tokio::time::sleep(PAUSE_BETWEEN_PATIENTS).await;
                 }
             });
         }

@@ -38,7 +38,7 @@ pub enum Outcome {
 #[derive(Debug, Default)]
 pub struct History(Mutex<Records>);
 
-/// The contents of the history.
+/// The request outcomes, errors and latency that the clients have recorded.
 #[derive(Clone, Debug, Default)]
 pub struct Records {
     /// The outcome of each request.
@@ -47,7 +47,7 @@ pub struct Records {
     pub timed_out: Vec<String>,
     /// Number of transient errors, by reason.
     pub transient_errors: BTreeMap<String, u32>,
-    /// The longest time that a workflow took.
+    /// The longest time that a desk took to serve one patient.
     pub max_latency: Duration,
 }
 
@@ -69,7 +69,7 @@ impl History {
         *self.records().transient_errors.entry(reason).or_default() += 1;
     }
 
-    /// Records how long a workflow took.
+    /// Records how long a desk took to serve one patient.
     pub fn record_latency(&self, time: Duration) {
         let mut records = self.records();
         records.max_latency = records.max_latency.max(time);

@@ -106,7 +106,7 @@ async fn join_streams(
 struct OperationSource {
     /// The places to book, or `None` when only cancelling.
     pool: Option<Arc<PlacePool>>,
-    /// Bookings to cancel.
+    /// The IDs of the bookings that this stream has yet to cancel.
     bookings_to_cancel: VecDeque<u64>,
     /// The author of the operations. Only the desk that made a booking may cancel it.
     author: Option<Author>,

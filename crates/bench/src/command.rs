@@ -29,7 +29,7 @@ use tokio::sync::mpsc;
 pub(super) const SEED: u64 = 1;
 
 /// Number of connections to each server.
-const CONNECTIONS: usize = 4;
+const CONNECTIONS_PER_SERVER: usize = 4;
 
 /// Maximum duration of the bulk measurement against the echo server (the baseline that does no
 /// work). Its throughput is stable within this time.
@@ -38,8 +38,8 @@ const ECHO_DURATION_MAX: Duration = Duration::from_secs(30);
 /// Pause before a killed server is restarted: longer than an election.
 const RESTART_PAUSE: Duration = Duration::from_secs(3);
 
-/// Operations per message in the bulk benchmark with large messages. The value equals the largest
-/// batch size of the other systems that cupo is benchmarked against.
+/// Operations per message in the bulk benchmark with large messages. cupo is compared with other
+/// systems, and this is the largest batch size that those systems use.
 const LARGE_MESSAGE_OPERATIONS: u32 = 8_189;
 
 /// Runs the benchmark selected on the command line.
@@ -115,7 +115,7 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
     }
 }
 
-/// Starts a test bed, runs `measure` on it, and shuts it down.
+/// Starts a test bed (three servers and an echo server), runs `measure` on it, and shuts it down.
 async fn with_test_bed<T>(
     facilities: u32,
     now: Moment,
@@ -146,7 +146,8 @@ impl TestBed {
         Self::start(facilities, now, false).await
     }
 
-    /// Starts a test bed, with TLS and authentication if `secured` is set.
+    /// Starts three servers with a synthetic country, and an echo server. The three use TLS and
+    /// authentication if `secured` is set.
     async fn start(facilities: u32, now: Moment, secured: bool) -> Result<Self, DemoError> {
         let directory = tempfile::Builder::new().prefix("cupo-bench-").tempdir()?;
         let layout = Layout::create(directory.path())?;
@@ -165,7 +166,7 @@ impl TestBed {
         let country = load_country(&new_session(&addresses)?, &connections, synthetic, now).await?;
         let pool = Arc::new(PlacePool::from_agendas(&country.agendas));
         let (echo, address) = start_echo().await?;
-        let echo_connections = Connections::new(&[address], CONNECTIONS)?;
+        let echo_connections = Connections::new(&[address], CONNECTIONS_PER_SERVER)?;
         Ok(Self {
             directory,
             servers,
@@ -187,7 +188,7 @@ impl TestBed {
 
     /// Returns connections to all servers, for reads.
     pub(super) fn all_servers(&self) -> Result<Connections, DemoError> {
-        Ok(Connections::new(&self.addresses, CONNECTIONS)?)
+        Ok(Connections::new(&self.addresses, CONNECTIONS_PER_SERVER)?)
     }
 
     /// Returns connections to the leader only, which avoids forwarding.
@@ -213,8 +214,8 @@ impl TestBed {
 
     fn connections(&self, addresses: &[String]) -> Result<Connections, DemoError> {
         match &self.logins {
-            Some(logins) => logins.connections(addresses, CONNECTIONS),
-            None => Ok(Connections::new(addresses, CONNECTIONS)?),
+            Some(logins) => logins.connections(addresses, CONNECTIONS_PER_SERVER),
+            None => Ok(Connections::new(addresses, CONNECTIONS_PER_SERVER)?),
         }
     }
 
@@ -306,7 +307,7 @@ impl TestBed {
         print_line(&echoed.to_json("echo-bulk", &parameters("one echoed booking")));
         let (measured, booked) = tokio::select! {
             booked = bulk::book(&connections, &self.pool, options) => booked?,
-            never = self.disks(&connections, args.disk_every) => match never {},
+            never = self.print_disk_usage(&connections, args.disk_every) => match never {},
         };
         self.cancel_bookings(booked).await?;
         let operation = operation_name(options.steady, "one booking");
@@ -315,7 +316,11 @@ impl TestBed {
     }
 
     /// Prints the servers' disk usage at the given interval, if any. Never returns.
-    async fn disks(&self, connections: &Connections, every: Option<Duration>) -> Infallible {
+    async fn print_disk_usage(
+        &self,
+        connections: &Connections,
+        every: Option<Duration>,
+    ) -> Infallible {
         match every {
             Some(every) => {
                 disk::watch(&self.disks, &connections.channel(0), every, print_line).await

@@ -42,7 +42,7 @@ pub async fn serve(listen: SocketAddr) -> io::Result<()> {
     server.serve_with_incoming(connections).await.map_err(io::Error::other)
 }
 
-/// The echo implementation of `BookingService`.
+/// A stub of `BookingService` that responds without doing any work, as a baseline.
 #[derive(Clone, Copy, Debug)]
 struct Echo;
 
@@ -77,7 +77,7 @@ impl Service<HttpRequest<Body>> for Echo {
     }
 }
 
-/// The echo implementation of `PeopleService`.
+/// A stub of `PeopleService` that responds without doing any work, as a baseline.
 #[derive(Clone, Copy, Debug)]
 struct EchoPeople;
 

@@ -114,7 +114,8 @@ impl Measurement {
         (self.rate() / other.rate().max(1.0) * 1_000.0).round() / 1_000.0
     }
 
-    /// Returns the JSON result. `name` is the measurement's name.
+    /// Returns the counts and latencies as JSON, labelled with the measurement's `name` and
+    /// `parameters`.
     #[must_use]
     pub fn to_json(&self, name: &str, parameters: &Value) -> Value {
         let quantile_micros = |quantile| self.latency.value_at_quantile(quantile);

@@ -22,8 +22,8 @@ use wire::v1::{self, Specialty};
 /// Number of searches per booking.
 const SEARCHES_PER_BOOKING: u32 = 10;
 
-/// Maximum number of calls in flight. A call that is due while this many are in flight is skipped
-/// and counted as failed.
+/// Maximum number of calls in flight. While the limit is reached, each further scheduled call is
+/// skipped and counted as failed.
 const IN_FLIGHT_MAX: usize = 2_048;
 
 /// The specialties searched for, with equal probability.

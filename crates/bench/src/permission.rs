@@ -57,7 +57,8 @@ pub async fn measure(
     Ok(())
 }
 
-/// One of the two clusters, and the people registered there.
+/// One of the two clusters that are compared (with and without a policy), and the people registered
+/// in it.
 struct ClusterUnderTest<'a> {
     test_bed: &'a TestBed,
     connections: Connections,

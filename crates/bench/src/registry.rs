@@ -19,7 +19,8 @@ use wire::v1::cluster_service_client::ClusterServiceClient;
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
 
 impl TestBed {
-    /// Measures one verification per call, alternating with the echo baseline.
+    /// Measures one patient verification per call. Alternates with calls to the echo server, a
+    /// baseline that does no work.
     pub(super) async fn measure_verifications(&self, args: &BenchPeople) -> Result<(), DemoError> {
         let connections = self.leader_connections().await?;
         install_default_policy(&connections).await?;

@@ -16,7 +16,8 @@ pub(crate) enum ShiftGroup {
 }
 
 impl ShiftGroup {
-    /// Returns the lanes of a schedule, ordered by staff number.
+    /// Splits a schedule's shifts into lanes (groups of shifts whose slots are generated together),
+    /// ordered by staff number.
     pub fn all(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
         let numbers =
             schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner.0);

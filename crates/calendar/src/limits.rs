@@ -8,8 +8,8 @@ pub const YEAR_MIN: i32 = 1970;
 /// The last supported year, because RFC 3339 years have four digits.
 pub const YEAR_MAX: i32 = 9999;
 
-/// The maximum number of days generated from a pattern at once: two years, the maximum extent of an
-/// agenda.
+/// The maximum number of days of slots generated from a weekly pattern at once. It is two years,
+/// the longest period that an agenda may cover.
 pub const PATTERN_DAYS_MAX: u16 = 2 * 366;
 
 /// The number of seconds in a day without a clock change.

@@ -9,7 +9,8 @@ pub use outlines::{MAP_SIZE, Outline, outlines};
 pub use postcodes::state_of_postcode;
 pub use states::{STATES, State, Town};
 
-/// Returns the state with these two letters of a CLUES.
+/// Returns the state with this two-letter code, which is the prefix of its facilities' CLUES
+/// (national facility codes).
 #[must_use]
 pub fn find_state(clues_prefix: &str) -> Option<&'static State> {
     STATES.iter().find(|state| state.clues_prefix == clues_prefix)

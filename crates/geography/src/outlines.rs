@@ -23,7 +23,7 @@ pub struct Outline {
     pub state: &'static State,
     /// The state's common abbreviation, such as `Oax`.
     pub abbreviation: &'static str,
-    /// The best place for a label, from the top left.
+    /// The best position for the state's label, as x and y from the map's top left corner.
     pub centre: [u32; 2],
     /// The border, as SVG path data.
     pub path: &'static str,

@@ -23,7 +23,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 const SERVICES: u32 = 8;
-const BATCH: usize = 64;
+const OPERATIONS_PER_BATCH: usize = 64;
 const CANDIDATES: usize = 8;
 /// A clinic's slots per day, its number of five-day weeks, and how many of the first weeks are
 /// full.
@@ -32,9 +32,9 @@ const WEEKS: u16 = 15;
 const FULL_WEEKS: u16 = 2;
 
 fn main() {
-    let facilities = setting("FACILITIES", 31_000) as u32;
-    let searches = setting("SEARCHES", 20_000);
-    let rate = setting("COMMANDS_PER_SECOND", 25_000);
+    let facilities = env_number("FACILITIES", 31_000) as u32;
+    let searches = env_number("SEARCHES", 20_000);
+    let rate = env_number("COMMANDS_PER_SECOND", 25_000);
     let mut country = SyntheticCountry::new(facilities);
     let atlas = ServiceIndex::build(&country.ledger);
     let view = Mutex::new(Arc::new(country.ledger.clone()));
@@ -49,10 +49,10 @@ fn main() {
     });
     let seconds = started.elapsed().as_secs_f64();
     println!("{:.0} commands/s were applied", applied.load(Ordering::Relaxed) as f64 / seconds);
-    exhaustive(&atlas, &view);
+    compare_with_widest_search(&atlas, &view);
 }
 
-fn setting(name: &str, default: u64) -> u64 {
+fn env_number(name: &str, default: u64) -> u64 {
     std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(default)
 }
 
@@ -111,7 +111,7 @@ fn search(
 
 /// Prints how often a normal search picks the same best place as a search for the maximum number of
 /// candidates.
-fn exhaustive(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
+fn compare_with_widest_search(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
     let view = Arc::clone(&view.lock().expect("the lock is not poisoned"));
     let (mut random, mut same) = (Random(11), 0);
     let needs = 200;
@@ -282,14 +282,14 @@ impl SyntheticCountry {
         done: &AtomicBool,
         applied: &AtomicU64,
     ) {
-        let pause = Duration::from_secs_f64(BATCH as f64 / rate as f64);
+        let pause = Duration::from_secs_f64(OPERATIONS_PER_BATCH as f64 / rate as f64);
         let mut due = Instant::now();
         while !done.load(Ordering::Relaxed) {
-            let mut operations = Vec::with_capacity(BATCH);
+            let mut operations = Vec::with_capacity(OPERATIONS_PER_BATCH);
             for commitment in self.granted.drain(..) {
                 operations.push(Operation::Cancel(Cancel { commitment }));
             }
-            while operations.len() < BATCH {
+            while operations.len() < OPERATIONS_PER_BATCH {
                 let all = u64::from(self.facilities * SERVICES);
                 let service = ServiceId(self.random.below(all) as u32);
                 if operations.len() % 2 == 0 {
@@ -300,7 +300,7 @@ impl SyntheticCountry {
             }
             self.apply(operations);
             *view.lock().expect("the lock is not poisoned") = Arc::new(self.ledger.clone());
-            applied.fetch_add(BATCH as u64, Ordering::Relaxed);
+            applied.fetch_add(OPERATIONS_PER_BATCH as u64, Ordering::Relaxed);
             due += pause;
             std::thread::sleep(due.saturating_duration_since(Instant::now()));
         }

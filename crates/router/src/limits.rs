@@ -30,8 +30,8 @@ pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 /// contains the cost of each.
 pub const PLACES_CONSIDERED: usize = 5;
 
-/// Minimum seconds between journal records that no place was found for a referral. The journal
-/// should explain a wait without repeating it every second.
+/// Minimum seconds between two "no place found" journal records for the same referral. The journal
+/// should explain why a patient waits, without repeating that every second.
 pub const NO_PLACE_REPEAT_SECONDS: u64 = 15 * 60;
 
 /// Maximum referrals scanned per planning pass. Each service class has its own queue and gets an

@@ -21,7 +21,7 @@ pub struct Site {
 }
 
 /// One hundredth of a degree, in micro-degrees.
-const HUNDREDTH_DEGREE: i32 = 10_000;
+const HUNDREDTH_DEGREE_E6: i32 = 10_000;
 
 /// A town's radius, in micro-degrees: about 5 km.
 const TOWN_RADIUS: u32 = 45_000;
@@ -64,8 +64,8 @@ fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
     let own_town = &state_data.towns[town];
     let radius = if urban { TOWN_RADIUS } else { VILLAGE_RADIUS };
     let (mut north, mut west) = (
-        own_town.north_centidegrees * HUNDREDTH_DEGREE,
-        own_town.west_centidegrees * HUNDREDTH_DEGREE,
+        own_town.north_centidegrees * HUNDREDTH_DEGREE_E6,
+        own_town.west_centidegrees * HUNDREDTH_DEGREE_E6,
     );
     if !urban {
         let other = if town + 1 < state_data.towns.len() { town + 1 } else { town - 1 };
@@ -73,10 +73,11 @@ fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
         // Place the village 8 to 50 % of the way to the neighbouring town, so that its own town
         // remains the nearer one.
         let hundredths = i32::try_from(rng.between(8, 50)).unwrap_or(0);
-        north += (neighbour.north_centidegrees - own_town.north_centidegrees) * HUNDREDTH_DEGREE
+        north += (neighbour.north_centidegrees - own_town.north_centidegrees) * HUNDREDTH_DEGREE_E6
             / 100
             * hundredths;
-        west += (neighbour.west_centidegrees - own_town.west_centidegrees) * HUNDREDTH_DEGREE / 100
+        west += (neighbour.west_centidegrees - own_town.west_centidegrees) * HUNDREDTH_DEGREE_E6
+            / 100
             * hundredths;
     }
     let position = Position {
@@ -121,8 +122,10 @@ mod tests {
         for index in 0..5_000 {
             let site = choose_site(index, &mut rng);
             let distance_squared = |town: &Town| {
-                let north = site.position.latitude_e6 - town.north_centidegrees * HUNDREDTH_DEGREE;
-                let east = site.position.longitude_e6 + town.west_centidegrees * HUNDREDTH_DEGREE;
+                let north =
+                    site.position.latitude_e6 - town.north_centidegrees * HUNDREDTH_DEGREE_E6;
+                let east =
+                    site.position.longitude_e6 + town.west_centidegrees * HUNDREDTH_DEGREE_E6;
                 i64::from(north).pow(2) + i64::from(east).pow(2)
             };
             assert!(site.position.is_valid());

@@ -332,7 +332,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const BUSY: WardRates = WardRates {
+    const BUSY_RATES: WardRates = WardRates {
         set_aside_rate: 40,
         arrival_rate: 30,
         discharge_rate: 20,
@@ -419,7 +419,7 @@ mod tests {
                     }
                     3 => model.report(ward.take_census()),
                     4 if !notifications.is_empty() => deliver(&mut ward, notifications.remove(0)),
-                    _ => run_round(&mut ward, &mut model, &mut notifications, BUSY, &mut rng),
+                    _ => run_round(&mut ward, &mut model, &mut notifications, BUSY_RATES, &mut rng),
                 }
                 prop_assert!(model.live.len() <= capacity as usize);
             }
@@ -429,7 +429,7 @@ mod tests {
             }
             notifications.into_iter().for_each(|notifications| deliver(&mut ward, notifications));
             let spotless =
-                WardRates { cleaning_rate: 100, arrival_rate: 0, discharge_rate: 0, ..BUSY };
+                WardRates { cleaning_rate: 100, arrival_rate: 0, discharge_rate: 0, ..BUSY_RATES };
             run_round(&mut ward, &mut model, &mut Vec::new(), spotless, &mut rng);
             model.report(ward.take_census());
             prop_assert_eq!(model.available(), capacity);
@@ -450,7 +450,7 @@ mod tests {
                     ward.on_ended(number.saturating_sub(u64::from(rng.below(9))));
                     model.last = model.last.max(number);
                 }
-                ward.simulate_round(WardRates { walk_in_rate: 60, ..BUSY }, &mut rng);
+                ward.simulate_round(WardRates { walk_in_rate: 60, ..BUSY_RATES }, &mut rng);
                 model.report(ward.take_census());
                 prop_assert_eq!(model.last_report.beds.physical_total(), u64::from(beds));
             }

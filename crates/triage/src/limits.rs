@@ -4,7 +4,8 @@
 /// The maximum number of signs per patient. A longer list is unlikely to have been reviewed.
 pub const SIGNS_MAX: usize = 16;
 
-/// The maximum number of rules. Each rule is one bit of a suggestion's reasons.
+/// The maximum number of rules. A suggestion records which rules matched in a 64-bit mask, one bit
+/// per rule.
 pub const RULES_MAX: usize = 64;
 
 /// The minimum age for the early warning score, in months (NEWS2: 16 years).

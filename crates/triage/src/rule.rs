@@ -111,7 +111,7 @@ pub enum Source {
     ObstetricTriage,
     /// An obstetric early warning score.
     ObstetricWarning,
-    /// Self-reported pain. No source sets a level from pain alone.
+    /// The patient's own pain score. No published guideline assigns a level from pain alone.
     Pain,
 }
 

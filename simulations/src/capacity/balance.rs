@@ -264,7 +264,11 @@ mod tests {
             for d in 0..16 {
                 let tried = table([a, b, c, d].map(|number| number as u64));
                 for (_, published, _, possible) in &mut samples {
-                    if tried.counts.iter().all(|(at, count)| agrees(published.cells[at], *count)) {
+                    if tried
+                        .counts
+                        .iter()
+                        .all(|(at, count)| cell_allows_count(published.cells[at], *count))
+                    {
                         for (at, count) in &tried.counts {
                             possible.entry(*at).or_default().insert(*count);
                         }
@@ -292,7 +296,7 @@ mod tests {
         CountCube::of([1, 2, 2], |[_, row, column]| numbers[2 * row + column])
     }
 
-    fn agrees(cell: Cell, count: u64) -> bool {
+    fn cell_allows_count(cell: Cell, count: u64) -> bool {
         cell == Cell::Count(count) || cell == Cell::Suppressed
     }
 

@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// Maximum travel time to a place that counts as nearby, in seconds.
 pub const NEARBY_SECONDS: u32 = 2 * 3_600;
 
-/// The key by which patients are grouped.
+/// The key by which patients' outcomes are grouped: category, covering institution and state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Group {
     /// The patient category.
@@ -158,7 +158,7 @@ impl Counters {
         if let ReferralEvent::Requested { origin, need } = referral_event {
             let home = person.and_then(|person| self.home_institutions.remove(&person));
             let from = origin.and_then(|origin| view.facility(origin));
-            let state = from.and_then(|from| state_of(from.profile.municipality));
+            let state = from.and_then(|from| state_of_municipality(from.profile.municipality));
             let (kind, triage, decision, place) = (need.kind, None, None, None);
             let case = Case { requested_at: moment, kind, state, home, triage, decision, place };
             self.open.insert(id, case);
@@ -192,7 +192,7 @@ impl Counters {
         let service = view.service(placement.service);
         let facility = service.and_then(|service| view.facility(service.facility));
         if let Some(profile) = facility.map(|facility| &facility.profile)
-            && let Some(state) = state_of(profile.municipality)
+            && let Some(state) = state_of_municipality(profile.municipality)
         {
             self.balance.add(home, profile.institution, state);
         }
@@ -311,7 +311,7 @@ fn target_seconds(kind: NeedKind, triage: Triage) -> u64 {
     }
 }
 
-fn state_of(municipality: u16) -> Option<u8> {
+fn state_of_municipality(municipality: u16) -> Option<u8> {
     u8::try_from(municipality / 1_000).ok()
 }
 

@@ -91,7 +91,7 @@ pub struct Surge {
 /// An assumption listed in the report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumption {
-    /// The subject.
+    /// What the assumption is about.
     pub subject: &'static str,
     /// The assumed value.
     pub value: String,

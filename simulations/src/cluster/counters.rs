@@ -121,7 +121,7 @@ pub enum WriteKind {
     Triage,
     /// Make offers, as the dispatcher does.
     Offer,
-    /// Answer an offer.
+    /// Accept or decline a referral's offer.
     AnswerOffer,
     /// Report a referred patient's progress.
     Advance,
@@ -154,7 +154,7 @@ pub enum WriteKind {
 impl Freshness {
     const ALL: [Self; 3] = [Self::Linearizable, Self::AtLeast, Self::Stale];
 
-    /// Returns the level of a read.
+    /// Returns the `Freshness` under which a read with this consistency is counted.
     pub const fn of(consistency: Consistency) -> Self {
         match consistency {
             Consistency::Linearizable => Self::Linearizable,
@@ -165,8 +165,9 @@ impl Freshness {
 }
 
 impl WriteKind {
-    /// Writes by citizens, courts and authorities, which are never retried.
-    const LEGAL: [Self; 10] = [
+    /// The kinds of write that citizens, courts and authorities send. Their simulated clients never
+    /// retry.
+    const LEGAL_WRITES: [Self; 10] = [
         Self::GrantConsent,
         Self::RevokeConsent,
         Self::AnswerConsent,
@@ -180,7 +181,7 @@ impl WriteKind {
     ];
 
     /// The kinds of write that concern referrals. Most of these writes are never retried.
-    const REFERRAL: [Self; 8] = [
+    const REFERRAL_WRITES: [Self; 8] = [
         Self::Refer,
         Self::Triage,
         Self::Offer,
@@ -191,8 +192,8 @@ impl WriteKind {
         Self::Intake,
     ];
 
-    /// The clinic's writes.
-    const SCHEDULING: [Self; 9] = [
+    /// The kinds of write that the simulated clinic sends to manage schedules and appointments.
+    const SCHEDULING_WRITES: [Self; 9] = [
         Self::PutSchedule,
         Self::RollSchedule,
         Self::Series,
@@ -304,9 +305,10 @@ impl Activity {
             Self::Write(WriteKind::Countersign, CallResult::Rejected),
             Self::Write(WriteKind::Policy, CallResult::Rejected),
         ];
-        expected.extend(WriteKind::LEGAL.map(|kind| Self::Write(kind, CallResult::Done)));
-        expected.extend(WriteKind::REFERRAL.map(|kind| Self::Write(kind, CallResult::Done)));
-        expected.extend(WriteKind::SCHEDULING.map(|kind| Self::Write(kind, CallResult::Done)));
+        expected.extend(WriteKind::LEGAL_WRITES.map(|kind| Self::Write(kind, CallResult::Done)));
+        expected.extend(WriteKind::REFERRAL_WRITES.map(|kind| Self::Write(kind, CallResult::Done)));
+        expected
+            .extend(WriteKind::SCHEDULING_WRITES.map(|kind| Self::Write(kind, CallResult::Done)));
         let rejected = [WriteKind::Offer, WriteKind::AnswerOffer];
         expected.extend(rejected.map(|kind| Self::Write(kind, CallResult::Rejected)));
         expected.push(Self::Write(WriteKind::Offer, CallResult::Unknown));

@@ -72,7 +72,7 @@ struct Workers {
 const START_TIMEOUT: Duration = Duration::from_secs(60);
 /// A checkpoint policy with small limits, so that even a short run takes many checkpoints and
 /// purges its log often.
-const CHECKPOINTS: CheckpointPolicy = CheckpointPolicy {
+const CHECKPOINT_POLICY: CheckpointPolicy = CheckpointPolicy {
     log_bytes: u64::MAX,
     log_entries: 100,
     interval_min: Duration::from_millis(500),
@@ -162,7 +162,7 @@ impl Machine {
             clock,
             level: FeatureLevel::NEWEST,
             election: ElectionTiming::default(),
-            checkpoint: CHECKPOINTS,
+            checkpoint: CHECKPOINT_POLICY,
             segment_bytes: 32 << 10,
             ring_limits: RingLimits::default(),
             checkpoint_requested: false,
@@ -209,7 +209,7 @@ impl Machine {
             log_entries: rng.random_range(40..=160),
             interval_min: millis(rng.random_range(200..=1_000)),
             retained_entries: rng.random_range(5..=40),
-            ..CHECKPOINTS
+            ..CHECKPOINT_POLICY
         };
         self.election = ElectionTiming {
             heartbeat: millis(rng.random_range(70..=110)),

@@ -33,14 +33,14 @@ pub const HEALTHY_NETWORK: NetworkConditions =
 
 /// All nodes and the links between them.
 pub struct Mesh {
-    state: Mutex<State>,
+    state: Mutex<NetworkState>,
     trace: Trace,
     /// Counters of message outcomes and other activity.
     pub counters: Counters,
     mutant: Option<Mutant>,
 }
 
-struct State {
+struct NetworkState {
     rng: ChaCha8Rng,
     conditions: NetworkConditions,
     /// The running nodes, by ID.
@@ -76,7 +76,8 @@ pub struct Node {
     pub replica: Replica,
 }
 
-/// A trap that cuts the power of the first node to install a checkpoint, during the installation.
+/// A pending fault that cuts the power of the next node to install a checkpoint, in the middle of
+/// the installation.
 struct InstallTrap {
     number: u64,
     /// Delay between the final install call and the power cut.
@@ -93,7 +94,7 @@ pub struct Link {
 impl Mesh {
     /// Creates a healthy network without nodes.
     pub fn new(rng: ChaCha8Rng, trace: Trace, mutant: Option<Mutant>) -> Self {
-        let state = State {
+        let state = NetworkState {
             rng,
             conditions: HEALTHY_NETWORK,
             nodes: BTreeMap::new(),
@@ -186,7 +187,7 @@ impl Mesh {
         self.state().leaks.clone()
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, NetworkState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

@@ -26,7 +26,8 @@ pub enum Fault {
     Blackout,
     /// A machine is lost with its disk, and replaced by a new one.
     MachineLoss,
-    /// A disk is rolled back to an older copy, while all other nodes are up to detect it.
+    /// A node's disk is rolled back to an older copy. This happens only while all other nodes are
+    /// up, so that they can detect the rollback.
     DiskRollback,
     /// A process is killed.
     Kill,
@@ -90,8 +91,8 @@ pub struct FaultCounts {
     pub effective: u64,
 }
 
-/// The faults and their weights.
-const WEIGHTS: [(Fault, u32); 29] = [
+/// Each kind of fault, with its relative probability of being injected.
+const FAULT_WEIGHTS: [(Fault, u32); 29] = [
     (Fault::PowerCut, 8),
     (Fault::LeaderPowerCut, 6),
     (Fault::Blackout, 2),
@@ -166,7 +167,7 @@ impl From<bool> for Effect {
 impl Fault {
     /// Returns all kinds of fault.
     pub fn all() -> impl Iterator<Item = Self> {
-        WEIGHTS.into_iter().map(|(fault, _)| fault)
+        FAULT_WEIGHTS.into_iter().map(|(fault, _)| fault)
     }
 }
 
@@ -186,7 +187,7 @@ impl Nemesis {
         while Instant::now() < until {
             let pause = Duration::from_millis(self.rng.random_range(100..=1_200));
             wait(world, pause).await;
-            let chosen = WEIGHTS.choose_weighted(&mut self.rng, |(_, weight)| *weight);
+            let chosen = FAULT_WEIGHTS.choose_weighted(&mut self.rng, |(_, weight)| *weight);
             let (fault, _) = *chosen.expect("weights are above zero");
             self.counts.entry(fault).or_default().planned += 1;
             match self.inject(fault, world).await {

@@ -21,7 +21,7 @@ pub struct RecordedRequest {
     pub failed: bool,
 }
 
-/// One read.
+/// One client read, and the state that it returned.
 #[derive(Clone, Debug)]
 pub struct RecordedRead {
     /// When it was sent, in microseconds.

@@ -74,7 +74,8 @@ const WATCHERS: u32 = 2;
 /// Time limit after healing for all requests to finish and all nodes to converge.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// Duration of the final idle phase: longer than any desk's hold.
+/// Duration of the final phase without client requests. It is longer than any desk's hold, so that
+/// all holds expire.
 const IDLE_DURATION: Duration = Duration::from_secs(15);
 /// How long to allow a new leader to run a search for every referral that still needs a place.
 const PLANNING_TIME: Duration = Duration::from_millis(500);

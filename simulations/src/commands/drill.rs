@@ -56,7 +56,7 @@ fn parse_facility_count(text: &str) -> Result<u32, String> {
     valid.ok_or_else(|| format!("expected a number from 200 to {ESTABLISHMENTS_MAX}"))
 }
 
-/// Parses a surge.
+/// Parses a `--surge` argument of the form `STATE:TIMES:FIRST-LAST`.
 fn parse_surge(text: &str) -> Result<Surge, String> {
     let usage = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at \
          most 20, and days from 1, e.g. OC:2.5:3-5";
@@ -83,7 +83,7 @@ fn parse_permille(text: &str) -> Option<u32> {
     whole.parse::<u32>().ok()?.checked_mul(1_000)?.checked_add(part.parse().ok()?)
 }
 
-/// Parses a closure.
+/// Parses a `--close` argument of the form `CLUES:DAY`: a facility and the day on which it closes.
 fn parse_closure(text: &str) -> Result<(String, u32), String> {
     let usage = "expected CLUES:DAY, with days from 1, e.g. MCIMB000123:3";
     let (clues, day) = text.split_once(':').ok_or(usage)?;

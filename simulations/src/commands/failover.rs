@@ -41,7 +41,8 @@ const DEFAULT_TIMEOUTS: [[u64; 3]; 7] = [
     [250, 1_000, 2_000],
 ];
 
-/// Prints the table. Exits with 1 if a cluster did not recover.
+/// Measures failover time for each timeout setting and prints a table. Exits with 1 if a cluster
+/// did not recover.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let requested = arguments.election.as_ref().map(|times| vec![[times[0], times[1], times[2]]]);
     let rows = requested.unwrap_or_else(|| DEFAULT_TIMEOUTS.to_vec());

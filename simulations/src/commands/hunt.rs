@@ -22,7 +22,7 @@ pub struct Arguments {
 /// Timeout of one run: a hundred times as long as a run takes on an idle machine.
 const RUN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of commands in each model test scenario.
-const COMMANDS: u64 = 1_500;
+const COMMANDS_PER_SCENARIO: u64 = 1_500;
 
 /// Prints the number of seeds needed and the violation. Prints `nothing` and exits with 1 if the
 /// mutant survived.
@@ -58,7 +58,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 /// Runs the model test for this seed and returns the mismatch, if any.
 fn run_model_seed(seed: u64) -> Option<String> {
-    let failure = model_test::run(seed, COMMANDS, None).failure?;
+    let failure = model_test::run(seed, COMMANDS_PER_SCENARIO, None).failure?;
     Some(format!("model: {}", failure.mismatch))
 }
 

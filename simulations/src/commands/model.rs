@@ -9,7 +9,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 /// Number of commands shown from the end of a failing scenario.
-const SHOWN_MAX: usize = 12;
+const SHOWN_COMMANDS_MAX: usize = 12;
 /// Maximum width of a shown command: enough for all but lists of places and services.
 const COLUMNS_MAX: usize = 600;
 
@@ -100,7 +100,8 @@ fn show(title: &str, scenario: &[crate::generate::Entry]) {
         .flat_map(|entry| entry.commands.iter().map(|command| (entry.moment, command)))
         .filter(|(_, command)| **command != Command::without_request_id(Operation::Tick))
         .collect();
-    for (moment, command) in commands.iter().skip(commands.len().saturating_sub(SHOWN_MAX)) {
+    for (moment, command) in commands.iter().skip(commands.len().saturating_sub(SHOWN_COMMANDS_MAX))
+    {
         let line: String = format!("{command:?}").chars().take(COLUMNS_MAX).collect();
         eprintln!("  {moment} {line}");
     }

@@ -9,7 +9,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 /// Maximum number of violations shown per seed.
-const SHOWN_MAX: usize = 5;
+const SHOWN_VIOLATIONS_MAX: usize = 5;
 /// In a run of at least this many seeds, every expected activity must occur, because an activity
 /// that never occurs is never checked.
 const FULL_COVERAGE_SEEDS: u64 = 100;
@@ -94,7 +94,11 @@ fn explain(config: &RunConfig, result: &RunResult) {
         return;
     }
     outln!("seed {seed} ({}):", result.hash);
-    result.violations.iter().take(SHOWN_MAX).for_each(|violation| outln!("  {violation}"));
+    result
+        .violations
+        .iter()
+        .take(SHOWN_VIOLATIONS_MAX)
+        .for_each(|violation| outln!("  {violation}"));
     outln!(
         "  {} in total; to reproduce: cargo run -p simulations -- replay --seed {seed} \
          --nodes {nodes} --seconds {seconds}",

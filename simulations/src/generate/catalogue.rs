@@ -167,7 +167,7 @@ impl Draft<'_> {
     }
 }
 
-/// Builds the operation that registers an institution named after its code.
+/// Builds the operation that registers an institution, using its code as its name.
 pub(super) fn put_institution(code: &str) -> Operation {
     let institution = Institution::with_name(Text::new(code).unwrap_or_default());
     Operation::PutInstitution(PutInstitution { code: institution_code(code), institution })

@@ -9,8 +9,9 @@ use ledger::operations::{
 };
 
 impl Draft<'_> {
-    /// Picks one of three values, so that a new value often equals the stored one.
-    fn encrypted(&mut self) -> Encrypted {
+    /// Picks one of only three encrypted values for a patient detail, so that an update often
+    /// equals the value already stored.
+    fn random_encrypted_value(&mut self) -> Encrypted {
         Encrypted::new(&[1, self.rng.below(3) as u8]).expect("the value's size is within limits")
     }
 
@@ -19,10 +20,10 @@ impl Draft<'_> {
     }
 
     fn detail(&mut self) -> Detail {
-        Detail { field: self.detail_field(), value: self.encrypted() }
+        Detail { field: self.detail_field(), value: self.random_encrypted_value() }
     }
 
-    /// Picks a person, often one with details.
+    /// Picks a person, often one whose details (such as name or phone number) are stored.
     fn person_with_details(&mut self) -> PersonId {
         let people: Vec<_> = self.model.details.keys().copied().collect();
         let person = self.rng.pick(&people).filter(|_| self.rng.once_in(2));
@@ -39,12 +40,13 @@ impl Draft<'_> {
     }
 
     pub fn verify_phone(&mut self) -> Operation {
-        let (person, phone) = (self.person_with_details(), self.encrypted());
+        let (person, phone) = (self.person_with_details(), self.random_encrypted_value());
         Operation::VerifyPhone(VerifyPhone { person, phone })
     }
 
     pub fn rewrap_detail(&mut self) -> Operation {
-        let (person, old, new) = (self.person_with_details(), self.detail(), self.encrypted());
+        let (person, old, new) =
+            (self.person_with_details(), self.detail(), self.random_encrypted_value());
         Operation::RewrapDetail(RewrapDetail { person, old, new })
     }
 
@@ -53,7 +55,7 @@ impl Draft<'_> {
             true => Case::OfCommitment { commitment: self.pick_commitment(|c| c.status.is_live()) },
             false => Case::OfReferral { referral: self.pick_referral(|_| true) },
         };
-        let value = (!self.rng.once_in(6)).then(|| self.encrypted());
+        let value = (!self.rng.once_in(6)).then(|| self.random_encrypted_value());
         Operation::PutSummary(PutSummary { case, value })
     }
 

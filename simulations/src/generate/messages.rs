@@ -1,4 +1,5 @@
-//! Generates operations on messages to patients, their links and one-time codes.
+//! Generates operations on messages to patients, the web links in those messages, and one-time
+//! codes.
 
 use super::draft::Draft;
 use ledger::Operation;
@@ -8,7 +9,9 @@ use ledger::operations::{
 };
 
 impl Draft<'_> {
-    /// Generates one of the operations. Few values are used, so that they often match.
+    /// Generates a random operation on patient messages, their links or one-time codes. Sequence
+    /// numbers and hashes come from small ranges, so that they often match those of an earlier
+    /// operation.
     pub fn message_operation(&mut self) -> Operation {
         let commitment = self
             .pick_commitment(|item| item.status.is_live() && matches!(item.place, Place::Slot(_)));

@@ -40,7 +40,8 @@ use std::collections::VecDeque;
 
 /// The start time of every scenario, in seconds since 1970.
 pub const START_SECONDS: u64 = 1_800_000_000;
-/// The cluster's incarnation in every scenario.
+/// The cluster's incarnation in every scenario: the number that distinguishes a cluster from one
+/// restored from its backup.
 pub const INCARNATION: u64 = 7;
 /// Mean number of entries between two scenes. A scene is a short scripted sequence that random
 /// commands would rarely produce.
@@ -76,7 +77,7 @@ pub struct Generator {
 /// A function that generates an operation.
 type GenerateFn = fn(&mut Draft<'_>) -> Operation;
 
-/// Each operation's weight and generator.
+/// The function that generates each kind of operation, with its relative probability.
 const OPERATIONS: &[(u32, GenerateFn)] = &[
     (12, |_| Operation::Tick),
     (10, |draft| draft.put_institution()),

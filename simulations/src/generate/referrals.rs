@@ -343,7 +343,7 @@ impl Draft<'_> {
     }
 }
 
-/// Builds a routing decision with `rows` rows.
+/// Builds a routing decision that records `rows` ranked candidates.
 pub(super) fn routing_decision(rows: usize) -> Decision {
     let row = RankedCandidate {
         service: ServiceId(0),

@@ -18,7 +18,8 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation};
 
-/// The state of a scene and its entries so far.
+/// A scene (a short scripted sequence of commands) under construction: its state and its log
+/// entries so far.
 struct Scene {
     person: PersonId,
     place: Place,
@@ -200,7 +201,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Adds a follow-up operation on the commitment.
+    /// Adds the scene's last step: an operation on the commitment after its legal basis has
+    /// changed.
     fn follow_up(&mut self, scene: &mut Scene) {
         let (commitment, fencing, person) = (scene.hold, scene.fencing, scene.person);
         if scene.has_envelope && self.rng.once_in(2) {
@@ -248,7 +250,7 @@ fn full_scope(now: Moment) -> Scope {
 }
 
 impl Scene {
-    /// Adds a command in its own entry.
+    /// Appends a log entry with one command, whose author has this `role`.
     fn push_as(&mut self, role: Option<Role>, operation: Operation) {
         let author = role.map(|role| Author { principal: 1, role });
         self.push(author, operation);

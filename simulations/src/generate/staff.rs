@@ -1,4 +1,5 @@
-//! Generates display names, added services and reviews of findings.
+//! Generates the operations that set a staff member's display name, add a service to a facility,
+//! and review an audit finding.
 
 use super::draft::Draft;
 use ledger::Operation;
@@ -8,7 +9,7 @@ use ledger::operations::{AddService, PutDisplayName, ReviewFinding};
 impl Draft<'_> {
     pub fn put_display_name(&mut self) -> Operation {
         let member = if self.rng.once_in(2) {
-            StaffMember::Login { author: self.login() }
+            StaffMember::Login { author: self.random_login() }
         } else {
             StaffMember::Practitioner { facility: self.pick_facility(), number: self.rng.below(3) }
         };
@@ -25,12 +26,12 @@ impl Draft<'_> {
 
     pub fn review_finding(&mut self) -> Operation {
         let (day, rule) = (Day::of(self.now), self.rng.one_of(FindingRule::ALL));
-        let finding = FindingId { day, login: self.login(), rule };
+        let finding = FindingId { day, login: self.random_login(), rule };
         let (note, reopen) = (self.reason(), self.rng.once_in(3));
         Operation::ReviewFinding(ReviewFinding { finding, note, reopen })
     }
 
-    fn login(&mut self) -> Author {
+    fn random_login(&mut self) -> Author {
         Author { role: self.rng.one_of(Role::ALL), principal: self.rng.below(3).into() }
     }
 }

@@ -29,7 +29,8 @@ const PRE_POLICY_KIND: u64 = 9;
 
 pub(super) const TELECONSULTATION: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
-/// The number from which the CLUES of the stress sequences' own facility is built.
+/// The facility that the stress sequences register for themselves gets its CLUES (facility code)
+/// from this number.
 const FIRST_CLUES_NUMBER: u32 = 900_000;
 /// The code of an institution that covers only one test patient: the person numbered
 /// `person_number(PATIENT)`.

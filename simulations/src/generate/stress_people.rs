@@ -33,8 +33,8 @@ const BEDS: u32 = 1_000;
 const AFFILIATION_COUNTS: (usize, usize) = (9, 8);
 
 impl Draft<'_> {
-    /// Returns the whole sequence as one entry, under a policy that allows consents, orders and
-    /// consent requests.
+    /// Returns one log entry with all the commands that exceed the per-person limits. They run
+    /// under a policy that allows consents, judicial orders and consent requests.
     pub fn stress_people(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let mut commands = vec![command_as(Role::Operator, self.permissive_policy())];

@@ -24,7 +24,8 @@ const ERASED_PERSON: u64 = 2_000_000;
 const FREQUENT_PATIENT: u64 = 2_000_001;
 
 impl Draft<'_> {
-    /// Returns the whole sequence, which installs a policy partway through.
+    /// Returns the log entries of the referral stress sequence. A policy is installed only partway
+    /// through, so that the first entries run without one.
     pub fn stress_referrals(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let origin = FacilityId(self.model.facilities.len() as u32);

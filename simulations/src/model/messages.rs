@@ -1,4 +1,4 @@
-//! Messages to patients, their links and one-time codes.
+//! Models messages to patients, the web links in those messages, and one-time codes.
 
 use super::Model;
 use super::bookings::commitments::find_commitment;

@@ -80,7 +80,7 @@ pub struct Model {
     pub people: BTreeMap<PersonId, Person>,
     /// Patient details, by the person's current number.
     pub details: BTreeMap<PersonId, PersonDetails>,
-    /// The summaries of cases.
+    /// The summary stored for each referral, hold or booking that has one.
     pub summaries: BTreeMap<Case, CaseSummary>,
     /// The recorded representations: who may act for which person.
     pub representations: Vec<Representation>,
@@ -117,7 +117,7 @@ pub struct Model {
     pub next_referral: u64,
     /// The time at which each author's tokens were revoked.
     pub logins_ended_at: BTreeMap<Author, Moment>,
-    /// The shared calendar feeds.
+    /// The shared calendar feeds, by owner.
     pub calendars: BTreeMap<CalendarOwner, Calendar>,
     /// The deduplication state of earlier requests.
     pub requests: Requests,

@@ -42,9 +42,9 @@ pub struct Service {
     pub unreliability: Unreliability,
     /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
-    /// Its schedule.
+    /// The service's schedule, if it has published one.
     pub timetable: Option<Timetable>,
-    /// Its waiting list.
+    /// The patients who are waiting for a slot at this service.
     pub waiting_list: Vec<WaitingEntry>,
     /// Its counts of fulfilled visits and no-shows.
     pub attendance: Attendance,
@@ -106,13 +106,14 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// The blocked slots.
     pub blocked: BTreeSet<u16>,
-    /// Manually closed slots whose time is no longer in the schedule.
+    /// The slots in `dropped` that staff had also closed manually. They stay blocked if the
+    /// schedule includes them again.
     pub closed: BTreeSet<u16>,
     /// The sessions that its slots belong to, with their quotas and the overbooking setting.
     pub sessions: Option<Sessions>,
     /// The slot index of each fulfilled visit, with one entry per visit.
     pub fulfilled_slots: Vec<u16>,
-    /// Blocked slots that the schedule no longer has.
+    /// The slots that are blocked because the current schedule no longer includes them.
     pub dropped: BTreeSet<u16>,
     /// For a weekly agenda, the number of past weeks of slots that have been evicted. `None` for
     /// other agendas.

@@ -1,4 +1,5 @@
-//! Display names, added services and reviews of findings.
+//! Models the operations that set a staff member's display name, add a service to a facility, and
+//! review an audit finding.
 
 use super::Model;
 use ledger::limits::{

@@ -52,7 +52,7 @@ impl Model {
                 return Ok(Done::Stale { sequence: last_report.sequence });
             }
         }
-        if let Some(limit) = inconsistency(operation) {
+        if let Some(limit) = find_report_inconsistency(operation) {
             return Err(Rejection::Inconsistent { bound: limit });
         }
         let before = ward.last_report.as_ref();
@@ -123,7 +123,7 @@ impl Model {
             exceptions: absent.map(|commitment| commitment.number).collect(),
             counted: AddedField(Some(counted)),
         };
-        if let Some(limit) = inconsistency(&report) {
+        if let Some(limit) = find_report_inconsistency(&report) {
             return Err(Rejection::Inconsistent { bound: limit });
         }
         let through = last_report.map_or(0, |last_report| {
@@ -266,8 +266,9 @@ impl Model {
     }
 }
 
-/// Returns the way in which a report is inconsistent, if any.
-fn inconsistency(operation: &Report) -> Option<Limit> {
+/// Returns the `Limit` that names the consistency rule that a ward report breaks, or `None` if the
+/// report is consistent.
+fn find_report_inconsistency(operation: &Report) -> Option<Limit> {
     let beds = &operation.beds;
     let physical = [beds.free, beds.occupied, beds.dirty, beds.cleaning, beds.out_of_order];
     let usable = [beds.open, beds.blocked, beds.surge, beds.closed];

@@ -4,7 +4,7 @@
 use super::coverage::OutcomePair;
 use std::collections::BTreeSet;
 
-/// Outcomes that any command can have before its operation runs.
+/// The outcomes that any command can get from the checks that run before its operation is executed.
 const COMMON_OUTCOMES: &str =
     "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
 /// The rejection of a command that opens a new request stream when the ledger already remembers the
@@ -469,7 +469,7 @@ pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
         .copied()
         .chain(others)
         .chain(by_representative)
-        .flat_map(|(operation, list)| pairs(operation, list))
+        .flat_map(|(operation, list)| parse_outcome_pairs(operation, list))
         .collect()
 }
 
@@ -477,12 +477,12 @@ pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
 #[must_use]
 pub fn required_outcomes() -> BTreeSet<OutcomePair> {
     let all = OPERATIONS.iter().flat_map(|(operation, lists)| {
-        lists.iter().chain([&COMMON_OUTCOMES]).flat_map(|list| pairs(operation, list))
+        lists.iter().chain([&COMMON_OUTCOMES]).flat_map(|list| parse_outcome_pairs(operation, list))
     });
     let rare = rare_outcomes();
     all.filter(|pair| !rare.contains(pair)).collect()
 }
 
-fn pairs(operation: &str, list: &str) -> impl Iterator<Item = OutcomePair> {
+fn parse_outcome_pairs(operation: &str, list: &str) -> impl Iterator<Item = OutcomePair> {
     list.split_whitespace().map(move |outcome| (operation.to_owned(), outcome.to_owned()))
 }

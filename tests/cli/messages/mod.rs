@@ -1,4 +1,5 @@
-//! Tests the messages that the cluster sends itself, their links, and one-time codes.
+//! Tests the SMS and e-mail messages that the cluster sends to patients, the web links in those
+//! messages, and one-time codes.
 
 mod receivers;
 
@@ -18,7 +19,8 @@ use wire::v1::details_service_client::DetailsServiceClient;
 const ANA: &str = "+525512345678";
 const LUIS: &str = "+525587654321";
 
-/// A cluster with one clinic, and the receivers of its messages.
+/// A cluster with one clinic, and the mail server and SMS gateway that receive the cluster's
+/// messages.
 struct Clinic {
     cluster: Cluster,
     receivers: Receivers,
@@ -50,8 +52,9 @@ impl Clinic {
         assert!(output.code != Some(0) && printed.contains(reason), "{line}: {printed}");
     }
 
-    /// Registers a patient who may book at the clinic, and returns their number.
-    async fn patient(&self, label: &str, [phone, email, language]: [&str; 3]) -> String {
+    /// Registers a patient with contact details and consent to book at the clinic. Returns the
+    /// person number.
+    async fn register_patient(&self, label: &str, [phone, email, language]: [&str; 3]) -> String {
         let register = format!("person register --temporary foreigner:{}:{label}", self.clues);
         let person = text(&self.run(&register).await["number"]);
         self.run(&format!("{} --witness 7", consent(&person))).await;
@@ -80,7 +83,8 @@ impl Clinic {
         person
     }
 
-    /// Books a slot of a later day, and returns the booking's name.
+    /// Books the clinic's slot number `index` for `person`, and returns the booking's resource
+    /// name.
     async fn book(&self, person: &str, index: u32) -> String {
         let slot = self.country.slots().find(|name| name.ends_with(&format!("-{index}")));
         let slot = slot.expect("the slot exists");
@@ -88,7 +92,8 @@ impl Clinic {
         text(&booked.get(0).unwrap_or(&booked)["name"])
     }
 
-    /// Waits until `cupo message list` shows these kinds and statuses.
+    /// Waits until `cupo message list` shows exactly the `expected` rows, each written as a
+    /// message's kind and delivery status.
     async fn expect_list(&self, options: &str, expected: &[&str]) {
         eventually(&format!("the deliveries {expected:?}"), async || {
             let rows = self.run(&format!("message list {}{options}", self.clues)).await;
@@ -99,7 +104,7 @@ impl Clinic {
     }
 
     /// Sends a one-time code, and returns its digits.
-    async fn code(&self, person: &str, options: &str) -> String {
+    async fn send_code(&self, person: &str, options: &str) -> String {
         let sent = self.run(&format!("message send-code --number {person}{options}")).await;
         assert_eq!(sent["last_digits"], "78");
         self.receivers.sms(ANA, "código").await[..6].to_owned()
@@ -110,7 +115,7 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_else(|| panic!("not a text: {value}")).to_owned()
 }
 
-fn link(message: &str) -> &str {
+fn find_link(message: &str) -> &str {
     let mut words = message.split_whitespace();
     words.find(|word| word.starts_with("https://citas.example/web/m/")).expect(message)
 }
@@ -125,14 +130,14 @@ fn consent(person: &str) -> String {
 async fn patient_is_told_of_each_change_and_answers_by_link() {
     let clinic = Clinic::start().await;
     let (receivers, clues) = (&clinic.receivers, &clinic.clues);
-    let ana = clinic.patient("Ana", [ANA, "ana@people.example", ""]).await;
+    let ana = clinic.register_patient("Ana", [ANA, "ana@people.example", ""]).await;
     let booking = clinic.book(&ana, 100).await;
     let sms = receivers.sms(ANA, "Tienes una cita nueva").await;
     receivers.mail(&["To: ana@people.example", "Message-ID: <cupo-", &sms]).await;
     assert!(!sms.contains("general") && !sms.contains(&ana), "{sms}");
     clinic.expect_list("", &["confirmation delivered"]).await;
 
-    let first = link(&sms);
+    let first = find_link(&sms);
     let mistyped = format!("{}{}", &first[..first.len() - 1], u8::from(first.ends_with('0')));
     clinic.expect_error(&format!("message cancel {mistyped}"), "UNKNOWN_LINK").await;
     let confirmed = clinic.run(&format!("message confirm {first}")).await;
@@ -145,18 +150,21 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
     let moved = receivers.sms(ANA, "Tu cita cambió").await;
     clinic.expect_error(&format!("message cancel {first}"), "ALREADY_ENDED").await;
     assert_eq!(
-        clinic.run(&format!("message cancel {}", link(&moved))).await["status"],
+        clinic.run(&format!("message cancel {}", find_link(&moved))).await["status"],
         "cancelled"
     );
     receivers.mail(&["To: ana@people.example", "se canceló"]).await;
     let events = clinic.run(&format!("booking history {booking}")).await.to_string();
     assert!(events.contains("link_answered"), "{events}");
 
-    let luis = clinic.patient("Luis", [LUIS, "", "en"]).await;
+    let luis = clinic.register_patient("Luis", [LUIS, "", "en"]).await;
     let service = format!("facilities/{clues}/services/general-practice");
     clinic.run(&format!("booking wait {service} --person {luis}")).await;
     let offer = receivers.sms(LUIS, "A slot is available").await;
-    assert_eq!(clinic.run(&format!("message confirm {}", link(&offer))).await["status"], "booked");
+    assert_eq!(
+        clinic.run(&format!("message confirm {}", find_link(&offer))).await["status"],
+        "booked"
+    );
     receivers.sms(LUIS, "You have a new appointment").await;
 
     let mut requests = receivers.requests();
@@ -175,7 +183,7 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
     let clinic = Clinic::start().await;
     let mut bookings = Vec::new();
     for (label, phone) in [("Ana", ANA), ("Luis", UNKNOWN_PHONE), ("Rosa", "")] {
-        let person = clinic.patient(label, [phone, "", ""]).await;
+        let person = clinic.register_patient(label, [phone, "", ""]).await;
         bookings.push(clinic.book(&person, 100 + bookings.len() as u32).await);
     }
     let (failed, no_contact) = ("confirmation failed", "none no_contact");
@@ -188,7 +196,8 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
     clinic.run(&format!("message called {} --no-answer", bookings[1])).await;
     clinic.expect_list(" --unreached", &[failed]).await;
 
-    // A patient who was called must be called again about a change.
+    // Closing the day changes the bookings, so both patients are listed as unreached again, even
+    // the one whom staff already phoned.
     let booking = clinic.run(&format!("booking get {}", bookings[2])).await;
     let day = &text(&booking["slot_start_time"])[..10];
     clinic.run(&format!("schedule close {} general-practice --day {day}", clinic.clues)).await;
@@ -198,11 +207,11 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
     let mut clinic = Clinic::start().await;
-    let ana = clinic.patient("Ana", [ANA, "ana@people.example", ""]).await;
+    let ana = clinic.register_patient("Ana", [ANA, "ana@people.example", ""]).await;
     clinic.receivers.hangs.store(true, Ordering::Relaxed);
     for index in [100, 132, 164] {
         let booking = clinic.book(&ana, index).await;
-        // The gateway that hangs does not delay the mail.
+        // The e-mail must arrive even though the SMS gateway is not responding.
         let number = format!("(folio {})", booking.trim_start_matches("bookings/"));
         clinic.receivers.mail(&[&number]).await;
     }
@@ -219,7 +228,8 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
     .await;
     assert_eq!(distinct(&clinic.receivers.requests()).len(), 3, "a resent message is identical");
 
-    // Restart with a reminder that is already due.
+    // Restart with reminders set to 720 hours before a visit, so that every booking's reminder is
+    // already due.
     let file = clinic.cluster.config_file();
     let settings = std::fs::read_to_string(&file).expect("the cluster file exists");
     std::fs::write(file, settings.replace("= []", "= [720]")).expect("the file is writable");
@@ -236,28 +246,28 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_time_code_verifies_a_phone_and_backs_one_consent() {
     let clinic = Clinic::start().await;
-    let ana = clinic.patient("Ana", [ANA, "", ""]).await;
+    let ana = clinic.register_patient("Ana", [ANA, "", ""]).await;
     let confirm = |code: &str| format!("message confirm-phone --number {ana} --code {code}");
     let grant = |code: &str| format!("{} --code {code}", consent(&ana));
     let send = format!("message send-code --number {ana} --for-consent");
     clinic.expect_error(&send, "PHONE_UNVERIFIED").await;
 
-    let code = clinic.code(&ana, "").await;
+    let code = clinic.send_code(&ana, "").await;
     clinic.expect_error(&confirm("12345"), "one_time_code").await;
     let wrong = if code == "000000" { "000001" } else { "000000" };
     for _ in 0..5 {
         clinic.expect_error(&confirm(wrong), "CODE_WRONG").await;
     }
     clinic.expect_error(&confirm(&code), "CODE_WRONG").await;
-    clinic.run(&confirm(&clinic.code(&ana, "").await)).await;
+    clinic.run(&confirm(&clinic.send_code(&ana, "").await)).await;
 
-    clinic.expect_error(&grant(&clinic.code(&ana, "").await), "CODE_WRONG").await;
-    let code = clinic.code(&ana, " --for-consent").await;
+    clinic.expect_error(&grant(&clinic.send_code(&ana, "").await), "CODE_WRONG").await;
+    let code = clinic.send_code(&ana, " --for-consent").await;
     let id = clinic.run(&grant(&code)).await["id"].to_string();
     let consent = clinic.run(&format!("consent show {}", id.trim_matches('"'))).await;
     assert_eq!(consent["evidence"], "one-time-code");
     clinic.expect_error(&grant(&code), "CODE_WRONG").await;
 
-    let luis = clinic.patient("Luis", [UNKNOWN_PHONE, "", ""]).await;
+    let luis = clinic.register_patient("Luis", [UNKNOWN_PHONE, "", ""]).await;
     clinic.expect_error(&format!("message send-code --number {luis}"), "CODE_NOT_SENT").await;
 }

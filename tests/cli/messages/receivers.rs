@@ -28,11 +28,13 @@ pub async fn eventually<T>(what: &str, find: impl AsyncFn() -> Option<T>) -> T {
     }
 }
 
-/// aiosmtpd with a mailbox, and a gateway that records what it receives.
+/// A real mail server (`aiosmtpd`) and a fake SMS gateway. Both keep the messages that they
+/// receive.
 pub struct Receivers {
     directory: TempDir,
     mail_server: Child,
-    /// The `[messages]` table that sends to both.
+    /// The `[messages]` table for `cluster.toml` that points the cluster at this mail server and
+    /// gateway.
     pub settings: String,
     /// While this is set, the gateway reads requests but does not answer them.
     pub hangs: Arc<AtomicBool>,
@@ -63,7 +65,7 @@ impl Receivers {
         std::thread::spawn(move || {
             for stream in listener.incoming().map_while(Result::ok) {
                 let (hangs, requests) = shared.clone();
-                std::thread::spawn(move || answer(&stream, &hangs, &requests));
+                std::thread::spawn(move || handle_gateway_request(&stream, &hangs, &requests));
             }
         });
         let receivers = Self { directory, mail_server, settings, hangs, requests };
@@ -76,7 +78,8 @@ impl Receivers {
         self.requests.lock().expect("no thread panicked").clone()
     }
 
-    /// Waits for a message to a phone that contains `words`, and returns its text.
+    /// Waits until an SMS that contains `words` is sent to the phone number `to`, and returns its
+    /// text.
     pub async fn sms(&self, to: &str, words: &str) -> String {
         let text = |body: &Value| body["text"].as_str().map(str::to_owned);
         eventually(words, async || {
@@ -87,7 +90,8 @@ impl Receivers {
         .await
     }
 
-    /// Waits for an e-mail whose headers or text contain all the `parts`, and returns both.
+    /// Waits for an e-mail that contains all the `parts`, and returns its headers followed by its
+    /// decoded body.
     pub async fn mail(&self, parts: &[&str]) -> String {
         let read = |file: fs::DirEntry| {
             let mail = fs::read_to_string(file.path()).ok()?;
@@ -111,8 +115,13 @@ impl Drop for Receivers {
     }
 }
 
-/// Handles one request. A sender that is killed may leave it incomplete.
-fn answer(mut stream: &TcpStream, hangs: &AtomicBool, requests: &Mutex<Vec<Value>>) -> Option<()> {
+/// Handles one HTTP request to the fake SMS gateway. Returns `None` if the request is invalid or
+/// incomplete, as happens when the sending node is killed.
+fn handle_gateway_request(
+    mut stream: &TcpStream,
+    hangs: &AtomicBool,
+    requests: &Mutex<Vec<Value>>,
+) -> Option<()> {
     let mut reader = BufReader::new(stream);
     let lines = reader.by_ref().lines().map_while(Result::ok);
     let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();

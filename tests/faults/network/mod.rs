@@ -12,7 +12,7 @@ use std::process::Command;
 use std::time::Duration;
 
 /// Default duration of fault injection, in seconds. Set `CUPO_SECONDS` for more.
-const SECONDS: u64 = 7;
+const DEFAULT_FAULT_SECONDS: u64 = 7;
 
 /// An unused MAC address. Frames sent to it are dropped silently.
 const BLACKHOLE_MAC: &str = "02:00:00:00:00:99";
@@ -77,7 +77,7 @@ pub async fn namespaced_cluster(host: fn(usize) -> Ipv4Addr) -> Cluster {
 
 /// Runs the scenario. Must be called inside the namespaces.
 async fn run_scenario() {
-    let scenario = Scenario::generate(SECONDS, "tests/faults/network/check.sh");
+    let scenario = Scenario::generate(DEFAULT_FAULT_SECONDS, "tests/faults/network/check.sh");
     let mut cluster = namespaced_cluster(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
     cluster.bootstrap().await;
     let inject = async |kind, rng: &mut StdRng| {

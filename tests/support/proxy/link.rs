@@ -1,4 +1,4 @@
-//! The conditions of the directed links between nodes.
+//! The faults (delay, throttling, blocking, resets) applied to each one-way link between two nodes.
 
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
@@ -28,7 +28,7 @@ pub struct Links {
     rng: Arc<Mutex<StdRng>>,
 }
 
-/// One connection's view of a directed link.
+/// The handle through which one connection reads the current faults of a one-way link.
 #[derive(Clone)]
 pub(super) struct Link {
     index: usize,
@@ -67,7 +67,8 @@ impl Links {
         open.expect("the sender outlives this borrow");
     }
 
-    /// Returns a view of a link for a new connection.
+    /// Returns the handle through which a new connection reads the faults of the link from node
+    /// `from` to node `to`.
     pub(super) fn link(&self, from: usize, to: usize) -> Link {
         let index = from * self.nodes + to;
         let conditions = self.conditions.subscribe();
@@ -77,7 +78,7 @@ impl Links {
 }
 
 impl Link {
-    /// Returns the current condition.
+    /// Returns the faults that currently apply to the link.
     pub fn condition(&self) -> Condition {
         self.conditions.borrow()[self.index]
     }

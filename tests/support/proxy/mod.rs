@@ -17,7 +17,7 @@ use tokio::task::JoinSet;
 
 /// A running proxy. Dropping it closes all connections.
 pub struct Proxy {
-    /// The conditions of all links.
+    /// The faults applied to each link between two nodes.
     pub links: Links,
     _listeners: JoinSet<()>,
 }
@@ -62,7 +62,7 @@ async fn listen(listener: TcpListener, target: u16, to: usize, pids: Vec<u32>, l
 /// Relays bytes in both directions until both are closed or the connection is reset.
 async fn relay(inbound: TcpStream, outbound: TcpStream, from: usize, to: usize, links: Links) {
     for end in [&inbound, &outbound] {
-        // Only the link's condition should add delay, not Nagle's algorithm.
+        // Disable Nagle's algorithm, so that the only delay is the one that the test injects.
         drop(end.set_nodelay(true));
     }
     let (mut inbound_read, mut inbound_write) = inbound.into_split();

@@ -1,4 +1,4 @@
-//! Copies bytes in one direction, subject to the link's condition.
+//! Copies bytes in one direction of a proxied connection, applying the link's faults.
 
 use super::link::Link;
 use std::time::Duration;
@@ -13,7 +13,7 @@ const CHUNK_BYTES: usize = 16 << 10;
 /// Maximum number of chunks in flight. Beyond it, the sender gets backpressure.
 const CHUNKS_MAX: usize = 64;
 
-/// How one direction ended.
+/// How one direction of a proxied connection ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     /// The sender closed it cleanly.

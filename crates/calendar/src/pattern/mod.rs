@@ -182,8 +182,9 @@ impl SlotRun {
     }
 }
 
-/// Returns the timestamp `seconds` of local time after a date's midnight. A repeated time gives its
-/// first occurrence, and a skipped time gives `None`.
+/// Returns the timestamp at which the local clock reads `seconds` past a date's midnight. If a
+/// clock change repeats that time, returns its first occurrence; if it skips that time, returns
+/// `None`.
 fn first_moment_at(
     zone: Zone,
     date: LocalDate,

@@ -165,8 +165,8 @@ proptest! {
         for start in &starts {
             let local = zone.to_local(*start);
             let since = (86_400 + local.time.second_of_day() - opening) % 86_400;
-            // A slot after midnight may belong to the day before: the distance from the opening is
-            // taken modulo a day.
+            // A slot after midnight may belong to the previous day's shift, so the time since
+            // opening is taken modulo one day.
             prop_assert_eq!(since % (length_seconds + pause), 0);
         }
     }

@@ -57,8 +57,8 @@ pub fn expand_schedule(
     Ok((layout.horizon, layout.shapes))
 }
 
-/// Generates the slots beyond the current horizon that are due for release by `now`, and returns
-/// them with the new horizon.
+/// Generates the slots that should be open for booking by `now` but lie beyond the current horizon
+/// (the time until which slots are open). Returns them with the new horizon.
 ///
 /// # Errors
 /// Same as [`expand_schedule`].
@@ -359,9 +359,9 @@ fn subtract_spans(
     left
 }
 
-/// Returns the start of a day, if `offsets` has no clock change from the day before until two days
-/// after. Times on that day can then be computed by addition, which is much faster than a zone
-/// lookup.
+/// Returns the start of a day, or `None` if `offsets` has a clock change between one day before and
+/// two days after it. Without a clock change, the caller can compute that day's times by addition,
+/// which is much faster than a zone lookup.
 fn midnight_if_offset_constant(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
     let utc_midnight = LocalDate::utc_midnight_seconds(day);

@@ -47,7 +47,7 @@ impl Zone {
     /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::moment_or_next`]
     /// would choose, so that the caller can decide.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
-        self.moment_of(date.at(time))
+        self.local_to_moment(date.at(time))
     }
 
     /// Converts a local date and time to a timestamp, resolving clock changes automatically. Use it
@@ -98,7 +98,7 @@ impl Zone {
         format!("{} {} ({self})", local.date, &local.time.to_string()[..5])
     }
 
-    fn moment_of(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
+    fn local_to_moment(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
         match self.0.from_local_datetime(&naive) {
             chrono::LocalResult::Single(one) => checked_moment(&one),
             chrono::LocalResult::Ambiguous(one, other) => {
@@ -144,13 +144,13 @@ impl fmt::Display for Zone {
 /// Converts a timestamp to chrono's type, clamped to the end of the year 9999 so that the year has
 /// four digits. A margin of one day keeps local time within that year too.
 pub(crate) fn to_utc_datetime(moment: Moment) -> DateTime<Utc> {
-    const LAST: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
+    const LATEST_SUPPORTED: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
         .expect("valid date")
         .and_hms_opt(23, 59, 59)
         .expect("valid time")
         .and_utc();
     let micros = i64::try_from(moment.micros()).unwrap_or(i64::MAX);
-    DateTime::from_timestamp_micros(micros).map_or(LAST, |at| at.min(LAST))
+    DateTime::from_timestamp_micros(micros).map_or(LATEST_SUPPORTED, |at| at.min(LATEST_SUPPORTED))
 }
 
 fn checked_moment<Z: TimeZone>(at: &DateTime<Z>) -> Result<Moment, LocalTimeError> {

@@ -87,8 +87,8 @@ fn skipped_and_repeated_times_are_errors() {
     // The rest of the country has no clock change.
     check("America/Mexico_City", "2026-03-08", "02:30", Ok("2026-03-08T08:30:00Z"));
     check("America/Chihuahua", "2026-11-01", "01:30", Ok("2026-11-01T07:30:00Z"));
-    // The last nationwide change was on 30 October 2022. Juárez returned to US time five weeks
-    // later.
+    // Clocks last changed nationwide on 30 October 2022. Ciudad Juárez went back to following US
+    // time five weeks later.
     let last = fold("2022-10-30T06:30:00Z", "2022-10-30T07:30:00Z");
     check("America/Mexico_City", "2022-10-30", "01:30", last);
     check("America/Ciudad_Juarez", "2022-11-29", "12:00", Ok("2022-11-29T18:00:00Z"));

@@ -129,7 +129,8 @@ impl ServiceIndex {
         self.revision
     }
 
-    /// Visits the services of a class, nearest first: see [`KdTree::nearest`].
+    /// Calls `visit` on the services of a class and yields its results, nearest service first. See
+    /// [`KdTree::nearest`] for details.
     pub(crate) fn nearest<'a, F: Copy>(
         &'a self,
         class: ServiceClass,

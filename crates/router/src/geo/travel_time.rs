@@ -126,10 +126,10 @@ fn saturating_u32(seconds: u64) -> u32 {
 /// Returns whether it is between 20:00 and 06:00 solar time, which follows daylight rather than the
 /// time zone.
 fn is_night(near: Position, now: Moment) -> bool {
-    const DAY: i64 = 86_400;
-    let solar_offset = i64::from(near.longitude_e6) * DAY / 360_000_000;
-    let seconds = i64::try_from(now.micros() / 1_000_000).unwrap_or(i64::MAX - DAY);
-    !(6 * 3_600..20 * 3_600).contains(&(seconds + solar_offset).rem_euclid(DAY))
+    const DAY_SECONDS: i64 = 86_400;
+    let solar_offset = i64::from(near.longitude_e6) * DAY_SECONDS / 360_000_000;
+    let seconds = i64::try_from(now.micros() / 1_000_000).unwrap_or(i64::MAX - DAY_SECONDS);
+    !(6 * 3_600..20 * 3_600).contains(&(seconds + solar_offset).rem_euclid(DAY_SECONDS))
 }
 
 #[cfg(test)]

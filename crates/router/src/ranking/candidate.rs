@@ -25,7 +25,7 @@ pub struct Candidate {
     pub free_places: u32,
     /// The time of the ward's last report. `None` for a slot.
     pub last_report: Option<Moment>,
-    /// Whether that report is stale.
+    /// Whether the ward's last report is stale.
     pub is_report_stale: bool,
 }
 

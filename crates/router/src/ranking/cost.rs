@@ -42,7 +42,8 @@ pub struct Cost {
     pub report_age: u32,
     /// The penalty for offers declined or ignored despite reported free beds.
     pub unreliability: u32,
-    /// The penalty for the ward's discrepancies: see [`CostInputs::bed_discrepancies`].
+    /// The penalty for inconsistencies in the ward's bed counts, which
+    /// [`CostInputs::bed_discrepancies`] counts.
     pub bed_discrepancies: u32,
     /// The penalty for an institution other than the patient's.
     pub crossing: u32,
@@ -74,7 +75,7 @@ impl Cost {
         }
     }
 
-    /// The sum, which orders candidates.
+    /// Returns the sum of all components. Candidates are ranked by this sum, lowest first.
     #[must_use]
     pub fn total(&self) -> u32 {
         let Self {

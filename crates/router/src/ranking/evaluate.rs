@@ -41,7 +41,8 @@ pub(crate) struct Evaluator<'a> {
 type LegalCheck = Result<Option<Basis>, Exclusion>;
 
 impl Prefilter<'_> {
-    /// Returns a lower bound of the service's load in thousandths, or the reason for excluding it.
+    /// Returns a lower bound of the service's occupancy in thousandths, or the reason for excluding
+    /// the service.
     pub fn check(&self, indexed: &IndexedService) -> Result<u16, Exclusion> {
         let requested = &self.query.institutions;
         if !requested.is_empty() && !requested.contains(&indexed.institution) {
@@ -169,7 +170,8 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// Whether a place's remaining capacity is reserved for higher-priority invitations.
+    /// Returns whether all of a place's remaining capacity is reserved for higher-priority patients
+    /// who have an open offer for it (an invitation).
     fn is_reserved_for_invitations(&self, place: Place) -> bool {
         let person = self.query.requester.person;
         self.query.priority.is_some_and(|priority| {

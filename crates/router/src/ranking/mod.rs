@@ -296,7 +296,8 @@ impl<'a> Search<'a> {
         self.can_stop_early() && (self.is_too_far(metres) || self.cannot_improve(metres))
     }
 
-    /// Returns whether every service at this distance exceeds the query's limits, by any road.
+    /// Returns whether every service at this straight-line distance exceeds the query's distance or
+    /// travel time limit, even by the fastest possible road.
     fn is_too_far(&self, metres: u32) -> bool {
         let query = self.evaluator.query;
         let Query { radius_metres, max_travel_seconds, .. } = *query;

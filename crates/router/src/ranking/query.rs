@@ -44,7 +44,7 @@ pub struct Query {
     pub institutions: Vec<InstitutionCode>,
     /// The facility where the patient is already known.
     pub known_at_facility: Option<FacilityId>,
-    /// Services that have already declined, sorted.
+    /// The services to skip because they have already declined the patient, sorted by ID.
     pub skipped_services: Vec<ServiceId>,
     /// Institutions for which the patient has already denied consent. Consent is not requested for
     /// them again.

@@ -10,8 +10,8 @@ use ledger::View;
 use ledger::model::{CommitmentId, Moment, Place, ReferralId, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum ended commitments scanned per pass; if there are more, only the newest are scanned.
-/// Places freed by the others are found when referrals are next planned as usual.
+/// Maximum number of ended commitments (holds and bookings) scanned per pass. If more have ended,
+/// only the newest are scanned; regular planning later finds the places that the older ones freed.
 const ENDED_SCANNED_MAX: u64 = 1_024;
 
 /// Maximum waiting referrals scanned per service and pass, in queue order.
@@ -21,8 +21,8 @@ const SCANNED_MAX: usize = 256;
 /// takes a few microseconds.
 const REFERRALS_CHECKED_MAX: usize = 1_024;
 
-/// The scan position in the queue of ended commitments. It is `None` before the first pass, which
-/// considers all referrals anyway.
+/// Scans the queue of ended commitments for freed places, and remembers how far it has read. The
+/// position is `None` before the first planning pass, which considers all referrals anyway.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct FreedPlaceScanner(Option<u64>);
 
@@ -60,8 +60,8 @@ impl FreedPlaceScanner {
     }
 }
 
-/// Returns the service where an ended commitment freed a place, if a referral is waiting for its
-/// class.
+/// Returns the service at which the ended commitment `id` freed a place, if a referral is waiting
+/// for that class of service.
 fn freed_service(view: &View, id: CommitmentId, now: Moment) -> Option<ServiceId> {
     let place: Place = view.commitment(id)?.place;
     let (service, record) = view.service_of(place)?;

@@ -12,9 +12,11 @@ use ledger::model::{Author, Moment, Place, ServiceId};
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral};
 use std::sync::Arc;
 
-/// Returns an offering that books `ward` for a new emergency referral, or else the free beds that
-/// [`plan_initial_offers`] would try. Like a direct booking, the choice does not wait for the
-/// queue. The decision records the usual ranking, which shows any nearer ward that was passed over.
+/// Returns an offering that books the staff's chosen `ward` for a new emergency referral. The free
+/// beds from [`plan_initial_offers`] follow as fallbacks, or replace `ward` if it is unsuitable.
+///
+/// Like a direct booking, the chosen ward is booked ahead of any queued referrals. The recorded
+/// decision still contains the normal ranking, so it shows any nearer ward that was not chosen.
 #[must_use]
 pub fn plan_preferred_ward(
     index: &ServiceIndex,

@@ -43,8 +43,9 @@ const fn rule(
     source: Source,
     description: Message,
 ) -> Rule {
-    // Only obstetric triage assigns red and yellow itself. Every other level is this table's
-    // interpretation of its source, and so is a reference value.
+    // The obstetric triage guideline is the only source that states levels, and only red and
+    // yellow. Every other level is this table's own interpretation, so it is marked as a reference
+    // value.
     let is_reference = !matches!((source, level), (Source::ObstetricTriage, Red | Yellow));
     Rule { level, group, condition, source, is_reference, description }
 }

@@ -35,7 +35,7 @@ pub struct DemandModel {
     pub beds: u64,
 }
 
-/// A facility at which demand arises.
+/// A facility at which patients request places.
 #[derive(Clone, Copy)]
 struct Origin {
     home: InstitutionCode,
@@ -44,7 +44,7 @@ struct Origin {
     beds: u32,
 }
 
-/// The parameters of one kind of demand on one day.
+/// The parameters for generating one day's admissions or visit requests.
 #[derive(Clone, Copy)]
 struct DemandKind<'a> {
     expected: u64,

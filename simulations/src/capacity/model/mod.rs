@@ -99,9 +99,8 @@ pub fn state_of_letters(letters: &str) -> Option<u8> {
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
 
-/// Replaces a facility's institution with the parent that includes it: IMSS, ISSSTE or
-/// IMSS-Bienestar, the three institutions that exchange patients. Returns `None` if the facility
-/// belongs to none of them.
+/// Assigns a facility to the parent of its institution: IMSS, ISSSTE or IMSS-Bienestar, the three
+/// institutions that exchange patients. Returns `None` if the facility belongs to none of them.
 fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
     let institution = parent_institution(facility.record.profile.institution.as_str())?;
     facility.record.profile.institution = institution;

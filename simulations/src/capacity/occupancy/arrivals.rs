@@ -38,7 +38,7 @@ pub struct Arrivals {
     hospitals: Vec<Series>,
 }
 
-/// The values derived from one hospital's percentages.
+/// One hospital's initial patients and daily arrivals, derived from its reported occupancy.
 struct Series {
     home: InstitutionCode,
     /// Number of beds occupied at the start.
@@ -118,8 +118,8 @@ impl Arrivals {
 /// `UNCENSORED_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
 /// discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
-    const SCALE: i64 = 1_000;
-    let taken = |percent: u8| i64::from(beds) * i64::from(percent) * SCALE / 100;
+    const FIXED_POINT_SCALE: i64 = 1_000;
+    let taken = |percent: u8| i64::from(beds) * i64::from(percent) * FIXED_POINT_SCALE / 100;
     let (mut carried, mut uncensored) = (0, Vec::<i64>::new());
     let mut arrivals = Vec::with_capacity(percent.len());
     for (day, today) in percent.iter().enumerate() {
@@ -141,9 +141,9 @@ fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
             (None, _) => 0,
         };
         carried += arrive;
-        let whole = carried.max(0) / SCALE;
+        let whole = carried.max(0) / FIXED_POINT_SCALE;
         arrivals.push(u32::try_from(whole).unwrap_or(0));
-        carried -= whole * SCALE;
+        carried -= whole * FIXED_POINT_SCALE;
     }
     arrivals
 }

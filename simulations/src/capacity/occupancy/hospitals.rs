@@ -109,7 +109,7 @@ fn to_position((latitude, longitude): (f64, f64)) -> Option<Position> {
 /// Picks a position in one of the state's main towns, weighted by population and seeded by the
 /// CLUES. Also returns the town's municipality, which determines the time zone.
 fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, u16)> {
-    const CENTIDEGREE: i32 = 10_000;
+    const CENTIDEGREE_E6: i32 = 10_000;
     let state = STATES.get(usize::from(reported.state).checked_sub(1)?)?;
     let digest = Sha256::digest(reported.clues.as_bytes());
     let stream = digest[..8].iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
@@ -117,8 +117,8 @@ fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, 
     let town =
         &state.towns[rng.weighted_index(state.towns.iter().map(|town| town.population_thousands))];
     let position = Position {
-        latitude_e6: town.north_centidegrees * CENTIDEGREE + rng.around_zero(TOWN_RADIUS),
-        longitude_e6: -town.west_centidegrees * CENTIDEGREE + rng.around_zero(TOWN_RADIUS),
+        latitude_e6: town.north_centidegrees * CENTIDEGREE_E6 + rng.around_zero(TOWN_RADIUS),
+        longitude_e6: -town.west_centidegrees * CENTIDEGREE_E6 + rng.around_zero(TOWN_RADIUS),
     };
     Some((position, u16::from(reported.state) * 1_000 + town.municipality))
 }

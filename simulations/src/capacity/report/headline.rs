@@ -3,7 +3,8 @@
 
 use crate::capacity::{Category, ExchangeMode, ModeResult};
 
-/// The exchange mode that the headline quotes.
+/// The consent rate whose results the report's headline quotes: 60 % of patients consent to care at
+/// another institution.
 const HEADLINE_MODE: ExchangeMode = ExchangeMode::Consent(600);
 
 /// Returns the headline: the gain from 60 % consent for non-emergency beds and visits, followed by

@@ -167,7 +167,7 @@ fn write_balance(
     }
 }
 
-/// Formats a cell.
+/// Formats a cell of the balance table, which is either a count or hidden for privacy.
 fn cell(value: Cell) -> String {
     match value {
         Cell::Count(count) => format_thousands(count),

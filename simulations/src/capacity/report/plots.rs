@@ -13,7 +13,7 @@ const HEIGHT: u32 = 480;
 const STATE_HEIGHT: u32 = 30;
 const FONT: &str = "sans-serif";
 const TEXT_COLOUR: RGBColor = RGBColor(40, 40, 40);
-const GRID: RGBColor = RGBColor(225, 225, 225);
+const GRID_COLOUR: RGBColor = RGBColor(225, 225, 225);
 
 type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
 
@@ -88,7 +88,7 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
             .axis_desc_style((FONT, 15, &TEXT_COLOUR))
             .label_style((FONT, 13, &TEXT_COLOUR))
             .light_line_style(WHITE)
-            .bold_line_style(GRID)
+            .bold_line_style(GRID_COLOUR)
             .draw()
             .map_err(plot_error_message)?;
         for result in results {
@@ -108,7 +108,7 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
             .configure_series_labels()
             .position(SeriesLabelPosition::UpperLeft)
             .background_style(WHITE.mix(0.85))
-            .border_style(GRID)
+            .border_style(GRID_COLOUR)
             .label_font((FONT, 14, &TEXT_COLOUR))
             .draw()
             .map_err(plot_error_message)
@@ -195,7 +195,7 @@ pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
             .axis_desc_style((FONT, 15, &TEXT_COLOUR))
             .label_style((FONT, 13, &TEXT_COLOUR))
             .light_line_style(WHITE)
-            .bold_line_style(GRID)
+            .bold_line_style(GRID_COLOUR)
             .draw()
             .map_err(plot_error_message)?;
         for result in results {
@@ -218,7 +218,7 @@ pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
             .configure_series_labels()
             .position(SeriesLabelPosition::LowerRight)
             .background_style(WHITE.mix(0.85))
-            .border_style(GRID)
+            .border_style(GRID_COLOUR)
             .label_font((FONT, 14, &TEXT_COLOUR))
             .draw()
             .map_err(plot_error_message)

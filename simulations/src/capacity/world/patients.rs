@@ -18,7 +18,7 @@ use ledger::{Command, Done, Operation, Outcome, ReferralEvent};
 use std::num::NonZeroU128;
 
 /// The principal (user number) of the staff member who witnesses the consents given at a counter.
-const WITNESS: u64 = 1;
+const WITNESS_PRINCIPAL: u64 = 1;
 
 /// Duration of a visit, in seconds.
 const VISIT_SECONDS: u64 = 1_800;
@@ -73,7 +73,7 @@ impl World<'_> {
                     until: Moment::MAX,
                 },
                 channel: Channel::Counter,
-                witness: Some(WITNESS),
+                witness: Some(WITNESS_PRINCIPAL),
                 evidence: AddedField(None),
             });
         let origin = patient.origin as usize;

@@ -32,7 +32,7 @@ pub enum SimEvent {
     Leave(ReferralId),
     /// A patient gives up waiting.
     GiveUp(ReferralId),
-    /// One of this service's initial patients is discharged.
+    /// A patient who has been in this ward since the start of the simulation is discharged.
     InitialPatientLeaves(ServiceId),
 }
 

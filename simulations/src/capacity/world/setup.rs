@@ -14,7 +14,8 @@ use ledger::{Command, Done, Ledger, Operation, Outcome};
 use router::{DispatchQueue, ServiceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The cluster's incarnation.
+/// The simulated cluster's incarnation: the number that distinguishes a cluster from one restored
+/// from its backup.
 const INCARNATION: u64 = 1;
 
 /// How long before the first day the setup happens, in seconds.

@@ -10,7 +10,7 @@ use ledger::operations::Report;
 pub struct Ward {
     /// Number of beds.
     pub beds: u32,
-    /// Number of beds occupied by initial patients.
+    /// Number of beds still occupied by patients who were there when the simulation started.
     pub initial_patients: u32,
     /// Whether it has stopped admitting patients.
     pub closed: bool,

@@ -9,7 +9,7 @@ use ledger::model::{AgendaId, Moment, Place, Role, ServiceId};
 use ledger::operations::{BlockSlots, Heartbeat, PublishAgenda};
 
 /// Interval between agenda publications, in days.
-const WEEK: u16 = 7;
+const WEEK_DAYS: u16 = 7;
 
 /// After a bed is freed, the dispatcher plans at the next multiple of this many seconds. That is
 /// soon enough, because patients wait for hours.
@@ -19,7 +19,7 @@ impl World<'_> {
     pub(super) fn start_day(&mut self, now: Moment, day: u32) {
         self.day = day;
         self.close_facilities(now, day);
-        if day.is_multiple_of(WEEK.into()) {
+        if day.is_multiple_of(WEEK_DAYS.into()) {
             self.publish_agendas(now);
         }
         self.todays_patients = self.scenario.demand.patients_of_day(day);
@@ -56,10 +56,10 @@ impl World<'_> {
         Some(Operation::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
     }
 
-    /// Publishes appointment slots: on the first day for the whole bookable period, and later for
-    /// one more week at its end.
+    /// Publishes appointment slots. The first day publishes the whole bookable period, and each
+    /// later call extends that period by one week.
     fn publish_agendas(&mut self, now: Moment) {
-        let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
+        let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK_DAYS) + WEEK_DAYS;
         let mut operations = Vec::new();
         let all = self.scenario.establishments.iter().zip(&self.services).enumerate();
         for (index, (establishment, services)) in all {
@@ -68,7 +68,7 @@ impl World<'_> {
             }
             let first = establishment.zone.to_local(now).date.plus_days(1);
             let (first, days) = match first.filter(|_| self.day > 0) {
-                Some(first) => (first.plus_days(ahead - WEEK), WEEK),
+                Some(first) => (first.plus_days(ahead - WEEK_DAYS), WEEK_DAYS),
                 None => (first, ahead),
             };
             for pattern in &establishment.patterns {

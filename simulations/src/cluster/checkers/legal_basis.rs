@@ -35,7 +35,7 @@ pub fn check(history: &History) -> Vec<String> {
     violations
 }
 
-/// The legal state of all people, rebuilt from the journal.
+/// Every person's affiliations, legal bases and commitments, rebuilt from the journal.
 #[derive(Default)]
 struct LegalState {
     affiliations: BTreeMap<PersonId, BTreeMap<InstitutionCode, Affiliation>>,

@@ -28,7 +28,7 @@ use std::fmt;
 pub enum Checker {
     /// The cluster bootstraps and loads the initial data.
     Founding,
-    /// A node restarts from whatever a fault left on disk.
+    /// Checks that a node can restart from whatever a fault left on its disk.
     Starts,
     /// No node diverges from the others or fails to apply an entry.
     Soundness,
@@ -38,7 +38,7 @@ pub enum Checker {
     Sameness,
     /// No place is granted beyond its capacity.
     Capacity,
-    /// A ward's reports never go backwards.
+    /// Checks that an older ward report never replaces a newer one.
     Reports,
     /// Every acknowledged write took effect, and no rejected one did.
     Acknowledged,

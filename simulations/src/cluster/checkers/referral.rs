@@ -168,7 +168,8 @@ impl ReferralTracker {
         other.map(|other| format!("{commitment:?} belongs to both {other:?} and {id:?}"))
     }
 
-    /// Checks the referrals that changed in this revision for leftover offers and commitments.
+    /// Checks that the referrals that changed in this revision have no open offers or live
+    /// commitments that should have ended.
     fn check_leftovers(&mut self) -> std::vec::IntoIter<String> {
         let mut violations = Vec::new();
         for id in std::mem::take(&mut self.changed) {

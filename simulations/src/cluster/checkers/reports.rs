@@ -1,8 +1,8 @@
 //! Checks that an older ward report never replaces a newer one.
 //!
-//! It does not check for *overcommitted* wards, because a correct ward may be overcommitted for a
-//! while: a bed that the ward counted as taken may have been released and granted again before its
-//! report arrived, which only its next report shows.
+//! It does not check whether a ward has more commitments than beds, because that can happen briefly
+//! even if the ward reports correctly. While a report is in transit, a bed that it counts as taken
+//! may be released and granted again. Only the ward's next report reflects that.
 
 use ledger::model::ServiceId;
 use ledger::{Event, EventKind};

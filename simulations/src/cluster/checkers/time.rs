@@ -1,5 +1,5 @@
-//! Checks that the log's time follows the majority of clocks, so that one clock that is an hour or
-//! a year ahead moves no deadline.
+//! Checks that log timestamps follow the majority of the nodes' clocks, so that a single clock that
+//! is an hour or a year ahead cannot make deadlines expire early.
 
 use crate::cluster::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_AHEAD_SECONDS, true_time};
 use crate::cluster::record::RecordedRequest;

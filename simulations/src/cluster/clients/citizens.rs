@@ -23,7 +23,8 @@ use rand_chacha::ChaCha8Rng;
 /// The consent to revoke is picked from this many of the newest consents.
 const RECENT_CONSENTS: u64 = 24;
 
-/// The callers that grant, revoke and answer consents and enter orders.
+/// The simulated clients that grant and revoke consents, answer consent requests and enter judicial
+/// orders.
 pub const CITIZENS: Callers =
     Callers { client: 2_000, name: "citizen", pause_millis_max: 160, generate };
 

@@ -22,11 +22,11 @@ use rand_chacha::ChaCha8Rng;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The clinic's staff.
+/// The simulated clients that act as the clinic's staff and send its scheduling operations.
 pub const CLINIC: Callers =
     Callers { client: 4_000, name: "clinic", pause_millis_max: 160, generate };
 
-const SLOTS: u64 = 8;
+const SLOTS_PER_WEEK: u64 = 8;
 const SLOT_SECONDS: u32 = 1_200;
 const WEEKS_MAX: u64 = 6;
 
@@ -102,7 +102,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
 
 /// Generates an operation that books a series of two random slots within the first `weeks` weeks.
 fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
-    let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| slot_start(week, slot)));
+    let all =
+        (0..weeks).flat_map(|week| (0..SLOTS_PER_WEEK).map(move |slot| slot_start(week, slot)));
     let starts = all.choose_multiple(rng, 2);
     let (person, best_effort) = (Some(random_person(rng)), rng.random());
     Operation::BookSeries(BookSeries {
@@ -130,11 +131,11 @@ fn random_sessions(
     let (mut slots, mut list) = (Vec::new(), Vec::new());
     for week in weeks {
         let sixths = *[0, 5, 6, 6, 6].choose(rng).expect("the array is not empty");
-        for slot in (0..SLOTS).filter(|_| rng.random_ratio(sixths, 6)) {
+        for slot in (0..SLOTS_PER_WEEK).filter(|_| rng.random_ratio(sixths, 6)) {
             let (start, end) = (slot_start(week, slot), slot_start(week, slot + 1));
             slots.push(PlannedSlot { start, end, capacity: SLOT_CAPACITY });
         }
-        let (from, until) = (slot_start(week, 0), slot_start(week, SLOTS));
+        let (from, until) = (slot_start(week, 0), slot_start(week, SLOTS_PER_WEEK));
         list.push(Session {
             from,
             until,

@@ -86,7 +86,7 @@ struct OwnedCommitment {
     fencing: Revision,
     stage: Stage,
     is_bed: bool,
-    /// The principal that requested it.
+    /// The principal (user number) under which the desk requested the commitment.
     principal: u64,
 }
 

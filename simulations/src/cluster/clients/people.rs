@@ -18,9 +18,9 @@ use std::num::NonZeroU128;
 
 /// Number of people.
 pub const PEOPLE: u32 = 24;
-/// Each policy version has a start time of its version number times this many microseconds into the
-/// run. In every third version, consent is a valid legal basis only from that time, which may fall
-/// before or after the version is installed.
+/// Spacing of the policy versions' start times: version `n` starts `n` times this many microseconds
+/// into the run. In every third version, consent is a valid legal basis only from that start time,
+/// which may fall before or after the version is installed.
 const POLICY_STEP_MICROS: u64 = 3_000_000;
 
 /// Returns one of the two institutions, by the parity of `number`. Even-numbered people and

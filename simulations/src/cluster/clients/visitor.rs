@@ -14,7 +14,7 @@ use replica::{Instant, ProposeError, Replica};
 use std::time::Duration;
 
 /// The client number under which visitors' requests appear in the recorded history.
-const CLIENT: u32 = 1_000;
+const VISITOR_CLIENT_NUMBER: u32 = 1_000;
 /// Timeouts of a request. The long one outlasts an election, so that a follower could wrongly
 /// forward the request again, to the new leader.
 const REQUEST_TIMEOUTS: [Duration; 2] = [Duration::from_millis(800), Duration::from_secs(3)];
@@ -44,7 +44,8 @@ pub struct Visitor {
 impl Visitor {
     /// Creates a generator that has sent no request yet.
     pub fn new(context: ClientContext, mut rng: ChaCha8Rng) -> Self {
-        let last_principal = u64::from(CLIENT) << 48 | u64::from(rng.random::<u16>()) << 24;
+        let last_principal =
+            u64::from(VISITOR_CLIENT_NUMBER) << 48 | u64::from(rng.random::<u16>()) << 24;
         Self { context, rng, last_principal }
     }
 
@@ -56,8 +57,12 @@ impl Visitor {
         let operation = Operation::Hold(random_hold(&mut self.rng));
         let ClientContext { recorder, trace, mesh, .. } = &self.context;
         let author = Author { principal: visitor, role: Role::Citizen };
-        let number =
-            recorder.record_request(CLIENT, visitor, operation.clone(), trace.elapsed_micros());
+        let number = recorder.record_request(
+            VISITOR_CLIENT_NUMBER,
+            visitor,
+            operation.clone(),
+            trace.elapsed_micros(),
+        );
         let command =
             Command { author: Some(author), ..Command::without_request_id(operation.clone()) };
         let response = replica.propose(vec![command], Instant::now() + timeout).await;

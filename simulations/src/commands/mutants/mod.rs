@@ -72,7 +72,8 @@ const REPEAT_COMMAND: &str = "repeat: cargo run -p simulations -- mutants";
 /// Maximum width of a shown violation: enough to identify the invariant.
 const COLUMNS_MAX: usize = 160;
 
-/// Prints a line for each mutant. Exits with 1 if one was not caught within its seeds.
+/// Runs the selected mutants and prints a line for each. Exits with 1 if a mutant was not caught
+/// within its seed limit.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { names, only, every, turn, bounds } = arguments;
     let wanted = |name: &str| names.is_empty() || names.iter().any(|named| named == name);

@@ -22,7 +22,7 @@ use std::time::{Duration, Instant};
 const OPTIMIZED_CRATES: [&str; 3] = ["ledger", "replica", "store"];
 /// Number of seeds in the control run, which has no mutant and shows that the checkers pass on
 /// correct code. A few suffice, because other commands run many more seeds without a mutant.
-const CONTROL_SEEDS: &str = "60";
+const CONTROL_RUN_SEED_COUNT: &str = "60";
 /// Timeout for one mutant. Beyond it, a run is considered hung.
 const MUTANT_TIMEOUT: Duration = Duration::from_secs(600);
 /// Interval for polling the child processes.
@@ -114,8 +114,8 @@ impl MutantBuild {
     /// # Errors
     /// Returns the output if a run fails.
     fn run_control(&self) -> Result<String, String> {
-        let run = self.start(None, &["run", "--seeds", CONTROL_SEEDS])?;
-        let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL_SEEDS];
+        let run = self.start(None, &["run", "--seeds", CONTROL_RUN_SEED_COUNT])?;
+        let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL_RUN_SEED_COUNT];
         let mut summaries = Vec::new();
         for child in [run, self.start(None, &model)?] {
             let output = child.wait_with_output().map_err(|error| error.to_string())?;

@@ -21,9 +21,9 @@ pub struct SourceMutant {
     /// The first seed to run. Normally 1. If few seeds expose the mutant, its file names a seed
     /// that is known to expose it.
     pub first_seed: u64,
-    /// Number of seeds, starting at `from`, within which it must be caught.
+    /// Number of seeds, starting at `first_seed`, within which the mutant must be caught.
     pub seed_limit: u64,
-    /// The replacements.
+    /// The text replacements that inject the bug.
     pub edits: Vec<Edit>,
 }
 

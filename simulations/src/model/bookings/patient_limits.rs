@@ -14,7 +14,7 @@ impl Model {
         place: Place,
         together: &[Place],
     ) -> Result<(), Rejection> {
-        let Some(class) = self.class_of(place) else { return Ok(()) };
+        let Some(class) = self.place_class(place) else { return Ok(()) };
         if self.has_mutant(ModelMutant::SecondHoldAllowed) {
             return Ok(());
         }
@@ -24,11 +24,11 @@ impl Model {
                 && hold.extras.referral.is_none()
                 && hold.deadline > self.moment
                 && hold.person.map(resolve) == Some(resolve(person))
-                && self.class_of(hold.place) == Some(class)
+                && self.place_class(hold.place) == Some(class)
         });
         let oldest: Option<CommitmentId> = held.map(|(id, _)| *id).min();
         let mut beds = together.iter().filter(|place| matches!(place, Place::Bed(_)));
-        if oldest.is_some() || beds.any(|bed| self.class_of(*bed) == Some(class)) {
+        if oldest.is_some() || beds.any(|bed| self.place_class(*bed) == Some(class)) {
             return Err(Rejection::HoldsAnother { hold: oldest });
         }
         Ok(())
@@ -109,7 +109,7 @@ impl Model {
 
     pub(crate) fn conflicts(&self, one: Place, other: Place) -> bool {
         match (one, other) {
-            (Place::Bed(_), Place::Bed(_)) => self.class_of(one) == self.class_of(other),
+            (Place::Bed(_), Place::Bed(_)) => self.place_class(one) == self.place_class(other),
             (Place::Slot(one), Place::Slot(other)) => {
                 let hours = |slot: ledger::model::SlotId| {
                     let shape = self.agendas[&slot.agenda].shape;
@@ -123,7 +123,7 @@ impl Model {
         }
     }
 
-    fn class_of(&self, place: Place) -> Option<ServiceClass> {
+    fn place_class(&self, place: Place) -> Option<ServiceClass> {
         if let Place::Slot(slot) = place
             && !self.agendas.get(&slot.agenda)?.has_slot(slot.index)
         {

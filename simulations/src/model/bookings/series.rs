@@ -1,4 +1,5 @@
-//! Changing the rest of a series, and the links between moved bookings.
+//! Changes the remaining visits of a series, and links a transferred booking to the one that
+//! replaces it.
 
 use crate::model::Model;
 use ledger::model::{Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};

@@ -15,7 +15,8 @@ use ledger::{Done, Limit, Rejection};
 use std::collections::BTreeSet;
 
 impl Model {
-    /// Validates a scope.
+    /// Checks that the scope (purposes, institutions and period) of a consent or judicial order is
+    /// valid.
     pub(crate) fn validate_scope(&self, scope: &Scope) -> Result<(), Rejection> {
         let limit = if scope.purposes.0 == 0 || scope.purposes.0 >= 32 {
             Limit::Purposes

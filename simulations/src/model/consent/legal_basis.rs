@@ -10,14 +10,14 @@ use ledger::model::{
 };
 use ledger::{Limit, Rejection};
 
-/// A request to perform an action for a patient.
+/// An institution's request to act for a patient, which is checked for a legal basis.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct AccessRequest {
     /// The institution that would act.
     pub institution: InstitutionCode,
-    /// The purpose.
+    /// The purpose of the action, which a consent or judicial order must cover.
     pub purpose: Purpose,
-    /// The action.
+    /// What the institution would do, such as hold a place or receive the patient.
     pub action: Action,
     /// The start of the visit.
     pub starts_at: Moment,
@@ -278,7 +278,8 @@ impl Model {
         )
     }
 
-    /// Returns the legal basis for a commitment's next action, given its `current_basis` basis.
+    /// Returns the legal basis for a commitment's next action, assuming that the commitment now
+    /// depends on `current_basis`.
     pub(crate) fn recheck_basis_from(
         &self,
         id: CommitmentId,

@@ -26,14 +26,14 @@ impl Model {
         days.ok_or(Rejection::DetailsDisabled)
     }
 
-    fn fields_of(&self, person: PersonId) -> Fields {
+    fn stored_fields(&self, person: PersonId) -> Fields {
         let fields = self.details.get(&person).into_iter().flat_map(|details| &details.fields);
         fields.map(|detail| (detail.field, detail.value.clone())).collect()
     }
 
     fn store_fields(&mut self, person: PersonId, fields: Fields) {
         let phone = DetailField::Phone;
-        let is_same_phone = self.fields_of(person).get(&phone) == fields.get(&phone);
+        let is_same_phone = self.stored_fields(person).get(&phone) == fields.get(&phone);
         let former = self.details.remove(&person);
         let phone_verified = is_same_phone && former.is_some_and(|former| former.phone_verified);
         let fields: Vec<_> =
@@ -48,7 +48,7 @@ impl Model {
         self.check_role(STAFF_AND_PATIENTS)?;
         self.details_days()?;
         let person = self.resolve_person(operation.person)?;
-        let before = self.fields_of(person);
+        let before = self.stored_fields(person);
         let mut after = before.clone();
         after.retain(|field, _| !operation.clear.contains(field));
         after.extend(operation.set.iter().map(|detail| (detail.field, detail.value.clone())));
@@ -64,7 +64,8 @@ impl Model {
         self.check_role(STAFF_AND_PATIENTS)?;
         self.details_days()?;
         let person = self.resolve_person(operation.person)?;
-        let is_current = self.fields_of(person).get(&DetailField::Phone) == Some(&operation.phone);
+        let is_current =
+            self.stored_fields(person).get(&DetailField::Phone) == Some(&operation.phone);
         let details = self.details.get_mut(&person).filter(|_| is_current);
         let details = details.ok_or(Rejection::PhoneChanged)?;
         (details.phone_verified, details.last_used) = (true, self.moment);
@@ -114,7 +115,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Restarts the retention period when one of the person's activities ends.
+    /// Restarts the retention period of a person's stored details, by marking them as used now.
     pub(crate) fn touch_details(&mut self, person: Option<PersonId>) {
         if let Some(details) = person.and_then(|person| self.details.get_mut(&person)) {
             details.last_used = self.moment;
@@ -122,9 +123,9 @@ impl Model {
     }
 
     pub(super) fn merge_details(&mut self, from: PersonId, into: PersonId) {
-        let mut fields = self.fields_of(from);
+        let mut fields = self.stored_fields(from);
         if self.details.remove(&from).is_some() {
-            fields.extend(self.fields_of(into));
+            fields.extend(self.stored_fields(into));
             self.store_fields(into, fields);
         }
     }

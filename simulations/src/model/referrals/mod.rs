@@ -60,7 +60,7 @@ impl Model {
         self.change_commitment(commitment, |commitment| commitment.extras.referral = id);
     }
 
-    /// Builds the result of a referral operation.
+    /// Builds the successful outcome that an operation on referral `id` returns.
     pub(super) fn referral_result(&self, id: ReferralId) -> Done {
         let Referral { stage, round, commitment, .. } = self.referrals[&id];
         Done::Referral { referral: id, stage, round, commitment }

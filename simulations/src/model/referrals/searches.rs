@@ -30,9 +30,8 @@ impl Model {
         Ok(self.referral_result(operation.referral))
     }
 
-    /// Makes offers for the candidate places that were sent along with a referral request or triage
-    /// (`advice`). The offers are made without an author. If the candidates are no longer valid,
-    /// nothing happens.
+    /// Makes offers for `advice`, the candidate places that came with a referral request or triage
+    /// operation. The offers have no author. Does nothing if the candidates are no longer valid.
     pub(crate) fn apply_initial_offering(&mut self, id: ReferralId, advice: &InitialOffering) {
         let Some(advice) = &advice.0 else { return };
         if self.offering_limit_exceeded(advice).is_none()

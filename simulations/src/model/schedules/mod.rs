@@ -1,4 +1,5 @@
-//! Schedules: fits a service's slots to its schedule by comparing every slot with every other.
+//! Models schedules: updates a service's slots to match its schedule, by brute-force comparison of
+//! all pairs of slots.
 
 pub(crate) mod agendas;
 pub(crate) mod appointments;

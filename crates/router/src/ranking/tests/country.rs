@@ -18,7 +18,7 @@ pub const DAYS: u16 = 14;
 
 /// The wards report at times spread over this many minutes, so that by the end the earliest reports
 /// are too old for those wards to be offered.
-const MINUTES: u64 = 150;
+const REPORT_SPREAD_MINUTES: u64 = 150;
 
 /// The number of insured people. Each gets a random consent, or none.
 const PEOPLE: u8 = 120;
@@ -53,12 +53,12 @@ impl Country {
             country.institutions.push(code);
         }
         for (establishment, number) in synthetic.establishments().zip(0..) {
-            let minutes = MINUTES * number / u64::from(facilities);
+            let minutes = REPORT_SPREAD_MINUTES * number / u64::from(facilities);
             let now = START.plus_seconds(minutes * MINUTE);
             country.world.now = country.world.now.max(now);
             country.register_facility(establishment.record, &establishment.patterns);
         }
-        country.world.now = START.plus_seconds(MINUTES * MINUTE);
+        country.world.now = START.plus_seconds(REPORT_SPREAD_MINUTES * MINUTE);
         country.people =
             (1..=PEOPLE).filter_map(NonZeroU8::new).map(|n| country.person(n)).collect();
         country

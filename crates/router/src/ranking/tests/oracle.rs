@@ -41,14 +41,14 @@ pub fn exhaustive_scan(world: &World, atlas: &ServiceIndex, query: &Query) -> Ve
     found.sort_by_key(|found| (found.cost.total(), found.service));
     found.truncate(query.limit);
     for found in &mut found {
-        found.free_places = free(world, need.kind, found);
+        found.free_places = count_free_places(world, need.kind, found);
     }
     found
 }
 
 /// Returns the free places at a candidate's service: the ward's beds, or the places of all slots in
 /// the window.
-fn free(world: &World, need: NeedKind, candidate: &Candidate) -> u32 {
+fn count_free_places(world: &World, need: NeedKind, candidate: &Candidate) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = need else { return candidate.free_places };
     let service = world.ledger.service(candidate.service).expect("the candidate's service exists");
     let agendas = service.agendas.iter().filter_map(|id| world.ledger.agenda(*id));

@@ -199,7 +199,7 @@ impl World {
         self.apply_ok(Operation::PutPolicy(PutPolicy { replaces, policy }));
     }
 
-    /// Registers a person insured by IMB.
+    /// Registers a person insured by the institution `IMB` (IMSS-Bienestar).
     pub fn person(&mut self) -> PersonId {
         self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("valid institution code"))
     }

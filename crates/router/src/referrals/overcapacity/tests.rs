@@ -49,7 +49,7 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
         assert_eq!(first.is_some() && first == free, !over_capacity && expected.0 > 0);
         assert_eq!(world.ledger.find_violation(), None);
     }
-    // 15 km take half an hour; 100 km take hours.
+    // Travelling to a free bed 15 km away takes half an hour; 100 km takes hours.
     check(Triage::Red, 3_600, 15, (1, false));
     check(Triage::Orange, 3_600, 100, (1, true));
     check(Triage::Red, 3_600, 0, (1, true));

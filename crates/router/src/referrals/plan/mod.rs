@@ -57,7 +57,7 @@ pub fn plan_initial_offers(
 /// inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecomputedCandidate {
-    /// The recorded row.
+    /// The candidate as the decision recorded it.
     pub row: RankedCandidate,
     /// The components of the recomputed cost.
     pub cost: Cost,
@@ -81,7 +81,7 @@ pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandi
     Some(rows)
 }
 
-/// Returns whether a decision's rows are sorted by cost.
+/// Returns whether the candidates recorded in a routing decision are sorted by cost.
 #[must_use]
 pub fn is_ordered(decision: &Decision) -> bool {
     decision.rows.is_sorted_by_key(|row| (row.cost, row.service))

@@ -9,8 +9,8 @@ use ledger::operations::{AnswerOffer, OfferReply};
 const HOUR: u32 = 3_600;
 const QUARTER_HOUR: u64 = 900;
 
-/// One hour of travel at every triage level. The radius doubles every 15 minutes, or immediately
-/// for blue.
+/// A search radius that starts at one hour of travel for every triage level. It doubles every 15
+/// minutes, or without a wait for blue (the least urgent level).
 const SEARCH_RADIUS: SearchRadius = SearchRadius {
     radius: ByTriage([HOUR; 5]),
     widen_after: ByTriage([900, 900, 900, 900, 0]),
