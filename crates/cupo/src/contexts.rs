@@ -84,7 +84,7 @@ impl Contexts {
     ///
     /// # Errors
     /// Fails if the file is unreadable, corrupt, or readable by other users.
-    pub fn parse_saved_value() -> Result<Self, LocalError> {
+    pub fn load() -> Result<Self, LocalError> {
         match contexts_file_path() {
             Some(file) => Self::read_from(&file),
             None => Ok(Self::default()),

@@ -147,9 +147,7 @@ impl Context {
     /// Fails if the server list is invalid or the named context does not exist.
     pub fn new(common: &GlobalOptions) -> Result<Self, CommandError> {
         let name = common.context.as_deref();
-        let saved = Contexts::parse_saved_value()?
-            .get(name)?
-            .with_fresh_token(name, tables::now().seconds());
+        let saved = Contexts::load()?.get(name)?.with_fresh_token(name, tables::now().seconds());
         let saved_cluster = saved.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
         let cluster = common.cluster.as_deref().unwrap_or(saved_cluster);
         let request_id = common.request_id.unwrap_or_else(Uuid::now_v7);

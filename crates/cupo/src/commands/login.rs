@@ -156,7 +156,7 @@ fn choose_provider(
         let (client, scope, resource) = (client.clone(), scope.clone(), resource.clone());
         return Ok(ProviderSession { issuer, client, scope, resource, refresh: None });
     }
-    let contexts = Contexts::parse_saved_value()?;
+    let contexts = Contexts::load()?;
     let previous =
         contexts.all.get(contexts.name(requested_name)).and_then(|saved| saved.provider.clone());
     previous
@@ -214,7 +214,7 @@ pub fn run_context_command(
 ) -> Result<Exit, CommandError> {
     match command {
         ContextCommand::List => {
-            let Contexts { current, all } = Contexts::parse_saved_value()?;
+            let Contexts { current, all } = Contexts::load()?;
             let rows = all.iter().map(|(name, saved)| context(name, *name == current, saved));
             let rows: Vec<_> = rows.collect();
             printer(common).print_table(&CONTEXT, &rows)?;
@@ -224,7 +224,7 @@ pub fn run_context_command(
             Ok(Exit::Success)
         }
         ContextCommand::Show { name } => {
-            let contexts = Contexts::parse_saved_value()?;
+            let contexts = Contexts::load()?;
             let requested_name = name.as_deref().or(common.context.as_deref());
             let (name, saved) = (contexts.name(requested_name), contexts.get(requested_name)?);
             show(common, name, name == contexts.current, &saved)

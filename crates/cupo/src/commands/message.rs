@@ -75,7 +75,7 @@ impl LinkArg {
 }
 
 sheet! {
-    /// The latest message about a booking.
+    /// A table row for the latest message to a patient about a booking, with its delivery status.
     DELIVERY delivery(delivery: &v1::Delivery, zone: &str) {
         "name" t!("message-column-booking") => Cell::text(&delivery.name);
         "kind" t!("message-column-kind") => labels::message_kind(delivery.kind);
@@ -86,7 +86,7 @@ sheet! {
 }
 
 sheet! {
-    /// Where a one-time code was sent.
+    /// A table row for the phone to which a one-time code was sent.
     SENT_CODE sent_code(sent: &v1::SendCodeResponse) {
         "last_digits" t!("message-column-last-digits") => Cell::text(&sent.last_digits);
         "expire_time" t!("message-column-expires") =>

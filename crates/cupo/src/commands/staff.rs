@@ -67,7 +67,8 @@ sheet! {
 }
 
 impl Member {
-    /// Returns the resource name; `None` if it defaults to a caller who has no login.
+    /// Returns the resource name of the selected login or practitioner, or else of the caller's
+    /// login. Returns `None` if nothing is selected and the caller has no login.
     async fn resolve(&self, context: &Context) -> Result<Option<String>, ClientError> {
         if let Some((clues, number)) = self.facility.zip(self.practitioner) {
             return Ok(Some(format!("facilities/{clues}/practitioners/{number}")));

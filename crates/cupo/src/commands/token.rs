@@ -173,7 +173,7 @@ fn show(common: &GlobalOptions, token: Option<&Path>) -> Result<(), CommandError
             claims.ok_or_else(|| login::no_token_error(file))?
         }
         None => {
-            let saved = Contexts::parse_saved_value()?.get(common.context.as_deref())?.token;
+            let saved = Contexts::load()?.get(common.context.as_deref())?.token;
             let claims = saved.and_then(|token| UnverifiedClaims::read(token.reveal()));
             claims.ok_or(LocalError::NoIdentityProvider)?
         }

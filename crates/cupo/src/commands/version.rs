@@ -8,7 +8,8 @@ use ledger::model::FeatureLevel;
 use output::{Cell, Printer, sheet};
 use std::io;
 
-/// The commit that `build.rs` found; none if the sources are not in a git checkout.
+/// The git commit that this binary was built from, set by `build.rs`; `None` if the sources were
+/// not in a git checkout.
 const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
 
 sheet! {

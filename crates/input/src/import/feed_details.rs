@@ -9,7 +9,7 @@ use ledger::model::DetailField;
 use wire::convert::details::{canonical, field_name, set_text};
 use wire::v1::{PersonDetails, Sex};
 
-/// Returns the valid details of a line, if it has any. Warnings never repeat a value.
+/// Returns the valid personal details in a row, if it has any. Warnings never quote a cell's value.
 pub(super) fn parse_details(
     row: &Row<'_>,
     mut warn: impl FnMut(Texts<String>),
@@ -58,8 +58,8 @@ fn cell_text(row: &Row<'_>, field: DetailField) -> Option<String> {
     })
 }
 
-/// Parses a date as YYYY-MM-DD or DD/MM/YYYY. If the line has a CURP, the two must agree, which
-/// also catches a date with the month first.
+/// Parses a birth date as YYYY-MM-DD or DD/MM/YYYY. If the row has a CURP, the date must match the
+/// birth date in the CURP, which also catches a date written month first.
 fn birth_date(text: &str, curp: &str) -> Option<Day> {
     let text = text.split([' ', 'T']).next()?;
     let parts: Vec<String> = text.rsplit('/').map(|part| format!("{part:0>2}")).collect();
@@ -71,7 +71,8 @@ fn birth_date(text: &str, curp: &str) -> Option<Day> {
     (is_plausible && agrees).then_some(day)
 }
 
-/// Parses a sex. `M` can stand for *mujer* or *masculino*, so the CURP decides.
+/// Parses a person's sex. `M` can mean *mujer* (woman) or *masculino* (male), so it is resolved
+/// with the sex letter in the person's CURP.
 fn sex(text: &str, curp: &str) -> Option<Sex> {
     const CURP_SEX_INDEX: usize = 10;
     match (text.to_uppercase().as_str(), curp.as_bytes().get(CURP_SEX_INDEX)) {

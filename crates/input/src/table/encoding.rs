@@ -22,7 +22,7 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     }
     match std::str::from_utf8(bare) {
         Ok(valid_text) => Cow::Borrowed(valid_text),
-        Err(_) if has_utf8(bare) => String::from_utf8_lossy(bare),
+        Err(_) if has_utf8_accents(bare) => String::from_utf8_lossy(bare),
         Err(_) => Cow::Owned(decode_code_page(bare)),
     }
 }
@@ -54,7 +54,7 @@ fn detect_without_bom(bytes: &[u8]) -> &'static Encoding {
 
 /// Returns whether the bytes contain an accented letter or symbol encoded in UTF-8. Such byte
 /// sequences do not occur in text that uses a single-byte code page.
-fn has_utf8(bytes: &[u8]) -> bool {
+fn has_utf8_accents(bytes: &[u8]) -> bool {
     let is_sign = |sign| matches!(sign, '\u{a0}'..='\u{ff}' | '\u{2010}'..='\u{2026}');
     bytes.utf8_chunks().any(|chunk| chunk.valid().chars().any(is_sign))
 }

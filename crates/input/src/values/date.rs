@@ -166,7 +166,7 @@ fn parse_both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2
         let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
         let is_year = year.len() == 4;
         let year = number(year).filter(|_| is_year)?;
-        LocalDate::new(i32::try_from(year).ok()?, month_of(month)?, number(day)?).ok()
+        LocalDate::new(i32::try_from(year).ok()?, parse_month(month)?, number(day)?).ok()
     };
     let is_number = |part: &str| part.parse::<u16>().is_ok();
     if first.len() == 4 && is_number(first) {
@@ -182,7 +182,7 @@ fn parse_both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2
 }
 
 /// Parses a month from its number, its name, or at least the first three letters of its name.
-fn month_of(word: &str) -> Option<u32> {
+fn parse_month(word: &str) -> Option<u32> {
     if let Ok(number) = word.parse::<u8>() {
         return Some(number.into());
     }

@@ -94,7 +94,7 @@ sheet! {
 }
 
 sheet! {
-    /// The totals of a login's accesses.
+    /// A table row with the totals of one staff login's accesses to personal data.
     TOTALS totals(row: &v1::ViewerSummary) {
         "people" t!("staff-column-people") => Cell::Count(row.people.into());
         "accesses" t!("staff-column-accesses") => Cell::Count(row.accesses.into());
@@ -116,7 +116,7 @@ sheet! {
 }
 
 sheet! {
-    /// Who made an access, and about whom.
+    /// The columns for the staff member who accessed the data, and the person whose data it was.
     PARTIES parties(event: &v1::Event, display_name: &str) {
         "display_name" t!("staff-column-display-name") => Cell::text(display_name);
         "person" t!("column-event-person") => bookings::person(person_of(event));
@@ -148,7 +148,7 @@ sheet! {
     }
 }
 
-/// Returns the table of a summary.
+/// Returns the rows of an access summary, one per staff login.
 #[must_use]
 pub fn summary_rows(response: &v1::GetAccessSummaryResponse) -> Rows {
     SUMMARY.with_rows(response.viewers.iter().map(summary))

@@ -289,7 +289,7 @@ enum_labels! {
         Paper: "paper", t!("word-channel-paper");
     }
 
-    /// Returns the label of what a message to a patient is about.
+    /// Returns the label of a patient message's kind, such as a reminder.
     message_kind(v1::MessageKind) {
         Unspecified: "none", t!("message-kind-none");
         Confirmation: "confirmation", t!("message-kind-confirmation");
@@ -299,7 +299,7 @@ enum_labels! {
         Cancellation: "cancellation", t!("message-kind-cancellation");
     }
 
-    /// Returns the label of how far a message to a patient got.
+    /// Returns the label of a patient message's delivery status.
     delivery_status(v1::DeliveryStatus) {
         Unspecified: "none", t!("message-kind-none");
         Pending: "pending", t!("message-status-pending");

@@ -32,7 +32,8 @@ sheet! {
 }
 
 sheet! {
-    /// The columns of a region's warnings, and its distance.
+    /// The columns of a region's warnings and occupancy forecast, and its distance from the search
+    /// position.
     WARNINGS warnings(region: &v1::RegionOccupancy) {
         let outlook = region.outlook.unwrap_or_default();
         "late_wards" t!("occupancy-column-late") => Cell::Count(region.late_wards.into());

@@ -1,4 +1,4 @@
-//! The form that filters reports of accesses, and the period that a report covers.
+//! The filter form of the reports on access to personal data, and the display of a report's period.
 
 use crate::components::{events, forms};
 use crate::request::context::RequestContext;
@@ -12,9 +12,9 @@ use output::Cell;
 use output::tables::accesses;
 use wire::v1::{self, Role};
 
-/// The fields that all reports have.
+/// The filter fields that all reports have.
 pub const SCOPE_FIELDS: &[&str] = &["first", "last_day", "role", "facility"];
-/// The fields of a summary or list.
+/// The filter fields of the access summary and the access list.
 pub const FIELDS: &[&str] = &["first", "last_day", "role", "facility", "basis", "kind", "author"];
 
 /// Reads the filter from the request.
@@ -35,7 +35,8 @@ pub fn read(context: &RequestContext<'_>) -> Result<Option<v1::AccessFilter>, Pa
     }))
 }
 
-/// Renders the form with these of its fields. Dates that were left empty show those of `coverage`.
+/// Renders the filter form with only the fields in `names`. The date fields show the period in
+/// `coverage`, if it is given.
 pub fn form(
     context: &RequestContext<'_>,
     names: &[&str],

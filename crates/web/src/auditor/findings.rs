@@ -87,7 +87,7 @@ async fn worklist(
     Ok((found.coverage, content))
 }
 
-/// Renders a finding in two lines.
+/// Renders a two-line preview of a finding of unusual access: the rule and the staff login.
 pub fn preview(context: &RequestContext<'_>, finding: &v1::Finding) -> Markup {
     let viewer = finding.viewer.clone().unwrap_or_default();
     html! { p {

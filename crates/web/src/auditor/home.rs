@@ -19,7 +19,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, None).await
 }
 
-/// Renders the page. With an error, it leaves out the overview, whose scans a typo does not merit.
+/// Renders the page. If the search failed with `error`, the overview is left out, so that a typo
+/// does not cause its journal scans.
 pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let demo_person = card::demo_person(context).await;
     let (label, hint) = (

@@ -1,4 +1,5 @@
-//! The summary by viewer and the list of accesses, as pages and as CSV files.
+//! The reports on access to personal data, as pages and as CSV files: a summary per staff login,
+//! and a list of single accesses.
 
 use super::{filter, view};
 use crate::components::{forms, layout, occupancy};
@@ -17,7 +18,8 @@ use wire::v1;
 /// A report's period and content.
 pub type Report = (Option<v1::AccessCoverage>, Markup);
 
-/// Renders a report under its filter form. If the report failed, the form stays, to correct it.
+/// Renders a report below its filter form. If the report failed, the form is still shown, so that
+/// the user can correct the filter.
 pub fn page(
     context: &RequestContext<'_>,
     title: &str,
@@ -88,7 +90,7 @@ pub fn totals(context: &RequestContext<'_>, summary: &v1::GetAccessSummaryRespon
     } } }
 }
 
-/// Renders the first `limit` viewers of a summary.
+/// Renders a table of the first `limit` staff logins in an access summary.
 pub async fn viewer_table(
     context: &RequestContext<'_>,
     summary: &v1::GetAccessSummaryResponse,

@@ -34,7 +34,7 @@ pub fn page(context: &RequestContext<'_>, title: &str, body: &Markup) -> PageRes
     Ok(context.render_layout(title, &Layout { header, ..Layout::default() }, body))
 }
 
-/// Returns a part of a page, or an alert that says why it is missing.
+/// Returns the rendered `part` of a page or, if it failed, an alert with the error.
 pub fn or_alert(context: &RequestContext<'_>, part: Result<Markup, PageError>) -> Markup {
     part.unwrap_or_else(|failure| forms::alert(&failure.message(context)))
 }
@@ -64,12 +64,13 @@ pub fn author_link(
     )
 }
 
-/// Renders a viewer, with a link to `url`.
+/// Renders a staff login that accessed personal data, as a link to `url`.
 pub fn viewer_link(context: &RequestContext<'_>, viewer: &v1::Viewer, url: &str) -> Markup {
     events::staff_label(context, viewer.login.unwrap_or_default(), &viewer.display_name, url)
 }
 
-/// Renders events, with a link to the page with the fields `older`.
+/// Renders a table of events. If `older` is given, adds a link to older events with those query
+/// fields.
 pub async fn event_table(
     context: &RequestContext<'_>,
     entries: &[v1::Event],

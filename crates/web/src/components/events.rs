@@ -107,7 +107,8 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     }
 }
 
-/// Adds whose name changed, and the new name or the auditor's note.
+/// Appends to `summary` the login that was renamed, if any, and its new display name or the
+/// auditor's note.
 fn describe_cluster_change(summary: String, change: &v1::ClusterChange) -> String {
     match (change.name.strip_prefix("staff/"), change.text.as_str()) {
         (None, "") => summary,

@@ -174,7 +174,7 @@ pub fn time_label(
     }
 }
 
-/// Renders the alert that the chosen time was taken, if it was.
+/// Renders an alert if someone else has taken the slot that the user chose.
 pub fn taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
     html! {
         @if context.fields.has("taken") {

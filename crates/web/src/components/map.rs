@@ -7,8 +7,8 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The states that are too small for a label, and the point at sea where each one's label begins.
-/// In the west it ends there.
+/// The states that are too small to hold a label, each with the point over the sea where its label
+/// is drawn instead. A label east of its state starts at that point; one west of it ends there.
 const CALLOUTS: [(&str, [u32; 2]); 10] = [
     ("AS", [300, 450]),
     ("CM", [350, 550]),
@@ -27,8 +27,9 @@ pub fn percent_text(percent: Option<u32>) -> String {
     percent.map_or_else(|| "–".to_owned(), |percent| format!("{percent}\u{a0}%"))
 }
 
-/// Renders the map, and its figures as text for screen readers. `link` may give each state's page.
-/// Those links are only for the pointer, so the page must also list the states.
+/// Renders the map, and its figures as text for screen readers. `link` returns the URL of a state's
+/// page, if it has one. The map's links work only with a mouse or touch, so the page must also list
+/// the states.
 pub fn render(
     context: &RequestContext<'_>,
     states: &[v1::RegionOccupancy],

@@ -12,12 +12,13 @@ pub fn percent(part: u32, total: u32) -> Option<u32> {
     u32::try_from((part * 100 + total / 2).checked_div(total)?).ok()
 }
 
-/// Returns the class that colours an occupancy, from `o1` to `o5`.
+/// Returns the CSS class for the colour of an occupancy percentage, from `o1` (lowest) to `o5`.
 pub fn colour_class(percent: u32) -> &'static str {
     ["o1", "o2", "o3", "o4", "o5"][STEPS.iter().filter(|step| percent >= **step).count()]
 }
 
-/// Renders a bar. It is hidden from screen readers, so put the figure beside it.
+/// Renders an occupancy bar. Screen readers skip it, so the caller must show the percentage beside
+/// it.
 pub fn bar(percent: u32) -> Markup {
     html! {
         svg class={ "bar " (colour_class(percent)) } aria-hidden="true" {

@@ -8,22 +8,24 @@ use maud::{Markup, html};
 use std::collections::{BTreeMap, BTreeSet};
 use wire::v1::{self, DeliveryStatus, Sex};
 
-/// The patients that a staff user may see, by the name of their hold, booking or referral.
+/// The patients that a staff user may see, keyed by the resource name of their case: a hold,
+/// booking or referral.
 #[derive(Default)]
 pub struct Patients(BTreeMap<String, v1::Patient>);
 
 impl Patients {
-    /// Returns the details of a case's patient.
+    /// Returns the details of the patient of `case`, which names a hold, booking or referral.
     pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
         self.0.get(case)?.details.as_ref()
     }
 
-    /// Returns the full name of a case's patient.
+    /// Returns the full name of the patient of `case`, which names a hold, booking or referral.
     pub fn name(&self, case: &str) -> Option<&str> {
         self.details(case).map(|details| &*details.full_name).filter(|name| !name.is_empty())
     }
 
-    /// Returns the age, sex and reason of a case.
+    /// Returns the patient's age and sex and the reason for care in `case`, which names a hold,
+    /// booking or referral.
     pub fn summary(&self, case: &str) -> Option<&v1::CaseSummary> {
         self.0.get(case)?.summary.as_ref()
     }
@@ -47,7 +49,7 @@ impl RequestContext<'_> {
         patients
     }
 
-    /// Returns a patient's name, or says that there is none.
+    /// Returns a patient's name, or a placeholder text if no name is available.
     pub fn patient_name<'a>(&self, patients: &'a Patients, case: &str) -> &'a str {
         patients.name(case).unwrap_or(t!(self, "web-patient-no-name"))
     }
@@ -67,7 +69,7 @@ impl RequestContext<'_> {
         age.as_deref().into_iter().chain(sex).collect::<Vec<_>>().join(" · ")
     }
 
-    /// Renders how far the latest message to a patient got.
+    /// Renders the delivery status of the latest message to a patient.
     pub fn delivery_tag(&self, status: DeliveryStatus) -> Markup {
         let (class, text) = match status {
             DeliveryStatus::Unspecified => return html! {},

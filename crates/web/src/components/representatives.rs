@@ -33,8 +33,8 @@ pub fn relationship(
     })
 }
 
-/// Returns the label of the represented person, as shown to their representative. While acting for
-/// that person, it is their name if they have one.
+/// Returns the label of the represented person, as shown to their representative. While the
+/// representative is acting for that person, the label is the person's name, if one is stored.
 pub fn represented_label(
     context: &RequestContext<'_>,
     representation: &v1::Representation,

@@ -17,7 +17,7 @@ use wire::v1;
 const WARD: &str = "ward";
 const CLINIC: &str = "clinic";
 
-/// Returns the code in the submitted form.
+/// Returns the service code in the submitted form.
 pub fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
     context.fields.text("code").trim()
 }

@@ -34,8 +34,9 @@ pub fn login_resource(author: &v1::Author) -> String {
 }
 
 impl RequestContext<'_> {
-    /// Fetches the display names of these logins and practitioners. A facility's name stands for
-    /// all of its practitioners. If a call fails, the page is shown without those names.
+    /// Fetches the display names of these logins and practitioners. Passing a facility's resource
+    /// name fetches all of its practitioners. If a call fails, the page is shown without those
+    /// names.
     pub async fn fetch_staff_names(&self, names: Vec<String>) -> StaffNames {
         let names: BTreeSet<_> = names.into_iter().filter(|name| !name.is_empty()).collect();
         let names: Vec<String> = names.into_iter().collect();

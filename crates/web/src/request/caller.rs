@@ -1,4 +1,4 @@
-//! Asks the services who holds a token.
+//! Asks the gRPC services which user a token belongs to.
 
 use crate::request::calls::Access;
 use crate::request::context::RequestContext;

@@ -3,7 +3,8 @@
 //! patients, and a URL does not reveal who the patient is.
 //!
 //! What a clerk types about the patient is encrypted in the cookie, with a random key that only the
-//! URL has: `case=ID.KEY`. Neither reveals it alone, and any server can read it.
+//! URL has: `case=ID.KEY`. Neither the cookie nor the URL alone reveals the text, and any server
+//! that receives both can decrypt it.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::context::RequestContext;
@@ -64,13 +65,13 @@ impl Case {
         }
     }
 
-    /// Returns the URL of the case's page, with its last need.
+    /// Returns the URL of the case's page, including the care need that was last saved in the case.
     pub fn url(&self) -> String {
         self.query().with("need", self.0.text("need")).to_url("case")
     }
 
-    /// Returns a copy with `need`, which must hold no personal data, and the text that it was read
-    /// from, which is encrypted.
+    /// Returns a copy that stores the care need `need`, and `typed`, the clerk's text from which it
+    /// was parsed. Only `typed` is encrypted, so `need` must hold no personal data.
     pub fn with_need(&self, need: &str, typed: &str) -> Self {
         let case = match self.key() {
             Some(_) => self.clone(),
@@ -85,8 +86,8 @@ impl Case {
         case.with("need", need).with("typed", &sealed.unwrap_or_default())
     }
 
-    /// Returns the text that `need` was read from, unless the URL lacks the key or the clerk has
-    /// typed another need since.
+    /// Decrypts the clerk's text from which `need` was parsed. Returns `None` if the URL lacks the
+    /// key or the clerk has since typed another need.
     pub fn typed_text(&self, need: &str) -> Option<String> {
         let mut bytes = BASE64.decode(self.0.text("typed")).ok()?;
         let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;

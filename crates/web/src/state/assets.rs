@@ -11,8 +11,8 @@ macro_rules! files {
 const COMMON_STYLE: &str = files!("cupo.css");
 const DEFAULT_LOGO: &str = files!("icon.svg");
 
-/// The rules that follow the common ones, by stylesheet: one for each portal, named after it,
-/// and `cupo.css` for pages that need no sign-in.
+/// Each stylesheet's name and its own CSS, which is appended to the common CSS. Each portal has a
+/// stylesheet named after it, and `cupo.css` is for pages that need no sign-in.
 const STYLES: [(&str, &str); 6] = [
     ("cupo.css", files!("map.css", "front.css", "message.css")),
     ("citizen.css", files!("citizen.css")),

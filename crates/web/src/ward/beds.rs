@@ -202,7 +202,8 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     } else if by_state[BedState::Occupied as usize] < count.booked {
         return retry(&t!(context, "web-ward-patients-booking", booked = count.booked));
     }
-    // Restoring numbers that were missing, expired or inconsistent would present them as current.
+    // Offer undo only if the previous numbers were valid. If they were missing, expired or
+    // inconsistent, restoring them would present them as current.
     let can_undo = ward.is_reporting() && count.unplaced_arrivals == 0;
     let was = if can_undo { count.snapshot() } else { String::new() };
     let notice = with("beds", "counted").with("was", was);

@@ -43,7 +43,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     live_page(context, &cases.facility, &body)
 }
 
-/// Renders a page that follows the facility's changes.
+/// Renders a page that refreshes itself whenever the facility changes.
 pub fn live_page(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
@@ -53,7 +53,8 @@ pub fn live_page(
     Ok(context.render_layout(&facility.display_name, &layout, body))
 }
 
-/// Renders the button that turns the sound of new patients on and off. `ward.js` sets its label.
+/// Renders the button that switches the sound alert for new patients on and off. `ward.js` sets its
+/// label.
 pub fn sound_button(context: &RequestContext<'_>) -> Markup {
     let enable = t!(context, "web-ward-sound-enable");
     html! {
@@ -62,11 +63,13 @@ pub fn sound_button(context: &RequestContext<'_>) -> Markup {
     }
 }
 
-/// Renders a link to the requests that stays in view, and what `ward.js` needs to announce a new
-/// patient. `data-background` keeps the page live in a hidden tab.
+/// Renders an always-visible link to the requests for a place, and the list of patient keys from
+/// which `ward.js` detects a new patient. `data-background` keeps the page updating in a hidden
+/// tab.
 pub fn render_alert(context: &RequestContext<'_>, cases: &Cases) -> Markup {
     let requests = cases.requests();
-    // A case keeps its key when it is accepted or confirmed, so that it sounds only once.
+    // A patient keeps the same key when their offer is accepted or their hold is confirmed, so that
+    // the alert sounds only once per patient.
     let incoming = cases.incoming().map(|bed| match &*bed.referral {
         "" => bed.id.to_string(),
         referral => referral.to_owned(),

@@ -48,7 +48,8 @@ impl Cases {
         Self { facility, offers, bookings }
     }
 
-    /// Returns the offers of each patient who asks for a place: one for each suitable service.
+    /// Returns the open offers, grouped by patient. A patient has one offer for each suitable
+    /// service.
     pub fn requests(&self) -> Vec<&[v1::AskedOffer]> {
         self.offers.chunk_by(|one, other| one.referral == other.referral).collect()
     }
@@ -85,9 +86,10 @@ pub async fn fetch_referrals(
     ))
 }
 
-/// Who the requested and expected patients are, and who sends them.
+/// The identities of the patients who request a place or are expected, and of their senders.
 pub struct CaseDetails {
-    /// The patients, by the name of a request's referral or of an incoming booking.
+    /// The patients, keyed by resource name: the referral's for a request, and the booking's for an
+    /// incoming patient.
     pub patients: Patients,
     referrals: Vec<v1::Referral>,
     origins: FacilityDirectory,
@@ -137,7 +139,8 @@ impl CaseDetails {
     }
 }
 
-/// Returns the one number by which staff know a case: its referral's, or else its booking's.
+/// Returns the number by which staff refer to a patient's case: the referral's ID or, without a
+/// referral, the booking's ID.
 pub fn number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
     match last_segment(referral) {
         "" => format!("{} {booking}", t!(context, "web-booking-number")),

@@ -1,5 +1,6 @@
-//! The bed bookings that were recently ended from this browser. They are in no list of active
-//! bookings, so a cookie remembers their numbers while they can still be corrected.
+//! Remembers the bed bookings that were recently ended from this browser. They no longer appear in
+//! any list of active bookings, so a cookie keeps their IDs for as long as staff can undo the
+//! ending.
 
 use crate::limits::CASES_MAX;
 use crate::request::context::RequestContext;
@@ -8,8 +9,8 @@ use ledger::limits::CORRECTION_WINDOW_SECONDS;
 
 const COOKIE: &str = "endings";
 
-/// Returns the notices of the endings that can still be corrected, newest first. Their `time` field
-/// is in Unix seconds.
+/// Returns the recently ended bookings that can still be restored, newest first, each as the fields
+/// of its confirmation notice. The `time` field is in Unix seconds.
 pub fn recent(context: &RequestContext<'_>) -> Vec<Fields> {
     let is_recent = |notice: &Fields| {
         let age = notice.parsed("time").map(|time| context.now.seconds().saturating_sub(time));
@@ -19,7 +20,8 @@ pub fn recent(context: &RequestContext<'_>) -> Vec<Fields> {
     all.filter(is_recent).take(CASES_MAX).collect()
 }
 
-/// Remembers the ending that a notice describes, or forgets it if the notice is of an undo.
+/// Adds the ended booking that `notice` describes to the cookie, or removes it if `notice` reports
+/// an undo.
 pub fn update(context: &RequestContext<'_>, notice: &Fields) {
     let ending = notice.only(&["done", "id", "referral", "left"]);
     let newest = (!notice.has("undo")).then(|| ending.with("time", context.now.seconds()));

@@ -1,5 +1,5 @@
-//! The message that confirms an action and says how to correct it. The action's redirect describes
-//! it in the query, with case numbers but no personal data.
+//! The message that confirms an action and says how to correct it. The action passes the message's
+//! content in the query of its redirect, which holds booking and referral IDs but no personal data.
 
 use crate::request::context::RequestContext;
 use i18n::t;

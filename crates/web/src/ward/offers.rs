@@ -123,8 +123,8 @@ pub async fn decline_form(context: &RequestContext<'_>) -> PageResult {
 /// Accepts the offer in the `offer` field, or declines it with the reason in `refusal`. Declining
 /// without an `offer` declines all of the referral's offers to this facility.
 ///
-/// Only open offers are answered, because the services would answer a form that is sent again with
-/// its first response, whatever has happened since.
+/// Only offers that are still open are answered. Otherwise a resubmitted form would get the
+/// original response to its request ID, even if the offer has changed since.
 pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let id = context.required_field::<u64>("id")?;
     let accepted = !context.fields.has("refusal");

@@ -25,7 +25,8 @@ pub enum Step {
     Withdrawal,
 }
 
-/// The value of the `what` field that undoes an arrival, like `arrived` with `undo`.
+/// A value of the `what` form field that undoes an arrival. It is equivalent to `what=arrived` with
+/// the `undo` field set.
 const MISTAKEN_ARRIVAL: &str = "mistake";
 
 impl Step {
@@ -54,7 +55,7 @@ impl Step {
         }
     }
 
-    /// Returns the label of the step's button, and its name in a sentence.
+    /// Returns the label of the step's button, and the step's name for use inside a sentence.
     const fn texts(self) -> (Message, Message) {
         match self {
             Self::Arrival => (t!("web-ward-arrived"), t!("web-ward-step-arrival")),
@@ -171,7 +172,8 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         _ => None,
     };
     let revision = write(context, &booking, step, is_undo).await.map_err(|error| {
-        // The cluster gives a restored booking a free bed, and the patient's own is still dirty.
+        // Undoing a discharge needs a free bed, and the patient's former bed counts as dirty, so
+        // the undo can fail although nobody else took that bed.
         match (step, error.reason()) {
             (Step::Discharge, Some(v1::ErrorReason::GivenAway)) => {
                 PageError::InvalidInput(t!(context, "web-ward-no-bed-to-return-to").to_owned())
@@ -179,7 +181,8 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
             _ => error,
         }
     })?;
-    // The services answer a repeated request ID with its first response, which precedes the read.
+    // A revision no newer than the read above means that the form was resubmitted: the services
+    // returned the original response for its request ID and changed nothing.
     if revision <= read_at {
         return confirm_repetition(context, &booking, step, is_undo);
     }
@@ -238,7 +241,8 @@ async fn write(
     Ok(response?.revision)
 }
 
-/// Says that a form had already been used, and offers it again with a new request ID.
+/// Tells the user that this form was already submitted, and offers to repeat the step with a new
+/// request ID.
 fn confirm_repetition(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
@@ -282,8 +286,9 @@ async fn prepare_discharge(
     Ok(after)
 }
 
-/// Returns the counts to report once a discharge is undone, in which the dirty bed is occupied
-/// again, if the ward still has the counts that the discharge left (the `left` field).
+/// Returns the counts to report after undoing a discharge, with the dirty bed occupied again.
+/// Returns them only if the ward's counts still match the `left` field, which holds the counts from
+/// just after the discharge.
 async fn prepare_readmission(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,

@@ -1,4 +1,5 @@
-//! The wards on the board: one row each, which opens to the buttons that report beds.
+//! The wards on the portal's home page. Each ward has one row, which expands to show the buttons
+//! that report its beds.
 
 use super::count::{BedCounts, BedState};
 use super::notice;
@@ -122,7 +123,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
     } } }
 }
 
-/// Defines the fills that tell a bar's segments apart without colour.
+/// Defines the SVG fill patterns that distinguish a bar's segments without relying on colour.
 fn patterns() -> Markup {
     html! { svg.unseen aria-hidden="true" {
         @for (id, path) in [
@@ -181,7 +182,8 @@ fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     } }
 }
 
-/// Describes the report that the user has just made, with an undo button while it is the latest.
+/// Describes the bed report that the user has just made, with an undo button as long as no newer
+/// report exists.
 fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let fields = &context.fields;
     let tapped = fields.parsed("tap").and_then(|tap: usize| MOVE_BUTTONS.get(tap));

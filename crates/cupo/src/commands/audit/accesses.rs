@@ -70,10 +70,12 @@ pub struct ScopeArgs {
 pub struct FilterArgs {
     #[command(flatten)]
     scope: ScopeArgs,
-    #[arg(long, value_parser = by_code(&accesses::BASES, accesses::basis), value_name = "BASIS",
+    #[arg(long, value_parser = enum_code_parser(&accesses::BASES, accesses::basis),
+          value_name = "BASIS",
         help = localize(t!("staff-help-basis")))]
     basis: Option<i32>,
-    #[arg(long, value_parser = by_code(&accesses::KINDS, accesses::kind), value_name = "KIND",
+    #[arg(long, value_parser = enum_code_parser(&accesses::KINDS, accesses::kind),
+          value_name = "KIND",
         help = localize(t!("staff-help-kind")))]
     kind: Option<i32>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
@@ -81,8 +83,12 @@ pub struct FilterArgs {
     by: Option<v1::Author>,
 }
 
-/// Returns a parser for the codes of these enum numbers.
-fn by_code(numbers: &'static [i32], label: fn(i32) -> Cell) -> impl TypedValueParser<Value = i32> {
+/// Returns a parser that accepts the code that `label` gives for any of the enum values in
+/// `numbers`, and yields that enum value.
+fn enum_code_parser(
+    numbers: &'static [i32],
+    label: fn(i32) -> Cell,
+) -> impl TypedValueParser<Value = i32> {
     let codes = numbers.iter().filter_map(|number| match label(*number) {
         Cell::Label { code, .. } => Some(code),
         _ => None,
@@ -112,7 +118,8 @@ impl FilterArgs {
     }
 }
 
-/// Runs a report command. Machine-readable output is journalled as an export.
+/// Runs a report command. If the output format is machine-readable, the journal records the request
+/// as an export.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.

@@ -113,7 +113,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         }
         added => added?,
     };
-    if new.beds.is_some() && !confirms_beds(context).await {
+    if new.beds.is_some() && !caller_can_confirm_beds(context).await {
         let confirm = format!("cupo facility confirm {} {} --beds N", new.clues, new.service);
         context.print_notice(t!("staff-beds-await-confirmation", confirm));
     }
@@ -127,14 +127,15 @@ fn is_unsupported(error: &ClientError) -> bool {
         || status.code() == tonic::Code::Unimplemented
 }
 
-/// Whether the beds that this caller adds are confirmed at once.
-async fn confirms_beds(context: &Context) -> bool {
+/// Whether the beds that this caller adds count as confirmed at once, as an operator's do.
+async fn caller_can_confirm_beds(context: &Context) -> bool {
     let caller = request!(context, read, AccessServiceClient::get_caller, GetCallerRequest {});
     let author = caller.ok().and_then(|caller| caller.author).or(context.session.author());
     author.is_none_or(|author| author.role() == Role::Operator)
 }
 
-/// Adds a service by importing the facility's record with it, which only an operator may do.
+/// Adds a service by re-importing the facility's record with the new service included. Only an
+/// operator may import.
 async fn add_by_import(
     context: &Context,
     facility: &Facility,

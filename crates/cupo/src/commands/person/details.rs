@@ -93,7 +93,7 @@ sheet! {
 }
 
 sheet! {
-    /// The patient of a case.
+    /// A table row for the patient of a referral, hold or booking.
     PATIENT patient_row(case: &str, patient: &v1::Patient) {
         let details = patient.details.clone().unwrap_or_default();
         let summary = patient.summary.clone().unwrap_or_default();
@@ -175,7 +175,8 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
     Ok(Exit::Success)
 }
 
-/// Reads lines of the form `field = value`. An error names the line, but never repeats it.
+/// Reads lines of the form `field = value`. An error gives the line number but never quotes the
+/// line, which holds personal data.
 fn read_details(file: &Path) -> Result<v1::PersonDetails, LocalError> {
     let text = files::read_text(file, FILE_BYTES_MAX)?;
     let mut details = v1::PersonDetails::default();

@@ -34,7 +34,7 @@ async fn search_similar(context: &Context, requested: &[String]) -> Option<Vec<C
     let code = first.strip_prefix("facilities/")?.split('/').next()?;
     let facility = context.get_facility(Clues::parse(code).ok()?).await.ok()?;
     let request = SearchPlacesRequest {
-        need: Some(need_of(&facility, first)?),
+        need: Some(need_matching_place(&facility, first)?),
         limit: i32::try_from(ALTERNATIVES_MAX + requested.len()).unwrap_or(i32::MAX).min(64),
         ..SearchPlacesRequest::default()
     };
@@ -44,7 +44,7 @@ async fn search_similar(context: &Context, requested: &[String]) -> Option<Vec<C
 /// Builds a need for the same kind of care as `place`, near its facility. Returns `None` if that
 /// kind cannot be determined. A slot's name does not say which service it belongs to, so its kind
 /// is known only if the facility has a single appointment service.
-fn need_of(facility: &Facility, place: &str) -> Option<Need> {
+fn need_matching_place(facility: &Facility, place: &str) -> Option<Need> {
     use service_kind::Kind;
     let mut kinds = facility
         .services
@@ -124,7 +124,8 @@ mod tests {
             ],
             ..Facility::default()
         };
-        let need = |facility: &Facility, place| need_of(facility, place).and_then(|n| n.kind);
+        let need =
+            |facility: &Facility, place| need_matching_place(facility, place).and_then(|n| n.kind);
         let expected = BedNeed { area: 2, ventilator: true, ..BedNeed::default() };
         assert_eq!(need(&facility, "f/services/bed"), Some(need::Kind::Bed(expected)));
         assert_eq!(need(&facility, "f/services/other"), None);

@@ -1,4 +1,5 @@
-//! A care need as a clerk types it: `UCI mujer 70 años infarto rojo`.
+//! Parses a care need that a clerk types as free text, such as `UCI mujer 70 años infarto rojo`
+//! (ICU, woman, 70 years, heart attack, triage red).
 
 mod parser;
 mod vocabulary;
@@ -9,13 +10,14 @@ use output::tables::labels;
 use wire::v1::need::Kind;
 use wire::v1::{AgeGroup, BedArea, BedNeed, CaseSummary, Need, Sex, SlotNeed, Triage};
 
-/// Maximum length of a need, in characters.
+/// Maximum length of the text that describes a need, in characters.
 pub const NEED_CHARACTERS_MAX: usize = 120;
 
 /// The age of majority, from which a patient gets an adult bed.
 const ADULT_YEARS: u32 = 18;
 
-/// What a typed need says. It may be incomplete: [`TypedNeed::to_need`] reports what is missing.
+/// A care need parsed from the text that a clerk typed. It may be incomplete:
+/// [`TypedNeed::to_need`] reports what is missing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TypedNeed {
     /// The bed's requirements. The area is 0 if no type of bed was named.
@@ -26,17 +28,17 @@ pub struct TypedNeed {
     pub is_remote: bool,
     /// The triage level; 0 for none. It is never inferred from other words.
     pub triage: i32,
-    /// The patient's age and sex and the reason, which are personal data.
+    /// The patient's age and sex, and the reason for the referral. These are personal data.
     pub summary: CaseSummary,
     /// Each misspelt word, and the word that it was read as.
     pub corrections: Vec<(String, String)>,
-    /// Why a word about urgency was not taken as a triage level.
+    /// The error to report if the text mentions urgency without clearly naming a triage level.
     unclear_triage: Option<ValueError>,
 }
 
 impl TypedNeed {
-    /// Parses words in Spanish or English, in any order. Everything after `motivo` or `reason` is
-    /// the reason.
+    /// Parses words in Spanish or English, in any order. Everything after the keyword `motivo` or
+    /// `reason` is kept as the reason for the referral.
     ///
     /// # Errors
     /// Fails on an unknown or contradictory word. No word is ignored.
@@ -47,7 +49,7 @@ impl TypedNeed {
         parser::parse(text)
     }
 
-    /// Describes a stored need, without its patient.
+    /// Converts an API `Need` and its triage level. The result has no patient data.
     #[must_use]
     pub fn from_need(need: &Need, triage: i32) -> Self {
         let (bed, specialty) = match need.kind {
@@ -61,17 +63,18 @@ impl TypedNeed {
         Self { bed, specialty, is_remote, triage, ..Self::default() }
     }
 
-    /// Asks for a bed in this area, instead of any other bed or appointment.
+    /// Changes the need to a bed in `area`, replacing any bed area or appointment named before.
     pub const fn set_area(&mut self, area: BedArea) {
         (self.bed.area, self.specialty, self.is_remote) = (area as i32, 0, false);
     }
 
-    /// Sets the triage level, which settles any unclear word about urgency.
+    /// Sets the triage level, and clears any error about an unclear triage level.
     pub fn set_triage(&mut self, triage: Triage) {
         (self.triage, self.unclear_triage) = (triage.into(), None);
     }
 
-    /// Returns the error for a word about urgency that is not a triage level.
+    /// Returns the error to report if the text mentions urgency without clearly naming a triage
+    /// level.
     #[must_use]
     pub const fn unclear_triage(&self) -> Option<&ValueError> {
         self.unclear_triage.as_ref()
@@ -101,8 +104,9 @@ impl TypedNeed {
         Ok(Need { kind: Some(kind), sex: self.summary.sex, ..Need::default() })
     }
 
-    /// Returns the age group that was named, or else that of the patient's age. Labour and newborn
-    /// wards do not admit by age group.
+    /// Returns the age group that the text names or, failing that, the one that matches the
+    /// patient's age. The age is not used for labour and newborn wards, which do not admit by age
+    /// group.
     #[must_use]
     pub fn age_group(&self) -> AgeGroup {
         use BedArea::{Labour, NeonatalIntensive, Newborn};
@@ -121,7 +125,7 @@ impl TypedNeed {
         Self { bed, summary: CaseSummary::default(), corrections: Vec::new(), ..self.clone() }
     }
 
-    /// Writes the need in words that [`TypedNeed::parse`] reads back.
+    /// Formats the need as text that [`TypedNeed::parse`] accepts.
     #[must_use]
     pub fn to_text(&self, language: Language) -> String {
         let word = |es: &str, en: &str| Texts { es, en }.into_language(language).to_owned();
@@ -151,7 +155,8 @@ impl TypedNeed {
     }
 }
 
-/// Builds the error for words that were not understood, or for a need that names no place.
+/// Builds the error for words that were not understood, or for a need that names neither a bed nor
+/// a specialty.
 fn unknown_words_error(words: &str) -> ValueError {
     let prefix =
         if words.is_empty() { Texts::default() } else { t!("input-not-recognised", words) };

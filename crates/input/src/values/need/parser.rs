@@ -1,4 +1,4 @@
-//! Reads the words of a typed need.
+//! Parses the free text in which a clerk describes a care need.
 
 use super::vocabulary::{self, Meaning};
 use super::{ADULT_YEARS, TypedNeed, unknown_words_error};
@@ -42,13 +42,14 @@ pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
         | (AgeGroup::Paediatric, Some(ADULT_YEARS..)) => return Err(contradiction()),
         _ => {}
     }
-    read_place(&mut words, &mut need)?;
+    read_area_or_specialty(&mut words, &mut need)?;
     let reasons = [reason(&words), free_text.to_owned()];
     need.summary.reason = reasons.join(" ").trim().to_owned();
     Ok(need)
 }
 
-/// Splits the text into words, a number apart from its unit, and the free text after `motivo`.
+/// Splits the text into words, separating numbers from their units (`70a` is two words). Also
+/// returns the free text after the keyword `motivo` (reason).
 fn split(text: &str) -> (Vec<Word<'_>>, &str) {
     let is_separator =
         |letter: char| letter.is_whitespace() || letter.is_ascii_punctuation() || letter == '·';
@@ -69,7 +70,7 @@ fn split(text: &str) -> (Vec<Word<'_>>, &str) {
     (words, rest)
 }
 
-/// Reads the pairs of words that mean something else together: ages, durations and negations.
+/// Interprets two-word phrases, such as ages (`70 años`), durations and negations.
 fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
     for second in 1..words.len() {
         let (before, [one, other, ..]) = words.split_at_mut(second - 1) else { continue };
@@ -85,7 +86,9 @@ fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), Valu
             },
             (count, unit) if one.meaning.is_none() => {
                 let Ok(count) = count.parse() else { continue };
-                let Some((meaning, years)) = read_period(count, unit, previous) else { continue };
+                let Some((meaning, years)) = read_age_or_duration(count, unit, previous) else {
+                    continue;
+                };
                 years.map_or(Ok(()), |years| set_age(need, years))?;
                 meaning
             }
@@ -96,10 +99,15 @@ fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), Valu
     Ok(())
 }
 
-/// Returns the meaning of a period of time, and the age in years if it is one. After the word
-/// `reason` a short period is a duration: `fiebre 3 días`. An infant's exact age is kept in the
-/// reason, because a summary has only whole years.
-fn read_period(count: u32, unit: &str, reason: Option<&str>) -> Option<(Meaning, Option<u32>)> {
+/// Interprets `count` and `unit` as an age or a duration. Returns the phrase's meaning and, for an
+/// age, the whole years. `reason` is the preceding word, if that is part of the reason for the
+/// referral; a short period after it is a duration, as in `fiebre 3 días`. An infant's exact age is
+/// kept in the reason, because a case summary has only whole years.
+fn read_age_or_duration(
+    count: u32,
+    unit: &str,
+    reason: Option<&str>,
+) -> Option<(Meaning, Option<u32>)> {
     let is_pregnancy = reason.is_some_and(|word| word.starts_with("EMBARAZ") || word == "PREGNANT");
     let years = match unit {
         "A" | "ANO" | "ANOS" | "ANIOS" | "YO" | "YEAR" | "YEARS" => {
@@ -123,7 +131,8 @@ fn set_age(need: &mut TypedNeed, years: u32) -> Result<(), ValueError> {
     }
 }
 
-/// Corrects the unknown words, except those that resemble a triage level. A reason stays as typed.
+/// Corrects the spelling of unknown words, except those that resemble a triage level. Words of the
+/// reason for the referral keep their typed spelling.
 fn correct_spelling(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
     let mut unknown = Vec::new();
     for word in words.iter_mut().filter(|word| word.meaning.is_none()) {
@@ -165,9 +174,10 @@ fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
     Ok(())
 }
 
-/// Sets the bed area or specialty. Words that can be part of a name or of the reason are first
-/// tried in the name, unless they stand only beside other reasons, as in `dolor abdominal`.
-fn read_place(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+/// Sets the bed area or specialty. A word such as `trauma` can name a specialty or be part of the
+/// reason for the referral. It is tried as a name first, unless the text has other reason words and
+/// no other name words, as in `dolor abdominal`.
+fn read_area_or_specialty(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
     let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
     let is_name = (has(Meaning::Name) || !has(Meaning::Reason)) && find_place(words, need).is_ok();
     for word in words.iter_mut().filter(|word| word.meaning == Some(Meaning::NameOrReason)) {
@@ -211,7 +221,8 @@ fn find_place(words: &[Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError
             let for_children = [format!("{name} PEDIATRICA"), format!("PAEDIATRIC {name}")];
             let mut for_children = for_children.iter().filter(|_| is_child);
             let found = for_children.find_map(|name| values::specialty(name).ok());
-            // A formatted error lists the specialties that an ambiguous name could mean.
+            // For an ambiguous name, the error is a `FormattedMessage` that lists the matching
+            // specialties.
             need.specialty = match found.map_or_else(|| values::specialty(&name), Ok) {
                 Err(ValueError::FixedMessage(_)) => return Err(unknown()),
                 found => found?,
@@ -221,7 +232,8 @@ fn find_place(words: &[Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError
     Ok(())
 }
 
-/// Joins the words of the reason, with the small words between them: `dolor de pecho`.
+/// Joins the words of the reason for the referral, including connecting words such as `de` in
+/// `dolor de pecho`.
 fn reason(words: &[Word<'_>]) -> String {
     let is_link = |word: &Word<'_>| {
         word.meaning == Some(Meaning::Filler)

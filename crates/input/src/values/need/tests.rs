@@ -1,4 +1,4 @@
-//! Tests of the typed need.
+//! Tests of parsing a care need from free text.
 
 use super::*;
 use wire::v1::Specialty;

@@ -1,4 +1,4 @@
-//! The words of a typed need, normalised, and the correction of misspelt ones.
+//! The words that a clerk can use to describe a care need, and spelling correction against them.
 
 use crate::normalize::normalize;
 use crate::values::choices;
@@ -24,9 +24,10 @@ pub(super) enum Meaning {
     Triage(i32),
     /// Part of the name of a bed area or a specialty.
     Name,
-    /// Part of the reason.
+    /// Part of the reason for the referral.
     Reason,
-    /// Either of the last two: `trauma` names a specialty, but not in `UCI trauma`.
+    /// Either `Name` or `Reason`, depending on the other words: `trauma` alone names a specialty,
+    /// but in `UCI trauma` it is the reason.
     NameOrReason,
 }
 
@@ -52,7 +53,7 @@ const KEYWORDS: [(Meaning, &str); 14] = [
 
 /// Words of common reasons for a referral. They are passed on as typed, and never affect the
 /// search or the triage level.
-const REASONS: &str = "\
+const REFERRAL_REASON_WORDS: &str = "\
     ABDOMEN ABDOMINAL ABORTO ABSCESO ACCIDENTE AGUDO AHOGAMIENTO ALACRAN ALTERACION AMENAZA \
     AMPUTACION ANAFILAXIA ANEURISMA ANGINA ARMA ARRITMIA ARTERIAL ASFIXIA ASMA ASMATICA \
     ATROPELLADO AUTOMOVILISTICO BLANCA BRADICARDIA BRAZO CABEZA CADERA CAIDA CANCER CARDIACO \
@@ -73,7 +74,7 @@ const REASONS: &str = "\
     GUNSHOT HEAD HEART INFARCTION INFECTION INJURY OVERDOSE PAIN PNEUMONIA POISONING PREGNANCY \
     PREGNANT RESPIRATORY SEIZURE SEPTIC SEVERE SHOCK STROKE WOUND";
 
-/// Endings that mark a word as a diagnosis.
+/// Word endings that identify a diagnosis.
 const REASON_ENDINGS: [&str; 8] =
     ["ITIS", "OSIS", "EMIA", "ALGIA", "PATIA", "RRAGIA", "PENIA", "IASIS"];
 
@@ -85,7 +86,7 @@ static WORDS: LazyLock<BTreeMap<String, (Meaning, String)>> = LazyLock::new(|| {
             words.insert(normalize(word), (meaning, word.to_lowercase()));
         }
     };
-    add(Meaning::Reason, REASONS);
+    add(Meaning::Reason, REFERRAL_REASON_WORDS);
     for number in choices::ENUM_NUMBERS {
         for (meaning, label) in [
             (Meaning::Name, labels::area(number)),
@@ -110,21 +111,23 @@ pub(super) fn meaning(word: &str) -> Option<Meaning> {
     if listed.is_some_and(|meaning| !matches!(meaning, Meaning::Name | Meaning::Reason)) {
         return listed;
     }
-    // A number could be read as a specialty's, although it is more likely an age.
+    // Ignore words with digits. The specialty parser would accept a number as a specialty's API
+    // number, but here it is more likely an age.
     if word.is_empty() || word.contains(|letter: char| letter.is_ascii_digit()) {
         return None;
     }
     if let Ok(level) = choices::triage(word) {
         return Some(Meaning::Triage(level));
     }
-    // A formatted error lists the several names that contain the word.
+    // A `FormattedMessage` error means that several names contain the word, so the word is known.
     let is_found = |found| !matches!(found, Err(ValueError::FixedMessage(_)));
     let is_name = listed == Some(Meaning::Name)
         || ["TRAUMA", "PARTO"].contains(&word)
         || is_found(parse_bed_area(word))
         || is_found(specialty(word));
-    let is_reason = REASONS.split(' ').any(|reason| choices::stem(reason) == choices::stem(word))
-        || REASON_ENDINGS.iter().any(|ending| word.ends_with(ending));
+    let is_reason =
+        REFERRAL_REASON_WORDS.split(' ').any(|reason| choices::stem(reason) == choices::stem(word))
+            || REASON_ENDINGS.iter().any(|ending| word.ends_with(ending));
     match (is_name, is_reason) {
         (true, true) => Some(Meaning::NameOrReason),
         (true, false) => Some(Meaning::Name),
@@ -133,8 +136,9 @@ pub(super) fn meaning(word: &str) -> Option<Meaning> {
     }
 }
 
-/// Returns the known word that a misspelt one stands for, unless words with different meanings are
-/// equally near. Longer words may have more mistakes, and the shortest only swapped letters.
+/// Returns the known word closest to a misspelt `word`, or `None` if none is close enough or
+/// equally close words differ in meaning. Longer words may have more typos; in the shortest words,
+/// only swapped letters are corrected.
 pub(super) fn correct(word: &str) -> Option<&'static str> {
     if word.contains(|letter: char| !letter.is_ascii_alphabetic()) {
         return None;

@@ -1,4 +1,4 @@
-//! The slip of a hold or booking: who goes where and when, and who sees them.
+//! The slip of a hold or booking: a summary of its patient, place, time and practitioner.
 
 use super::{BookingView, url};
 use crate::components::{forms, places, teleconsultation};

@@ -72,7 +72,8 @@ fn row(
     }
 }
 
-/// Returns what the clerk must tell the patient.
+/// Returns what the clerk must tell the patient by phone, in place of an undelivered message of
+/// this kind.
 const fn subject(kind: MessageKind) -> Option<Message> {
     match kind {
         MessageKind::Unspecified => None,
@@ -84,7 +85,8 @@ const fn subject(kind: MessageKind) -> Option<Message> {
     }
 }
 
-/// Records that the patient of the booking `id` was `reached`, or returns them to the list.
+/// Records the result of a call about the booking `id`. Unless the `reached` field is set, the
+/// patient goes back on the call list.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
     let (name, reached) =
         (booking::requested_booking_name(context)?, context.fields.has("reached"));

@@ -37,7 +37,8 @@ impl Query {
     }
 }
 
-/// Renders the check-in box. It is `is_compact` beside other content, and then has no hint.
+/// Renders the check-in input. With `is_compact`, which is for use beside other content, the hint
+/// is omitted.
 pub fn form(context: &RequestContext<'_>, error: Option<&str>, is_compact: bool) -> Markup {
     let input = TextInput {
         name: "card",
@@ -50,12 +51,13 @@ pub fn form(context: &RequestContext<'_>, error: Option<&str>, is_compact: bool)
         error,
         button: t!(context, "web-clinic-check-in-button"),
     };
-    // After a button in a list, the browser returns to that row instead.
+    // If the clerk has just pressed a button in a list, do not take the focus, so that the browser
+    // returns to that row.
     let has_focus = !context.fields.has("changed") || is_compact;
     forms::form("check-in", Fields::default(), input.render_with_focus(has_focus))
 }
 
-/// Shows the box and, after a check-in, the current status of the appointment `id`.
+/// Renders the check-in input and, after a check-in, the current status of the appointment `id`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let clinic = Clinic::fetch(context).await?;
     let Some(id) = context.fields.parsed("id") else {
@@ -69,7 +71,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, &clinic, verdict, &[booking]).await
 }
 
-/// Finds the patient's appointments, and records their arrival if only one is possible.
+/// Finds the patient's appointments, and records the patient's arrival if exactly one appointment
+/// qualifies.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let clinic = Clinic::fetch(context).await?;
     match Box::pin(check_in(context, &clinic)).await {
@@ -94,7 +97,7 @@ async fn check_in(context: &RequestContext<'_>, clinic: &Clinic) -> PageResult {
     found.truncate(ROWS_MAX);
     let dated: Vec<_> = found.iter().map(|booking| (date_of(booking), booking)).collect();
     let verdict = match decide(&dated, clinic.today) {
-        // A name does not identify a person, so the clerk chooses.
+        // Several people can share a name, so let the clerk choose the patient.
         _ if query == Query::Name => html! { p { (t!(context, "web-clinic-choose-patient")) } },
         Ok(booking) => {
             let name = booking.name.clone();
@@ -108,7 +111,8 @@ async fn check_in(context: &RequestContext<'_>, clinic: &Clinic) -> PageResult {
     render(context, clinic, verdict, &found).await
 }
 
-/// Returns the only appointment of a patient that awaits them today, or why there is no such one.
+/// Chooses the appointment to check in: the patient's only booked appointment today. Otherwise
+/// returns a message that explains why the patient cannot be checked in.
 fn decide<'a>(
     appointments: &[(LocalDate, &'a v1::Commitment)],
     today: LocalDate,

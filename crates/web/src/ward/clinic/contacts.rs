@@ -1,4 +1,5 @@
-//! Who the patients on a page are, and whether a message reached them.
+//! The names and phone numbers of the patients on a page, and the delivery status of their
+//! messages.
 
 use super::period::Clinic;
 use crate::components::patients::Patients;
@@ -38,7 +39,8 @@ pub async fn fetch_deliveries(
 }
 
 impl Contacts {
-    /// Fetches the contacts of these bookings. What the cluster cannot supply is left out.
+    /// Fetches the patients and latest messages of these bookings. Data that cannot be fetched is
+    /// left out.
     pub async fn fetch(context: &RequestContext<'_>, bookings: &[&v1::Commitment]) -> Self {
         let deliveries = match bookings {
             [] => BTreeMap::new(),
@@ -47,7 +49,7 @@ impl Contacts {
         Self::with_deliveries(context, bookings, deliveries).await
     }
 
-    /// Like [`Contacts::fetch`], for a page that already has the deliveries.
+    /// Like [`Contacts::fetch`], for a page that has already fetched the latest messages.
     pub async fn with_deliveries(
         context: &RequestContext<'_>,
         bookings: &[&v1::Commitment],
@@ -78,7 +80,8 @@ impl Contacts {
         } }
     }
 
-    /// Renders a patient who must be told something, above their appointment.
+    /// Renders the name and phone of a patient whom staff must contact, above a line that describes
+    /// the appointment.
     pub fn render(
         &self,
         context: &RequestContext<'_>,

@@ -16,7 +16,8 @@ use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
-/// The fields that select a list. The `name` filter is not one of them: it must stay out of URLs.
+/// The query fields that filter the list of appointments. The `name` filter is left out, because a
+/// patient's name must not appear in URLs.
 pub const FILTER_FIELDS: [&str; 5] = ["date", "practitioner", "service", "status", "skip"];
 
 /// The values of the `status` filter.
@@ -27,12 +28,13 @@ const STATUSES: [(&str, Status); 4] = [
     ("absent", Status::NoShow),
 ];
 
-/// Redirects the former page of one practitioner's day to the filtered list.
+/// Redirects the old URL of a practitioner's day to the day's list, filtered by that practitioner.
 pub async fn of_practitioner(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day"))
 }
 
-/// Applies the submitted filters. Without a name, the list gets a URL and updates itself.
+/// Applies the submitted filters. Without a `name` filter, redirects to the list's URL, where it
+/// updates live. With one, renders the list directly, to keep the name out of the URL.
 pub async fn filter(context: &RequestContext<'_>) -> PageResult {
     match context.fields.text("name").trim() {
         "" => layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day")),
@@ -91,7 +93,8 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
         true => t!(context, "web-ward-today-appointments").to_owned(),
         false => t!(context, "web-ward-appointments-date", date = context.format_day(date)),
     };
-    // A live update fetches the page's URL, which lacks the name.
+    // A live update refetches the page's URL, which lacks the `name` filter, so a list that is
+    // filtered by name cannot update live.
     if name.is_empty() {
         context.live_page(&title, "live", body)
     } else {

@@ -28,7 +28,7 @@ pub fn is_editable(booking: &v1::Commitment) -> bool {
     !booking.person.is_empty() && booking.end_time.is_none()
 }
 
-/// Renders how a patient can be reached, so that the clerk can check it with them.
+/// Renders a patient's contact details, so that the clerk can confirm them with the patient.
 pub fn summary(
     context: &RequestContext<'_>,
     patients: &Patients,
@@ -62,7 +62,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, booking.id, &values, None)
 }
 
-/// Saves the fields that the clerk changed, so that another user's changes to the others are kept.
+/// Saves only the fields that the clerk changed, so that concurrent edits to the other fields are
+/// kept.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
     let (details, clear) = changes(&context.fields);
@@ -90,7 +91,8 @@ async fn fetch_booking(context: &RequestContext<'_>) -> Result<v1::Commitment, P
         .ok_or_else(|| PageError::InvalidInput(t!(context, "web-clinic-details-no-patient").into()))
 }
 
-/// Returns the name of the hidden field that holds an input's value when the form was opened.
+/// Returns the name of the hidden field that stores the value that an input had when the form was
+/// opened.
 fn original(name: &str) -> String {
     format!("was_{name}")
 }

@@ -7,10 +7,10 @@ use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::v1::{self, CommitmentStatus as Status};
 
-/// Whom a row of the week belongs to.
+/// The practitioner or service that a row of the weekly overview is about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Owner {
-    /// A practitioner, in all of their services.
+    /// A practitioner. The row covers all the services in which they work.
     Practitioner(u32),
     /// A service, for its slots that have no practitioner. The name is empty for old appointments
     /// whose slots the cluster no longer has.
@@ -18,7 +18,8 @@ pub enum Owner {
 }
 
 impl Owner {
-    /// Returns the owner of a slot or shift.
+    /// Returns the row that a slot or shift counts towards: its practitioner's or, if it has none,
+    /// its service's.
     pub fn of(practitioner: u32, service: &str) -> Self {
         match practitioner {
             0 => Self::Service(service.to_owned()),
@@ -27,10 +28,10 @@ impl Owner {
     }
 }
 
-/// The counts of one row on one day.
+/// The numbers of places and appointments of one practitioner or service on one day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// The places in open slots.
+    /// The total capacity of the slots that are not closed.
     pub places: u32,
     /// The appointments and holds, except stranded ones.
     pub booked: u32,
@@ -42,16 +43,17 @@ pub struct Load {
     pub has_closed_slots: bool,
 }
 
-/// One row of the week.
+/// One row of the weekly overview, for a practitioner or a service.
 #[derive(Default)]
 pub struct Row {
-    /// The services in which its owner works.
+    /// The services that this row covers.
     pub services: BTreeSet<String>,
     /// The days that have slots or appointments.
     pub days: BTreeMap<LocalDate, Load>,
 }
 
-/// Counts `slots`, which are sorted by time, and the `appointments` of the same days.
+/// Builds the rows of the weekly overview by counting `slots`, which must be sorted by time, and
+/// the `appointments` of the same days.
 pub fn count(
     slots: &[v1::Slot],
     appointments: &[&v1::Commitment],

@@ -75,7 +75,8 @@ impl Clinic {
             return Ok(self.today);
         }
         let date = LocalDate::parse(context.fields.text("date").trim()).ok();
-        // Day numbers cover fewer years than dates do.
+        // Reject a date outside the range that `add_days` supports, which is narrower than that of
+        // `LocalDate`.
         date.filter(|date| add_days(*date, 0) == *date)
             .ok_or_else(|| PageError::InvalidInput(t!(context, "web-clinic-date-invalid").into()))
     }
@@ -85,7 +86,7 @@ impl Clinic {
         self.zone.to_local(datetime::moment(time)).date
     }
 
-    /// Iterates over the open services that have appointments.
+    /// Iterates over the open services that offer appointments rather than beds.
     pub fn services(&self) -> impl Iterator<Item = &v1::Service> {
         self.facility
             .services
@@ -129,7 +130,7 @@ impl Clinic {
         Ok(all)
     }
 
-    /// Fetches all slots of these services in a period, by time.
+    /// Fetches all slots of these services in a period, sorted by time.
     pub async fn slots(
         &self,
         context: &RequestContext<'_>,
@@ -155,8 +156,8 @@ impl Clinic {
         Ok(all)
     }
 
-    /// Fetches the active appointments of all days, and the appointments of a period that have an
-    /// outcome, by time. Holds count as appointments, and cancellations do not.
+    /// Fetches all active appointments, whatever their date, and the appointments in `period` that
+    /// ended with an outcome, sorted by time. Holds are included, and cancelled bookings are not.
     pub async fn appointments(
         &self,
         context: &RequestContext<'_>,
@@ -166,7 +167,8 @@ impl Clinic {
             crate::ward::fetch_active_bookings(context, context.read_consistency()).await?;
         let active: BTreeSet<_> = all.iter().map(|booking| booking.id).collect();
         all.retain(|booking| booking.slot_start_time.is_some());
-        // An outcome can be recorded a day early, but no earlier.
+        // An outcome can be recorded at most one day before its appointment, so a period that
+        // starts after tomorrow has no outcomes to fetch.
         if period.first <= add_days(self.today, 1) {
             let ended = Box::pin(self.ended_appointments(context, period, &active)).await?;
             all.extend(ended);
@@ -216,7 +218,7 @@ impl Clinic {
         Ok(ended)
     }
 
-    /// Returns when a period starts, and when the day after it starts.
+    /// Returns the start of the period's first day, and the start of the day after its last day.
     fn bounds(&self, period: Period) -> (Option<Timestamp>, Option<Timestamp>) {
         let start = |date: LocalDate| {
             wire::time::timestamp(moment_at_minute(self.zone, date.day_number(), 0).ok()?)
@@ -235,7 +237,8 @@ async fn fetch_booking(context: &RequestContext<'_>, name: &str) -> Option<v1::C
     rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency })).ok()?.commitment
 }
 
-/// Rebuilds an ended booking from its events, unless they have no ending or it was undone.
+/// Rebuilds an ended booking from its events. Returns `None` if the booking has not ended, or its
+/// end was undone.
 fn ending(history: &v1::BookingHistory) -> Option<v1::Commitment> {
     let (event, change) = history.events.iter().rev().find_map(|event| match &event.happening {
         Some(v1::event::Happening::Commitment(change))

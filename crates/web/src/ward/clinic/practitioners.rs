@@ -84,7 +84,7 @@ fn form(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> Markup {
     forms::form("practitioners", with("practitioner", number), content)
 }
 
-/// Renders the suggestions for an input whose `list` is `practitioners`.
+/// Renders the autocomplete list of practitioners, for inputs with `list="practitioners"`.
 pub fn suggestions(
     context: &RequestContext<'_>,
     clinic: &Clinic,

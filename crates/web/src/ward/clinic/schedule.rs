@@ -21,7 +21,8 @@ use prost::Message;
 use wire::time::timestamp;
 use wire::v1;
 
-/// The columns that a row does not list: those of the whole service, and those in its heading.
+/// The columns left out of a shift's list of settings, because they apply to the whole service or
+/// already appear in the shift's heading.
 const UNLISTED_COLUMNS: [&str; 9] = [
     "service",
     "open_date",
@@ -180,7 +181,7 @@ fn practitioner(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> M
     html! { @if number > 0 { " · " (clinic.practitioner_label(context, number)) } }
 }
 
-/// Renders the settings of a shift that are in use.
+/// Renders a shift's non-empty settings on one line.
 fn listed(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
     let pairs = columns
         .iter()

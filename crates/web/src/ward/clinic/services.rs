@@ -11,7 +11,7 @@ use i18n::t;
 use maud::html;
 use wire::names::last_segment;
 
-/// Lists the services that have appointments, above their timetable.
+/// Lists the services that offer appointments, followed by their weekly timetable.
 pub async fn list(context: &RequestContext<'_>) -> PageResult {
     let clinic = Clinic::fetch(context).await?;
     let schedules = clinic.schedules(context).await?;
@@ -39,7 +39,7 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
     render_form(context, None).await
 }
 
-/// Adds the service of the submitted form.
+/// Adds the service that the submitted form describes.
 pub async fn add(context: &RequestContext<'_>) -> PageResult {
     match Box::pin(add_submitted(context)).await {
         Err(failure) if !failure.is_retryable() => render_form(context, Some(&failure)).await,

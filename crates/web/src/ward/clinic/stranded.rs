@@ -75,7 +75,8 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
     })
 }
 
-/// Moves the booking `id` to `place`, if it is still stranded, and shows whom to tell.
+/// Moves the booking `id` to `place`, if it is still stranded, and shows the patient whom staff
+/// must notify.
 pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
     let id = context.required_field::<u64>("id")?.to_string();
     let moved = move_booking(context, &id, context.fields.text("place"), 0).await?;

@@ -1,4 +1,5 @@
-//! Lists of appointments, and the steps of a visit: arrived, attended or missed, and their undoing.
+//! Lists of appointments, with the buttons that record or undo each step of a visit: arrived,
+//! attended or missed.
 
 use super::contacts::{Contacts, folio};
 use super::day::FILTER_FIELDS;
@@ -22,11 +23,13 @@ pub struct VisitList<'a> {
     pub clinic: &'a Clinic,
     /// The patients of the appointments.
     pub contacts: &'a Contacts,
-    /// The fields with which a button returns to this page: its name in `page`, and its filters.
+    /// The form fields that bring the user back to this page after pressing a button: the page's
+    /// name in `page`, and its filters.
     pub back: Fields,
 }
 
-/// Returns the clinic's word for a status, if it has one.
+/// Returns the label that clinic pages use for a booking status, or `None` if they have no label of
+/// their own for it.
 pub const fn status_label(status: Status) -> Option<Message> {
     match status {
         Status::Booked => Some(t!("web-clinic-status-expected")),

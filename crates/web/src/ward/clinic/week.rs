@@ -1,4 +1,5 @@
-//! The week by practitioner, beside today's next appointments.
+//! The clinic's weekly overview, with one row per practitioner, next to today's upcoming
+//! appointments.
 
 use super::contacts::Contacts;
 use super::load::{self, Load, Owner, Row};
@@ -116,7 +117,8 @@ impl<'a> Week<'a> {
         let schedules = clinic.schedules(context).await?;
         let services = clinic.services().map(|service| &service.name).collect();
         let mut slots = clinic.slots(context, services, period).await?;
-        // A schedule lists its own closures. Its other blocked slots belong to former shifts.
+        // Drop the blocked slots of services that have a schedule. The schedule itself lists its
+        // closures, and any other blocked slots are left over from removed shifts.
         slots.retain(|slot| {
             !slot.blocked || schedules.iter().all(|one| one.service != slot.service)
         });
@@ -280,7 +282,8 @@ impl<'a> Week<'a> {
         }
     }
 
-    /// Returns why a row has no places on a day, if the reason is not its usual hours.
+    /// Returns why a practitioner or service has no places on `date`: an absence, a holiday, a
+    /// closure, or booking not being open yet. Returns `None` if none of these applies.
     fn closure(&self, owner: &Owner, row: &Row, date: LocalDate) -> Option<Message> {
         let day = date.to_string();
         let schedules = self.schedules.iter().filter(|one| row.services.contains(&one.service));
