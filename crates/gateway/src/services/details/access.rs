@@ -4,8 +4,8 @@
 //! |---|---|---|
 //! | the person, or a representative | yes | no |
 //! | staff who name the person | if they cover them, or have a legal basis | if they cover them |
-//! | staff who made the case | the same, or if it was booked as an emergency | yes |
-//! | staff of the facility that has the booking | the same | as for details |
+//! | staff who made the case | the same | yes |
+//! | staff of the facility that has the booking | the same, or in an emergency | as for details |
 //! | staff of a facility with an open offer or a hold | no | with a legal basis |
 //!
 //! One staff member alone can record a consent or declare an emergency. Such a basis opens details
@@ -129,7 +129,9 @@ impl<'a> Viewer<'a> {
         }
         let grounds = person.map_or(Some(None), |person| self.case_basis(person, records));
         let opens_details = is_treating && grounds.is_some();
-        let grounds = grounds.or_else(|| self.pending_emergency(person?, records).map(Some));
+        let is_involved = is_maker || self.has_offer(records);
+        let pending = || self.pending_emergency(person.filter(|_| is_involved)?, records);
+        let grounds = grounds.or_else(|| pending().map(Some));
         let scope = match grounds {
             Some(basis) if opens_details && !self.is_self_declared(basis, records) => {
                 Scope::Details
@@ -261,7 +263,12 @@ impl<'a> Viewer<'a> {
         let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
             .into_iter()
             .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
-        let booked = case.commitment.and_then(Commitment::effective_basis).copied();
+        // An emergency is a basis only for the facility that expects, has or discharged the patient.
+        let received = case.commitment.filter(|booking| {
+            let is_void = matches!(booking.status, Status::Ended(end) if end != Ending::Fulfilled);
+            !is_void && self.works_at(booking.place)
+        });
+        let booked = received.and_then(Commitment::effective_basis).copied();
         disclosure.or(booked.filter(is_emergency).map(Some))
     }
 

@@ -223,6 +223,44 @@ async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
 }
 
 #[tokio::test]
+async fn cancelled_emergency_closes_details_to_the_ward() {
+    let scenario = Scenario::with_name().await;
+    let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
+    Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Red)).await.expect("book a bed");
+    assert_eq!(patient(&ward, "bookings/1").await.0.as_deref(), Some(NAME));
+    let (name, request_id) = ("bookings/1".to_owned(), request_id());
+    let cancel = v1::CancelBookingRequest { name, request_id, ..Default::default() };
+    Bookings::new(desk).cancel_booking(cancel).await.expect("cancel");
+    assert_eq!(patient(&ward, "bookings/1").await, (None, None));
+}
+
+#[tokio::test]
+async fn emergency_opens_no_details_to_the_sending_facility() {
+    let scenario = Scenario::with_name().await;
+    let sender = "OCIMB000022";
+    scenario.node.world.hospital(sender, 1).await;
+    let (name, request_id) = ("bookings/0".to_owned(), request_id());
+    let cancel = v1::CancelBookingRequest { name, request_id, ..Default::default() };
+    Bookings::new(scenario.own.clone()).cancel_booking(cancel).await.expect("free her own bed");
+    let request = v1::CreateReferralRequest {
+        origin: format!("facilities/{sender}"),
+        person: scenario.number(),
+        triage: v1::Triage::Red.into(),
+        preferred_ward: crate::world::ward(HOSPITAL),
+        author: None,
+        ..crate::referrals::create()
+    };
+    let clerk = scenario.staff(18, Role::Desk, sender);
+    let created = super::Referrals::new(clerk).create_referral(request).await;
+    let case = created.expect("any patient may be referred").into_inner().name;
+    let ward = scenario.staff(20, Role::Facility, HOSPITAL);
+    assert_eq!(patient(&ward, &case).await.0.as_deref(), Some(NAME));
+    let colleague = scenario.staff(19, Role::Desk, sender);
+    assert_eq!(patient(&colleague, &case).await.0, None);
+    assert_eq!(get(&colleague).await, Err("NEEDS_PERMISSION".into()));
+}
+
+#[tokio::test]
 async fn urgent_referral_without_a_booking_opens_no_details() {
     let scenario = Scenario::with_name().await;
     let request = v1::CreateReferralRequest {
