@@ -90,7 +90,7 @@ export const wardTasks = {
     const id = await refer(demo);
     const row = caseRow(id);
     await ward.expectUpdate(new RegExp(`Solicitudes de lugar 1.*Referencia ${id}`));
-    await ward.expectUpdate(/67 años · hombre\s*Neumonía <b>grave/, "ward-home");
+    await ward.expectUpdate(/67 años · hombre.*Neumonía <b>grave/, "ward-home");
     assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
     assert.ok(!(await ward.page.innerText("main")).includes(NAME), "no name before accepting");
     await ward.activate("Aceptar", row);

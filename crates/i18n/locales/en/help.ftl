@@ -61,7 +61,7 @@ help-demo-bookings-per-second = Bookings per second
 help-version = Show only the version
 
 help-affiliation-feed = Send an institution's affiliations, in numbered parts
-help-affiliation-list = Show the last part that each institution sent, and when
+help-affiliation-list = Show the number and time of each institution's latest affiliation upload
 help-affiliation-feed-file = Table (.xlsx or CSV) with curp or number, coverage, from, until and optional details; - for stdin
 help-affiliation-feed-institution = The sending institution, which may send only its own
 help-affiliation-feed-from-part = Number of the file's first part [default: the next one]

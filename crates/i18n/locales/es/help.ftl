@@ -61,7 +61,7 @@ help-demo-bookings-per-second = Reservas por segundo
 help-version = Muestra solo la versión
 
 help-affiliation-feed = Envía las afiliaciones de una institución, en partes numeradas
-help-affiliation-list = Muestra la última parte que envió cada institución, y cuándo
+help-affiliation-list = Muestra el número y la fecha del último envío de afiliaciones de cada institución
 help-affiliation-feed-file = Tabla (.xlsx o CSV) con curp o number, coverage, from, until y datos opcionales; - para stdin
 help-affiliation-feed-institution = La institución que las envía; solo puede enviar las suyas
 help-affiliation-feed-from-part = Número de la primera parte del archivo [predeterminado: la siguiente]

@@ -77,7 +77,7 @@ pub(crate) struct JournalStartMessage {
     /// The head of the journal's hash chain at `revision`.
     #[prost(bytes = "bytes", tag = "3")]
     pub head: Bytes,
-    /// SHA-256 of the segment before the first one.
+    /// SHA-256 of the last pruned journal segment.
     #[prost(bytes = "bytes", tag = "4")]
     pub previous_digest: Bytes,
     /// The summary of the pruned batches.

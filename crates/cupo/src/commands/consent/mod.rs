@@ -37,7 +37,7 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The evidence that the person decides themselves.
+        /// The credential or one-time code that proves that the decision is the person's own.
         #[command(flatten)]
         presented: ProofArgs,
     },
@@ -52,7 +52,7 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The evidence that the person decides themselves.
+        /// The credential or one-time code that proves that the decision is the person's own.
         #[command(flatten)]
         presented: ProofArgs,
     },
@@ -69,7 +69,7 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The evidence that the person decides themselves.
+        /// The credential or one-time code that proves that the decision is the person's own.
         #[command(flatten)]
         presented: ProofArgs,
     },

@@ -10,7 +10,8 @@ use crate::state::State;
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the commitments of a group that are at the same time as this one, including itself.
+    /// Returns a commitment and the others of its group that are at the same time, such as a
+    /// teleconsultation's specialist and room.
     pub fn participants(
         &self,
         id: CommitmentId,

@@ -90,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn held_entries_are_remembered_while_store_is_the_same() {
+    fn peers_remember_a_log_index_until_the_store_is_replaced() {
         let run = |store, started, last_entry, previous_last_entry| {
             let previous_started = if previous_last_entry > 5 { 1 } else { 0 };
             ProcessRun { store, started, last_entry, previous_last_entry, previous_started }
