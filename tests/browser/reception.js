@@ -94,7 +94,7 @@ export const receptionTasks = {
       await registerPatient(demo, first + 2),
       await registerPatient(demo, first + 3),
     ];
-    const { start, slots } = await openSlotsNow(demo, await addService(demo, code, 48));
+    const { start, slots } = await openSlotsNow(demo, await addService(demo, code, 47));
     const id = await book(demo, slots[0], single.number);
     const twice = [
       await book(demo, slots[0], double.number),
