@@ -162,10 +162,13 @@ export const deskTasks = {
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
     await desk.activate("buscar otro lugar");
+    await desk.page.fill("#need", "cama naranja");
+    await desk.submit();
     const second = ".places > li:nth-child(2)";
     const otherWard = await desk.page.inputValue(`${second} [name=place]`);
     await desk.activate("Reservar ahora", second);
     assert.equal(desk.id(), id, "the case keeps its number");
+    await desk.expectText(/45 años · fractura/);
     assert.equal((await getReferral(demo, id)).offers[0].service, otherWard);
     await desk.open("/web/desk/");
     await justifyAll(desk);

@@ -117,10 +117,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     };
     let details = patient::fetch_details(context, &case.person()).await;
+    let known = Box::pin(need::Known::fetch(context, &case, details.as_ref())).await;
     let text = need::typed_text(context, &case);
     // Show a failed search as an error on the input, so that the clerk can enter another need.
     let searched = async || {
-        let case_need = CaseNeed::new(context, case.clone(), details.as_ref())?;
+        let case_need = CaseNeed::new(context, case.clone(), &known)?;
         Box::pin(results::render(context, &case_need)).await
     };
     let results = if text.is_empty() { None } else { Some(searched().await) };
@@ -130,7 +131,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let made = created_item_url(&case);
     let form = need::Form {
         text: &text,
-        details: details.as_ref(),
+        known: &known,
         error: error.as_deref(),
         has_focus: results.is_none() && made.is_none(),
     };

@@ -1,6 +1,6 @@
 //! The patient's need: typed or chosen with buttons, and shown as it was understood.
 
-use super::{case, patient};
+use super::{case, patient, referral};
 use crate::components::forms::{self, TextInput};
 use crate::components::layout;
 use crate::request::cases::Case;
@@ -30,35 +30,67 @@ impl CaseNeed {
     pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let case = case::require_case(context)?;
         let details = patient::fetch_details(context, &case.person()).await;
-        Self::new(context, case, details.as_ref())
+        let known = Box::pin(Known::fetch(context, &case, details.as_ref())).await;
+        Self::new(context, case, &known)
     }
 
-    /// Reads the need that the request names, for a patient with these details.
-    pub fn new(
-        context: &RequestContext<'_>,
-        case: Case,
-        details: Option<&v1::PersonDetails>,
-    ) -> Result<Self, PageError> {
+    /// Reads the need that the request names, completed with what is known.
+    pub fn new(context: &RequestContext<'_>, case: Case, known: &Known) -> Result<Self, PageError> {
         let invalid = |error| context.invalid_input(&error);
         let typed = TypedNeed::parse(&typed_text(context, &case)).map_err(invalid)?;
-        let typed = with_details(context, typed, details);
+        let typed = known.complete(typed);
         let need = typed.to_need().map_err(invalid)?;
         Ok(Self { case, need, triage: typed.triage, summary: typed.summary })
     }
 }
 
-/// Takes the age and sex from the patient's details, unless the clerk typed them.
-fn with_details(
-    context: &RequestContext<'_>,
-    mut typed: TypedNeed,
-    details: Option<&v1::PersonDetails>,
-) -> TypedNeed {
-    let known = details.map(|details| patient::summary_of(context, details)).unwrap_or_default();
-    typed.summary.age_years = typed.summary.age_years.or(known.age_years);
-    if typed.summary.sex == 0 {
-        typed.summary.sex = known.sex;
+/// What is stored about a case's patient, as far as the clerk may see it.
+pub struct Known {
+    /// The age and sex in the patient's details.
+    details: v1::CaseSummary,
+    /// The summary of the case's referral for a bed.
+    referral: v1::CaseSummary,
+}
+
+impl Known {
+    /// Fetches the summary of the case's referral, if it has one for a bed.
+    pub async fn fetch(
+        context: &RequestContext<'_>,
+        case: &Case,
+        details: Option<&v1::PersonDetails>,
+    ) -> Self {
+        let details = details.map(|details| patient::summary_of(context, details));
+        let mut known =
+            Self { details: details.unwrap_or_default(), referral: v1::CaseSummary::default() };
+        if let Some(item) = fetch_bed_referral(context, case).await {
+            let patients = context.fetch_patients(vec![&item.name]).await;
+            known.referral = patients.summary(&item.name).cloned().unwrap_or_default();
+        }
+        known
     }
-    typed
+
+    /// Fills in the age, sex and reason that the clerk did not type. Only a bed keeps the reason.
+    fn complete(&self, mut typed: TypedNeed) -> TypedNeed {
+        let summary = &mut typed.summary;
+        for known in [&self.referral, &self.details] {
+            summary.age_years = summary.age_years.or(known.age_years);
+            if summary.sex == 0 {
+                summary.sex = known.sex;
+            }
+        }
+        if summary.reason.is_empty() && typed.bed.area != 0 {
+            summary.reason.clone_from(&self.referral.reason);
+        }
+        typed
+    }
+}
+
+/// Fetches the referral that the case created or continues, if it asks for a bed for its patient.
+pub async fn fetch_bed_referral(context: &RequestContext<'_>, case: &Case) -> Option<v1::Referral> {
+    let id = case.0.text("made").strip_prefix("referral?id=")?;
+    let item = referral::fetch(context, id.parse().ok()?).await.ok()?;
+    let is_bed = matches!(item.need.as_ref()?.kind, Some(v1::need::Kind::Bed(_)));
+    (is_bed && item.person == case.person()).then_some(item)
 }
 
 /// Returns the fields that name the case and its need in links and forms.
@@ -118,7 +150,7 @@ fn press(fields: &Fields, mut typed: TypedNeed) -> Option<TypedNeed> {
 /// The form for a need.
 pub struct Form<'a> {
     pub text: &'a str,
-    pub details: Option<&'a v1::PersonDetails>,
+    pub known: &'a Known,
     pub error: Option<&'a str>,
     pub has_focus: bool,
 }
@@ -132,7 +164,7 @@ impl Form<'_> {
         let (value, error) = (self.text, self.error);
         let line = TextInput { name: "need", label, hint, value, error, button };
         let parsed = TypedNeed::parse(self.text).ok().filter(|_| !self.text.is_empty());
-        let typed = with_details(context, parsed.clone().unwrap_or_default(), self.details);
+        let typed = self.known.complete(parsed.clone().unwrap_or_default());
         let content = html! { div.need {
             div {
                 (line.render_with_focus(self.has_focus))

@@ -1,6 +1,6 @@
 //! Takes a place for the patient at the desk, or refers them.
 
-use super::need::CaseNeed;
+use super::need::{self, CaseNeed};
 use super::{referral, summary};
 use crate::components::{hours, layout};
 use crate::request::calls::single_candidate;
@@ -52,11 +52,9 @@ async fn referral_to_move(
     context: &RequestContext<'_>,
     case_need: &CaseNeed,
 ) -> Option<v1::Referral> {
-    let id = case_need.case.0.text("made").strip_prefix("referral?id=")?;
-    let item = referral::fetch(context, id.parse().ok()?).await.ok()?;
-    let is_same = item.person == case_need.case.person()
-        && item.urgency == case_need.triage
-        && item.need.as_ref()?.kind == case_need.need.kind;
+    let item = need::fetch_bed_referral(context, &case_need.case).await?;
+    let is_same =
+        item.urgency == case_need.triage && item.need.as_ref()?.kind == case_need.need.kind;
     (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
 }
 
