@@ -226,6 +226,17 @@ export const deskTasks = {
     await closeReferral(desk);
   },
 
+  async "a desk is warned of a need that contradicts the record"({ desk, demo }) {
+    await coverPatients(demo);
+    const [person, details] = [{ curp: NAMELESS }, { birthDate: "1981-02-03", sex: "SEX_MALE" }];
+    await demo.call("operator", "people:putDetails", { person, details });
+    await desk.open("/web/desk/");
+    await desk.submit(NAMELESS);
+    await desk.submit("UCI mujer 20 años infarto rojo");
+    await desk.expectText(/no coincide con el registro.*Reservar ahora/, "desk-contradiction");
+    assert.equal(await desk.page.locator(".places [autofocus]").count(), 0);
+  },
+
   async "a desk takes consent by a one-time code"({ desk, demo, script }) {
     const serial = Number(script);
     const temporary = { kind: "STANDING_FOREIGNER", clues: "DFIMS999970", label: `CODE${serial}` };

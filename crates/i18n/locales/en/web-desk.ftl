@@ -157,6 +157,7 @@ web-desk-paediatric = Paediatric
 web-desk-triage = Triage
 web-desk-understood = Understood:
 web-desk-reason-is = reason: { $reason }
+web-desk-need-contradicts-details = The age or sex that you typed does not match this patient's record ({ $stored }). Check that this is the right patient. If so, correct it, or choose a place to continue with what you typed.
 web-desk-read-as = “{ $word }” was read as “{ $meant }”
 web-desk-ordered-by-travel = Ordered by travel time
 web-desk-ordered-by-cost = Ordered by travel, wait and occupancy

@@ -157,6 +157,7 @@ web-desk-paediatric = Pediátrica
 web-desk-triage = Triage
 web-desk-understood = Se entendió:
 web-desk-reason-is = motivo: { $reason }
+web-desk-need-contradicts-details = La edad o el sexo que escribiste no coincide con el registro de este paciente ({ $stored }). Revisa que sea el paciente correcto. Si lo es, corrige el dato o elige un lugar para continuar con lo que escribiste.
 web-desk-read-as = «{ $word }» se leyó como «{ $meant }»
 web-desk-ordered-by-travel = Ordenados por tiempo de traslado
 web-desk-ordered-by-cost = Ordenados por traslado, espera y ocupación

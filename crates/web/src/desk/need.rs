@@ -23,6 +23,8 @@ pub struct CaseNeed {
     pub need: v1::Need,
     pub triage: i32,
     pub summary: v1::CaseSummary,
+    /// The age and sex in the patient's details, if the typed ones contradict them.
+    pub contradicted: Option<v1::CaseSummary>,
 }
 
 impl CaseNeed {
@@ -38,9 +40,10 @@ impl CaseNeed {
     pub fn new(context: &RequestContext<'_>, case: Case, known: &Known) -> Result<Self, PageError> {
         let invalid = |error| context.invalid_input(&error);
         let typed = TypedNeed::parse(&typed_text(context, &case)).map_err(invalid)?;
+        let contradicted = typed.contradicts(&known.details).then(|| known.details.clone());
         let typed = known.complete(typed);
         let need = typed.to_need().map_err(invalid)?;
-        Ok(Self { case, need, triage: typed.triage, summary: typed.summary })
+        Ok(Self { case, need, triage: typed.triage, summary: typed.summary, contradicted })
     }
 }
 

@@ -21,7 +21,8 @@ struct Rows<'a> {
     /// A row names its kind of place only if it differs from this.
     need_label: String,
     is_emergency: bool,
-    /// Whether the best place gets the focus. It does not once the patient has a place.
+    /// Whether the best place gets the focus. It does not once the patient has a place, or if
+    /// the wrong patient may be open.
     has_focus: bool,
 }
 
@@ -44,14 +45,19 @@ pub async fn render(
             limit: PLACES_SHOWN,
         })
     )?;
-    let has_focus = case::created_item_url(&case_need.case).is_none();
+    let has_focus =
+        case::created_item_url(&case_need.case).is_none() && case_need.contradicted.is_none();
     let need_label = context.need_label(Some(&case_need.need));
     let rows = Rows { context, origin, need_label, is_emergency, has_focus };
     let order = match is_emergency {
         true => t!(context, "web-desk-ordered-by-travel"),
         false => t!(context, "web-desk-ordered-by-cost"),
     };
-    Ok(html! { div.results {
+    let warning = case_need.contradicted.as_ref().map(|stored| {
+        let stored = context.age_and_sex(stored);
+        forms::alert(&t!(context, "web-desk-need-contradicts-details", stored))
+    });
+    Ok(html! { (warning.unwrap_or_default()) div.results {
         section.card {
             div.row {
                 h2 { (rows.need_label) }
@@ -67,7 +73,7 @@ pub async fn render(
             div.row {
                 (forms::button("refer", need::query(context),
                     t!(context, "web-desk-refer-system-searches")))
-                @if !results.candidates.is_empty() {
+                @if !results.candidates.is_empty() && case_need.contradicted.is_none() {
                     small.end.scripted { (t!(context, "web-desk-use-choose-enter-take")) }
                 }
             }

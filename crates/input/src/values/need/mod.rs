@@ -15,6 +15,9 @@ pub const NEED_CHARACTERS_MAX: usize = 120;
 /// The age of majority, from which a patient gets an adult bed.
 const ADULT_YEARS: u32 = 18;
 
+/// The age from which a minor may be sent to an adult bed, in years.
+const ADOLESCENT_YEARS: u32 = 12;
+
 /// What a typed need says. It may be incomplete: [`TypedNeed::to_need`] reports what is missing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TypedNeed {
@@ -114,6 +117,16 @@ impl TypedNeed {
         }
     }
 
+    /// Returns whether the typed age, age group or sex contradicts the stored ones. An age may be
+    /// off by a year, as it often is around a birthday.
+    #[must_use]
+    pub fn contradicts(&self, stored: &CaseSummary) -> bool {
+        let (sex, age) = (self.summary.sex, self.summary.age_years);
+        (sex != 0 && stored.sex != 0 && sex != stored.sex)
+            || age.zip(stored.age_years).is_some_and(|(typed, years)| typed.abs_diff(years) > 1)
+            || is_outside(self.bed.age_group(), stored.age_years)
+    }
+
     /// Returns a copy without the patient's age, sex and reason.
     #[must_use]
     pub fn without_summary(&self) -> Self {
@@ -149,6 +162,14 @@ impl TypedNeed {
         ];
         words.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
+}
+
+/// Returns whether a patient of this age cannot get a bed of this age group.
+const fn is_outside(group: AgeGroup, age_years: Option<u32>) -> bool {
+    matches!(
+        (group, age_years),
+        (AgeGroup::Adult, Some(..ADOLESCENT_YEARS)) | (AgeGroup::Paediatric, Some(ADULT_YEARS..))
+    )
 }
 
 /// Builds the error for words that were not understood, or for a need that names no place.

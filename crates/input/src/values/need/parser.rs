@@ -1,7 +1,7 @@
 //! Reads the words of a typed need.
 
 use super::vocabulary::{self, Meaning};
-use super::{ADULT_YEARS, TypedNeed, unknown_words_error};
+use super::{TypedNeed, is_outside, unknown_words_error};
 use crate::normalize::normalize;
 use crate::values;
 use crate::values::error::{ValueError, invalid};
@@ -11,9 +11,6 @@ use wire::v1::{AgeGroup, BedArea};
 
 /// The highest age that a case summary accepts, in years.
 const AGE_YEARS_MAX: u32 = 130;
-
-/// The age from which a minor may be sent to an adult bed, in years.
-const ADOLESCENT_YEARS: u32 = 12;
 
 /// One word of the input.
 struct Word<'a> {
@@ -37,10 +34,8 @@ pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
     for word in &words {
         apply(word, &mut need)?;
     }
-    match (need.bed.age_group(), need.summary.age_years) {
-        (AgeGroup::Adult, Some(..ADOLESCENT_YEARS))
-        | (AgeGroup::Paediatric, Some(ADULT_YEARS..)) => return Err(contradiction()),
-        _ => {}
+    if is_outside(need.bed.age_group(), need.summary.age_years) {
+        return Err(contradiction());
     }
     read_place(&mut words, &mut need)?;
     let reasons = [reason(&words), free_text.to_owned()];

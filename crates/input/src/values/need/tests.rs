@@ -130,3 +130,18 @@ fn text_without_summary_has_no_personal_data() {
     let typed = parse("UCI mujer 70 años infarto rojo");
     assert_eq!(typed.without_summary().to_text(Language::Es), "UCI adulto rojo");
 }
+
+#[test]
+fn contradiction_with_stored_details_is_detected() {
+    let stored = parse("hombre 86 años").summary;
+    for (text, expected) in [
+        ("uci", false),
+        ("uci hombre 85 años", false),
+        ("uci mujer", true),
+        ("uci 70 años", true),
+        ("uci niño", true),
+    ] {
+        assert_eq!(parse(text).contradicts(&stored), expected, "{text}");
+        assert!(!parse(text).contradicts(&CaseSummary::default()), "{text}");
+    }
+}
