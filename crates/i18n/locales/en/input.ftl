@@ -56,6 +56,7 @@ input-weekday-must-monday = the weekday must be monday, tuesday, …
 input-use-120-characters-fewer = use 120 characters or fewer
 input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
 input-red-orange-cannot-wait = red and orange cannot wait for an appointment: request a bed, like “emergency red”
+input-labour-bed-for-male = a labour bed does not fit a male patient; correct the sex or the type of bed
 input-specify-only-triage-colour = specify only one triage colour, one age and one sex
 input-not-recognised = “{ $words }” is not recognised:{ " " }
 input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty; write an age as “70 years”, and any other text at the end, after “reason:”

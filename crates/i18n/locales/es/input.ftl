@@ -56,6 +56,7 @@ input-weekday-must-monday = el día de la semana debe ser lunes, martes, …
 input-use-120-characters-fewer = usa 120 caracteres o menos
 input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
 input-red-orange-cannot-wait = un paciente en rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
+input-labour-bed-for-male = una cama de labor no corresponde a un paciente hombre; corrige el sexo o el tipo de cama
 input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
 input-not-recognised = no se reconoce «{ $words }»:{ " " }
 input-specify-bed-type-icu = { $prefix }indica un tipo de cama (UCI, urgencias) o una especialidad; escribe la edad como «70 años» y cualquier otro texto al final, después de «motivo:»

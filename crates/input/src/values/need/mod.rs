@@ -140,6 +140,7 @@ impl TypedNeed {
         let word = |es: &str, en: &str| Texts { es, en }.into_language(language).to_owned();
         let (bed, summary) = (self.bed, &self.summary);
         let has_bed = self.specialty == 0;
+        let child = if summary.sex() == Sex::Female { "niña" } else { "niño" };
         let words = [
             self.is_remote.then(|| word("teleconsulta", "teleconsultation")),
             match bed.area() {
@@ -150,7 +151,7 @@ impl TypedNeed {
             },
             (!has_bed).then(|| labels::specialty(self.specialty).to_display_text(language)),
             (has_bed && bed.age_group() == AgeGroup::Adult).then(|| word("adulto", "adult")),
-            (has_bed && bed.age_group() == AgeGroup::Paediatric).then(|| word("niño", "child")),
+            (has_bed && bed.age_group() == AgeGroup::Paediatric).then(|| word(child, "child")),
             bed.ventilator.then(|| word("ventilador", "ventilator")),
             bed.isolation.then(|| word("aislamiento", "isolation")),
             (summary.sex() == Sex::Female).then(|| word("mujer", "female")),

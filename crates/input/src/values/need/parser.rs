@@ -7,7 +7,7 @@ use crate::values;
 use crate::values::error::{ValueError, invalid};
 use i18n::{Texts, t};
 use output::tables::labels;
-use wire::v1::{AgeGroup, BedArea};
+use wire::v1::{AgeGroup, BedArea, Sex};
 
 /// The highest age that a case summary accepts, in years.
 const AGE_YEARS_MAX: u32 = 130;
@@ -38,6 +38,14 @@ pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
         return Err(contradiction());
     }
     read_place(&mut words, &mut need)?;
+    let is_newborn = words.iter().any(|word| ["NACIDO", "NACIDA"].contains(&word.key.as_str()));
+    match need.bed.area() {
+        BedArea::Intensive if is_newborn => need.set_area(BedArea::NeonatalIntensive),
+        BedArea::Labour if need.summary.sex() == Sex::Male => {
+            return Err(invalid(t!("input-labour-bed-for-male")));
+        }
+        _ => {}
+    }
     let reasons = [reason(&words), free_text.to_owned()];
     need.summary.reason = reasons.join(" ").trim().to_owned();
     Ok(need)
@@ -72,6 +80,13 @@ fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), Valu
         let previous = previous.filter(|word| word.is_reason()).map(|word| word.key.as_str());
         let meaning = match (one.key.as_str(), other.key.as_str()) {
             ("FIEBRE", "AMARILLA") | ("YELLOW", "FEVER") => Meaning::Reason,
+            ("RECIEN", "NACIDO" | "NACIDA") => {
+                set_age(need, 0)?;
+                if other.key == "NACIDA" {
+                    set_once(&mut need.summary.sex, Sex::Female.into())?;
+                }
+                Meaning::Reason
+            }
             ("COVID", "19") | ("TIPO" | "GRADO", "1" | "2" | "3" | "4") => Meaning::Reason,
             _ if one.meaning == Some(Meaning::Negation) => match other.meaning {
                 Some(Meaning::Ventilator | Meaning::Isolation) => Meaning::Filler,
@@ -153,6 +168,10 @@ fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
         Some(Meaning::Ventilator) => need.bed.ventilator = true,
         Some(Meaning::Isolation) => need.bed.isolation = true,
         Some(Meaning::Sex(sex)) => set_once(&mut need.summary.sex, sex.into())?,
+        Some(Meaning::Girl) => {
+            set_once(&mut need.summary.sex, Sex::Female.into())?;
+            set_once(&mut need.bed.age_group, AgeGroup::Paediatric.into())?;
+        }
         Some(Meaning::AgeGroup(group)) => set_once(&mut need.bed.age_group, group.into())?,
         Some(Meaning::Triage(level)) => set_once(&mut need.triage, level)?,
         _ => {}

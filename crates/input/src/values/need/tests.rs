@@ -18,6 +18,7 @@ fn parses_free_text_needs() {
         ("naranja: niña, terapia intensiva", bed(icu, child, false, false), Triage::Orange),
         ("ICU bed without ventilator", bed(icu, any, false, false), none),
         ("UCI neonatal", bed(BedArea::NeonatalIntensive, any, false, false), none),
+        ("UCI recién nacido rojo", bed(BedArea::NeonatalIntensive, any, false, false), Triage::Red),
         ("cama con aislamiento", bed(BedArea::General, any, true, false), none),
         ("UCI mujer 70 años infarto rojo", bed(icu, adult, false, false), Triage::Red),
         ("UCI 8a paro cardiaco", bed(icu, child, false, false), none),
@@ -48,6 +49,9 @@ fn reads_age_sex_and_reason() {
         ("cama fiebre de 3 días sin vómito", None, none, "fiebre de 3 días sin vómito"),
         ("labor embarazo 8 meses", None, none, "embarazo 8 meses"),
         ("cama apendicitis, motivo: íleo, 2 días", None, none, "apendicitis íleo, 2 días"),
+        ("uci niña 8 meses convulsiones", Some(0), female, "8 meses convulsiones"),
+        ("uci niño", None, none, ""),
+        ("urgencias recién nacida", Some(0), female, "recién nacida"),
         ("UCI infrato", None, none, "infrato"),
     ] {
         let expected = CaseSummary { age_years: age, sex: sex.into(), reason: reason.into() };
@@ -83,6 +87,7 @@ fn unknown_or_contradictory_word_is_rejected() {
         ("uci rojo verde", "un solo color"),
         ("uci niño 70 años", "una edad"),
         ("uci 7 años 70 años", "una edad"),
+        ("labor hombre", "corrige el sexo"),
         ("uci 700 años", "130"),
         ("uci no rojo", "«no»"),
         ("cardiología rojo", "pide una cama"),

@@ -20,6 +20,8 @@ pub(super) enum Meaning {
     Ventilator,
     Isolation,
     Sex(Sex),
+    /// Both a sex and an age group. `niño` is only an age group, because it is said of any child.
+    Girl,
     AgeGroup(AgeGroup),
     Triage(i32),
     /// Part of the name of a bed area or a specialty.
@@ -30,7 +32,7 @@ pub(super) enum Meaning {
     NameOrReason,
 }
 
-const KEYWORDS: [(Meaning, &str); 14] = [
+const KEYWORDS: [(Meaning, &str); 15] = [
     (Meaning::Filler, "CON DE DEL EN PARA POR Y E UN UNA EL LA TRIAGE PACIENTE EDAD"),
     (Meaning::Filler, "WITH FOR AND A AN IN OF PATIENT AGED OLD"),
     (Meaning::Negation, "SIN NO WITHOUT"),
@@ -42,10 +44,11 @@ const KEYWORDS: [(Meaning, &str); 14] = [
     (Meaning::Isolation, "AISLAMIENTO AISLADO AISLADA ISOLATION"),
     (Meaning::Sex(Sex::Female), "MUJER FEMENINO FEMENINA FEM WOMAN FEMALE"),
     (Meaning::Sex(Sex::Male), "HOMBRE MASCULINO MASC VARON MAN MALE"),
+    (Meaning::Girl, "NIÑA GIRL"),
     (Meaning::AgeGroup(AgeGroup::Adult), "ADULTO ADULTA ADULTOS ADULT"),
     (
         Meaning::AgeGroup(AgeGroup::Paediatric),
-        "NINO NINA BEBE LACTANTE CHILD PEDIATRICO PEDIATRICA PEDIATRICOS PAEDIATRIC PEDIATRIC",
+        "NINO BEBE LACTANTE CHILD PEDIATRICO PEDIATRICA PEDIATRICOS PAEDIATRIC PEDIATRIC",
     ),
     (Meaning::Name, "UCI ICU UTI UCIN NICU TERAPIA NEONATO DENTISTA PEDIATRA"),
 ];
