@@ -31,6 +31,7 @@ web-booking-cancelled-mistake-2 = It was cancelled by mistake
 web-booking-visits-series-remain = These visits of the series remain cancelled, numbers: { $numbers }
 web-booking-booking-restored = Booking restored
 web-booking-view-appointment = View the appointment
+web-booking-see-new-bed = See the new bed
 web-booking-see-new-appointment-number = See the new appointment, number { $successor }
 web-booking-confirming-replaces-appointment = Confirming replaces appointment number { $number }, which is released.
 web-booking-reschedule-following = Reschedule this and the following visits

@@ -31,6 +31,7 @@ web-booking-cancelled-mistake-2 = Se canceló por error
 web-booking-visits-series-remain = Estas citas de la serie siguen canceladas, folios: { $numbers }
 web-booking-booking-restored = Reserva restablecida
 web-booking-view-appointment = Ver la cita
+web-booking-see-new-bed = Ver la cama nueva
 web-booking-see-new-appointment-number = Ver la cita nueva, folio { $successor }
 web-booking-confirming-replaces-appointment = Al confirmar, sustituye a la cita con folio { $number }, que queda libre.
 web-booking-reschedule-following = Reprogramar esta y las siguientes de la serie

@@ -101,7 +101,10 @@ impl BookingView {
         let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
         html! {
             @if !successor.is_empty() {
-                @let label = t!(context, "web-booking-see-new-appointment-number", successor);
+                @let label = match commitment.slot_start_time {
+                    Some(_) => t!(context, "web-booking-see-new-appointment-number", successor),
+                    None => t!(context, "web-booking-see-new-bed").to_owned(),
+                };
                 p { a.button.main href=(url(successor)) { (label) } }
             }
             @if is_staff && commitment.status() == Status::Cancelled {
