@@ -58,8 +58,8 @@ async fn referral_to_move(
     (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
 }
 
-/// Moves a referral's bed to another ward, so that the case keeps its number. Only the clerk who
-/// booked it may, and only where the booking's legal basis holds.
+/// Moves a referral's bed to another ward, so that the case keeps its number. The bed is kept if
+/// this clerk may not change the booking, or its legal basis does not hold there.
 async fn move_bed(
     context: &RequestContext<'_>,
     case_need: &CaseNeed,
