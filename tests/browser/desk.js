@@ -162,10 +162,13 @@ export const deskTasks = {
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
     await desk.activate("buscar otro lugar");
+    await desk.page.fill("#need", "cama naranja");
+    await desk.submit();
     const second = ".places > li:nth-child(2)";
     const otherWard = await desk.page.inputValue(`${second} [name=place]`);
     await desk.activate("Reservar ahora", second);
     assert.equal(desk.id(), id, "the case keeps its number");
+    await desk.expectText(/45 años · fractura/);
     assert.equal((await getReferral(demo, id)).offers[0].service, otherWard);
     await desk.open("/web/desk/");
     await justifyAll(desk);
@@ -221,6 +224,17 @@ export const deskTasks = {
     await desk.expectText(/Íñigo Prueba Muestra.*54 años/, "desk-named");
     assert.doesNotMatch(await desk.page.title(), /Prueba/);
     await closeReferral(desk);
+  },
+
+  async "a desk is warned of a need that contradicts the record"({ desk, demo }) {
+    await coverPatients(demo);
+    const [person, details] = [{ curp: NAMELESS }, { birthDate: "1981-02-03", sex: "SEX_MALE" }];
+    await demo.call("operator", "people:putDetails", { person, details });
+    await desk.open("/web/desk/");
+    await desk.submit(NAMELESS);
+    await desk.submit("UCI mujer 20 años infarto rojo");
+    await desk.expectText(/no coincide con el registro.*Reservar ahora/, "desk-contradiction");
+    assert.equal(await desk.page.locator(".places [autofocus]").count(), 0);
   },
 
   async "a desk takes consent by a one-time code"({ desk, demo, script }) {

@@ -263,7 +263,7 @@ impl<'a> Viewer<'a> {
         let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
             .into_iter()
             .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
-        // An emergency is a basis only for the facility that expects, has or discharged the patient.
+        // An emergency covers only the facility that expects, has or discharged the patient.
         let received = case.commitment.filter(|booking| {
             let is_void = matches!(booking.status, Status::Ended(end) if end != Ending::Fulfilled);
             !is_void && self.works_at(booking.place)

@@ -16,6 +16,9 @@ pub const NEED_CHARACTERS_MAX: usize = 120;
 /// The age of majority, from which a patient gets an adult bed.
 const ADULT_YEARS: u32 = 18;
 
+/// The age from which a minor may be sent to an adult bed, in years.
+const ADOLESCENT_YEARS: u32 = 12;
+
 /// A care need parsed from the text that a clerk typed. It may be incomplete:
 /// [`TypedNeed::to_need`] reports what is missing.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -118,6 +121,16 @@ impl TypedNeed {
         }
     }
 
+    /// Returns whether the typed age, age group or sex contradicts the stored ones. An age may be
+    /// off by a year, as it often is around a birthday.
+    #[must_use]
+    pub fn contradicts(&self, stored: &CaseSummary) -> bool {
+        let (sex, age) = (self.summary.sex, self.summary.age_years);
+        (sex != 0 && stored.sex != 0 && sex != stored.sex)
+            || age.zip(stored.age_years).is_some_and(|(typed, years)| typed.abs_diff(years) > 1)
+            || is_outside(self.bed.age_group(), stored.age_years)
+    }
+
     /// Returns a copy without the patient's age, sex and reason.
     #[must_use]
     pub fn without_summary(&self) -> Self {
@@ -131,6 +144,7 @@ impl TypedNeed {
         let word = |es: &str, en: &str| Texts { es, en }.into_language(language).to_owned();
         let (bed, summary) = (self.bed, &self.summary);
         let has_bed = self.specialty == 0;
+        let child = if summary.sex() == Sex::Female { "niña" } else { "niño" };
         let words = [
             self.is_remote.then(|| word("teleconsulta", "teleconsultation")),
             match bed.area() {
@@ -141,7 +155,7 @@ impl TypedNeed {
             },
             (!has_bed).then(|| labels::specialty(self.specialty).to_display_text(language)),
             (has_bed && bed.age_group() == AgeGroup::Adult).then(|| word("adulto", "adult")),
-            (has_bed && bed.age_group() == AgeGroup::Paediatric).then(|| word("niño", "child")),
+            (has_bed && bed.age_group() == AgeGroup::Paediatric).then(|| word(child, "child")),
             bed.ventilator.then(|| word("ventilador", "ventilator")),
             bed.isolation.then(|| word("aislamiento", "isolation")),
             (summary.sex() == Sex::Female).then(|| word("mujer", "female")),
@@ -153,6 +167,14 @@ impl TypedNeed {
         ];
         words.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
+}
+
+/// Returns whether a patient of this age cannot get a bed of this age group.
+const fn is_outside(group: AgeGroup, age_years: Option<u32>) -> bool {
+    matches!(
+        (group, age_years),
+        (AgeGroup::Adult, Some(..ADOLESCENT_YEARS)) | (AgeGroup::Paediatric, Some(ADULT_YEARS..))
+    )
 }
 
 /// Builds the error for words that were not understood, or for a need that names neither a bed nor

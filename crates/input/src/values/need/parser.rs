@@ -1,19 +1,16 @@
 //! Parses the free text in which a clerk describes a care need.
 
 use super::vocabulary::{self, Meaning};
-use super::{ADULT_YEARS, TypedNeed, unknown_words_error};
+use super::{TypedNeed, is_outside, unknown_words_error};
 use crate::normalize::normalize;
 use crate::values;
 use crate::values::error::{ValueError, invalid};
 use i18n::{Texts, t};
 use output::tables::labels;
-use wire::v1::{AgeGroup, BedArea};
+use wire::v1::{AgeGroup, BedArea, Sex};
 
 /// The highest age that a case summary accepts, in years.
 const AGE_YEARS_MAX: u32 = 130;
-
-/// The age from which a minor may be sent to an adult bed, in years.
-const ADOLESCENT_YEARS: u32 = 12;
 
 /// One word of the input.
 struct Word<'a> {
@@ -37,12 +34,18 @@ pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
     for word in &words {
         apply(word, &mut need)?;
     }
-    match (need.bed.age_group(), need.summary.age_years) {
-        (AgeGroup::Adult, Some(..ADOLESCENT_YEARS))
-        | (AgeGroup::Paediatric, Some(ADULT_YEARS..)) => return Err(contradiction()),
-        _ => {}
+    if is_outside(need.bed.age_group(), need.summary.age_years) {
+        return Err(contradiction());
     }
     read_area_or_specialty(&mut words, &mut need)?;
+    let is_newborn = words.iter().any(|word| ["NACIDO", "NACIDA"].contains(&word.key.as_str()));
+    match need.bed.area() {
+        BedArea::Intensive if is_newborn => need.set_area(BedArea::NeonatalIntensive),
+        BedArea::Labour if need.summary.sex() == Sex::Male => {
+            return Err(invalid(t!("input-labour-bed-for-male")));
+        }
+        _ => {}
+    }
     let reasons = [reason(&words), free_text.to_owned()];
     need.summary.reason = reasons.join(" ").trim().to_owned();
     Ok(need)
@@ -78,6 +81,13 @@ fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), Valu
         let previous = previous.filter(|word| word.is_reason()).map(|word| word.key.as_str());
         let meaning = match (one.key.as_str(), other.key.as_str()) {
             ("FIEBRE", "AMARILLA") | ("YELLOW", "FEVER") => Meaning::Reason,
+            ("RECIEN", "NACIDO" | "NACIDA") => {
+                set_age(need, 0)?;
+                if other.key == "NACIDA" {
+                    set_once(&mut need.summary.sex, Sex::Female.into())?;
+                }
+                Meaning::Reason
+            }
             ("COVID", "19") | ("TIPO" | "GRADO", "1" | "2" | "3" | "4") => Meaning::Reason,
             _ if one.meaning == Some(Meaning::Negation) => match other.meaning {
                 Some(Meaning::Ventilator | Meaning::Isolation) => Meaning::Filler,
@@ -167,6 +177,10 @@ fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
         Some(Meaning::Ventilator) => need.bed.ventilator = true,
         Some(Meaning::Isolation) => need.bed.isolation = true,
         Some(Meaning::Sex(sex)) => set_once(&mut need.summary.sex, sex.into())?,
+        Some(Meaning::Girl) => {
+            set_once(&mut need.summary.sex, Sex::Female.into())?;
+            set_once(&mut need.bed.age_group, AgeGroup::Paediatric.into())?;
+        }
         Some(Meaning::AgeGroup(group)) => set_once(&mut need.bed.age_group, group.into())?,
         Some(Meaning::Triage(level)) => set_once(&mut need.triage, level)?,
         _ => {}
