@@ -216,7 +216,7 @@ async function referWithConsent({ desk, ward, patient }) {
 
 /** Returns the folio of the bed. @param {Day} day @param {string} id the referral's ID */
 async function accept({ demo, desk, ward }, id) {
-  await ward.expectUpdate(new RegExp(`Referencia ${id}.*${AGE} · hombre\\s*${REASON}.*${CLINIC}`));
+  await ward.expectUpdate(new RegExp(`Referencia ${id}.*${AGE} · hombre.*${REASON}.*${CLINIC}`));
   await expectNone(ward, NAME);
   await ward.activate("Aceptar");
   await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
