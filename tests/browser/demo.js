@@ -17,7 +17,7 @@ export const binary = resolve(process.env.CUPO ?? join(root, "target/debug/cupo"
 /** @param {{facilities?: number, rate?: number, sampleCases?: boolean}} options */
 export async function startDemo({ facilities = 600, rate = 1, sampleCases = false } = {}) {
   const data = mkdtempSync(join(tmpdir(), "cupo-pages-"));
-  const flags = `--lang en demo --facilities ${facilities} --rate ${rate} --for 1800s`.split(" ");
+  const flags = `--lang en demo --facilities ${facilities} --rate ${rate} --for 5400s`.split(" ");
   if (!sampleCases) flags.push("--no-sample-cases");
   const child = spawn(binary, [...flags, "--data", data], {
     stdio: ["ignore", "pipe", "inherit"],
