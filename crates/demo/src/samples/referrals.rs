@@ -7,6 +7,7 @@ use client::{ClientError, Session, call};
 use std::time::Duration;
 use synthetic::{Establishment, SHORTAGE_STATES, SeededRng};
 use wire::convert::place::position_message;
+use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::details_service_client::DetailsServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::{self, BedArea, ReferralStage as Stage, Triage};
@@ -70,7 +71,7 @@ pub(super) async fn refer_patients(
     let incoming = |nth: usize, stage| case(neighbour, hospital, CONDITIONS[nth], stage);
     let outgoing = |nth: usize, stage| case(hospital, neighbour, CONDITIONS[nth], stage);
     let mut first = vec![
-        incoming(2, Stage::Admitted),
+        incoming(2, Stage::Arrived),
         incoming(4, Stage::Departed),
         incoming(0, Stage::Offered),
         incoming(1, Stage::Offered),
@@ -127,7 +128,7 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
     advance(session, created.name, case).await
 }
 
-/// Accepts a referral's first open offer and moves the patient, as far as the case's stage.
+/// Accepts one of a referral's open offers and moves the patient, as far as the case's stage.
 async fn advance(session: &Session, name: String, case: Case<'_>) -> Result<(), ClientError> {
     if case.stage < Stage::Departed {
         return Ok(());
@@ -136,7 +137,9 @@ async fn advance(session: &Session, name: String, case: Case<'_>) -> Result<(), 
     let request = v1::GetReferralRequest { name, consistency: Some(v1::Consistency { want }) };
     let response = session.read(call!(ReferralServiceClient::get_referral, request)).await?;
     let referral = response.referral.unwrap_or_default();
-    if let Some(offer) = referral.offers.iter().find(|o| o.answer() == v1::OfferAnswer::Open) {
+    let open = referral.offers.iter().filter(|offer| offer.answer() == v1::OfferAnswer::Open);
+    let wanted = facility_name(case.near);
+    if let Some(offer) = open.min_by_key(|offer| !offer.service.starts_with(&wanted)) {
         let request = v1::AnswerOfferRequest {
             name: referral.name.clone(),
             offer: offer.number,
@@ -148,16 +151,23 @@ async fn advance(session: &Session, name: String, case: Case<'_>) -> Result<(), 
         session.send(call!(ReferralServiceClient::answer_offer, request)).await?;
     }
     let arrival = output::tables::now().plus_seconds(60 * (15 + referral.id % 30));
-    for stage in [Stage::Departed, Stage::Admitted].into_iter().filter(|s| *s <= case.stage) {
-        let request = v1::AdvanceReferralRequest {
-            name: referral.name.clone(),
-            stage: stage.into(),
-            expected_time: wire::time::timestamp(arrival).filter(|_| stage == Stage::Departed),
-            author: Some(if stage == Stage::Departed { case.author } else { OPERATOR }),
+    let request = v1::AdvanceReferralRequest {
+        name: referral.name,
+        stage: Stage::Departed.into(),
+        expected_time: wire::time::timestamp(arrival),
+        author: Some(case.author),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let departed = session.send(call!(ReferralServiceClient::advance_referral, request)).await?;
+    if case.stage == Stage::Arrived {
+        let request = v1::RecordArrivalRequest {
+            name: departed.commitment,
+            author: Some(OPERATOR),
             request_id: request_id(),
             ..Default::default()
         };
-        session.send(call!(ReferralServiceClient::advance_referral, request)).await?;
+        session.send(call!(BookingServiceClient::record_arrival, request)).await?;
     }
     Ok(())
 }
