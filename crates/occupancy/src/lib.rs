@@ -1,6 +1,6 @@
 //! The history of bed occupancy, and the early warning that is derived from it.
 //!
-//! Start at [`History`], which each node fills from its own view and keeps in a [`file`]. The
+//! Start at [`History`], which each node fills from its own view and keeps in a [`mod@file`]. The
 //! [`outlook`] gives a state's likely range in three days, and whether it is near a limit.
 //!
 //! Invariants: the history is bounded by time and by the catalogue's size; it holds only totals of
