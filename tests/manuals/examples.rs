@@ -75,7 +75,8 @@ impl Demo {
     /// Starts the demo and waits until it prints its instructions.
     fn start(data: &Path) -> Self {
         let mut demo = cupo(&["--lang", "en", "demo", "--facilities", "128", "--rate", "1"]);
-        demo.args(["--for", "300s", "--data"]).arg(data).stdout(Stdio::piped());
+        demo.args(["--no-sample-cases", "--for", "300s", "--data"]).arg(data);
+        demo.stdout(Stdio::piped());
         let mut child = demo.spawn().expect("the binary starts");
         let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).lines();
         let ready = lines.by_ref().map_while(Result::ok).any(|line| line.contains("kill -9"));
