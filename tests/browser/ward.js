@@ -93,7 +93,8 @@ export const wardTasks = {
     await ward.expectUpdate(/67 años · hombre.*Neumonía <b>grave/, "ward-home");
     assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
     assert.ok(!(await ward.page.innerText("main")).includes(NAME), "no name before accepting");
-    await ward.activate("Aceptar", row);
+    // Name the ward, because one that declined earlier ranks below the isolation ward.
+    await ward.activate(/Aceptar.*adultos(?!,)/, row);
     await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
     const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
     assert.deepEqual(
