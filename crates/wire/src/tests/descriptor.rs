@@ -54,7 +54,7 @@ fn mutating_requests_have_request_id_and_author() {
         .into_iter()
         .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_cluster_method(m))
         .collect();
-    assert!(!mutating.is_empty());
+    assert_eq!(mutating.len(), 82);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -82,7 +82,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert!(!lists.is_empty());
+    assert_eq!(lists.len(), 17);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -100,7 +100,7 @@ fn every_list_method_is_paginated() {
 #[test]
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> = methods().into_iter().filter(|m| is_read(m) && !is_pure(m)).collect();
-    assert!(!reads.is_empty());
+    assert_eq!(reads.len(), 51);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());
