@@ -85,7 +85,7 @@ web-ward-arrival-not-announced = no arrival time yet
 web-ward-cannot-receive = Cancel their place
 web-ward-withdraw-question = Cancel this patient's place?
 web-ward-withdraw-referral = The place is freed and the search for another starts at once. This cancellation lowers the service's rank in later searches. Call the sender: the patient may already be on their way.
-web-ward-withdraw-booking = The place is freed, and no other is searched for. Tell whoever booked it: the patient may already be on their way.
+web-ward-withdraw-booking = The place is freed, and no new search starts. Tell the person who booked it: the patient may already be on their way.
 web-ward-yes-withdraw = Yes, cancel their place
 
 web-ward-undo = Undo

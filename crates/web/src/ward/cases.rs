@@ -119,7 +119,7 @@ impl CaseDetails {
     }
 
     /// Renders who sends a patient: the referral's facility, phone number and author or, without a
-    /// referral, whoever made the booking.
+    /// referral, the booking's author.
     pub fn render_sender(
         &self,
         context: &RequestContext<'_>,

@@ -82,7 +82,7 @@ pub(super) async fn answer(
     };
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let Visit { id: commitment, person, .. } = resolve(gateway, &view, &input.token)?;
-    // The link alone authorises the call, whoever may be signed in.
+    // The link alone authorises the call, so the caller's own login is ignored.
     let patient =
         CallerIdentity { author: Some(LINK_AUTHOR), person: Some(person), ..Default::default() };
     let input = v1::AnswerLinkRequest { author: None, ..input };

@@ -20,7 +20,7 @@ pub(super) enum Meaning {
     Ventilator,
     Isolation,
     Sex(Sex),
-    /// Both a sex and an age group. `niño` is only an age group, because it is said of any child.
+    /// Both a sex and an age group. `niño` is only an age group, because it can mean any child.
     Girl,
     AgeGroup(AgeGroup),
     Triage(i32),

@@ -98,7 +98,7 @@ impl Contacts {
         }
     }
 
-    /// Renders whether the patient was told of a change. A delivered confirmation or reminder does
+    /// Renders the delivery status of a change notice. A delivered confirmation or reminder does
     /// not count, because it still gives the old time.
     pub fn change_tag(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
         let relevant = self.delivery(booking).filter(|delivery| {
