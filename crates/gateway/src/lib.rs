@@ -14,6 +14,7 @@
 
 mod admission;
 mod background;
+mod backup_progress;
 mod bed_monitor;
 mod changes;
 mod connections;
@@ -37,6 +38,7 @@ mod state;
 mod streams;
 mod tree_head;
 
+pub use backup_progress::BackupProgress;
 pub use changes::Changes;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use serve::{Gateway, ServeError};

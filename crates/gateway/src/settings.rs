@@ -1,5 +1,6 @@
 //! The gateway's settings; plain data.
 
+use crate::backup_progress::BackupProgress;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
@@ -9,6 +10,7 @@ use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::sync::watch;
 
 /// The gateway's settings.
 #[derive(Clone, Debug)]
@@ -64,6 +66,8 @@ pub struct Settings {
     pub messenger: Option<Arc<notifications::Messenger>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,
+    /// The progress of continuous backups; `None` if they are not configured.
+    pub backup: Option<watch::Receiver<BackupProgress>>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
@@ -165,6 +169,7 @@ impl Default for Settings {
             credential_verifier: None,
             messenger: None,
             attestation: None,
+            backup: None,
             acceptor: None,
         }
     }

@@ -17,12 +17,13 @@ macro_rules! areas {
 /// The name of each Fluent file (an area) and its source in each language. The list is sorted, so
 /// the last area that is a prefix of a message id is also the longest one.
 const AREAS: &[(&str, Texts<&str>)] = areas! {
-    "api" "auth" "cli" "client" "column" "config" "demo" "details" "document" "fact" "field" "help"
-    "help-bench" "help-booking" "help-consent" "help-credential" "help-facility" "help-place"
-    "help-referral" "help-schedule" "identity" "import" "input" "message" "node" "notice"
-    "occupancy" "output" "problem" "reason" "reminder" "staff" "system" "toml" "triage" "usage"
-    "web" "web-auditor" "web-booking" "web-citizen" "web-clinic" "web-desk" "web-front"
-    "web-message" "web-operator" "web-patient" "web-ward" "word"
+    "account" "api" "auth" "backup" "cli" "client" "column" "config" "debug" "demo" "details"
+    "document" "fact" "field" "health" "help" "help-bench" "help-booking" "help-consent"
+    "help-credential" "help-facility" "help-place" "help-referral" "help-schedule" "identity"
+    "import" "input" "member" "message" "node" "notice" "occupancy" "output" "problem" "reason"
+    "reminder" "settings" "setup" "staff" "system" "toml" "triage" "usage" "web" "web-account"
+    "web-auditor" "web-booking" "web-citizen" "web-clinic" "web-desk" "web-front" "web-message"
+    "web-operator" "web-patient" "web-ward" "word"
 };
 
 static BUNDLES: [Texts<OnceLock<Bundle>>; AREAS.len()] =

@@ -1,0 +1,1 @@
+//! Continuous backups: encrypted snapshots, log and journal in a folder or an S3 bucket.

@@ -1,0 +1,1 @@
+### Leadership transfers, draining and read replicas.

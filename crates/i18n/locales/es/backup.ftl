@@ -1,0 +1,1 @@
+### Continuous backups, point-in-time restores and drills.

@@ -1,0 +1,1 @@
+### Log levels and support bundles.

@@ -1,0 +1,1 @@
+### Reloading settings and rotating identity keys.
