@@ -36,15 +36,15 @@ api-time-offset-utc-2026 = a time with its offset from UTC, such as 2026-04-13T0
 api-duration-seconds-1-5s = a duration in seconds, such as 1.5s
 api-only-set-group-mutually = the only one set in its group of mutually exclusive fields
 api-field-request-see-openapi = a field of this request (see /openapi.json)
-api-simple-field = a simple field; others go in the body
+api-simple-field = a scalar field; send other fields in the request body
 api-same-path-header-omitted = the same as in the path or header, or omitted
 api-must-form = must be { $form }
 
 api-headers-exceed-bytes = the headers exceed { $max } bytes: remove cookies or use a shorter token
 
-api-applies-only-person = applies only to in-person consultations with the full view
+api-applies-only-person = applies only to in-person consultations, and cannot be used with the basic view; leave it out
 
-api-citizen-search-person = is a citizen; search by person instead
+api-citizen-search-person = specifies a citizen, but this filter accepts only staff; search by person instead
 
 api-field-person-required-but = or the field person is required, but not both
 
@@ -54,20 +54,20 @@ api-node-only-voter = node { $id } is the only voter; add another before removin
 api-staff-only = is for staff only; leave it out
 api-server-cannot-verify = this server cannot verify credentials; have a colleague countersign instead
 api-credential-misread-no = the credential was misread or is no longer valid; scan it again or leave it out
-api-credential-belongs-another = the credential belongs to another person; scan that of the person who gives consent
+api-credential-belongs-another = the credential belongs to another person; scan the credential of the person who gives consent
 
 api-not-32-byte-x25519 = is not a 32-byte X25519 public key; generate one with cupo envelope key new
 api-not-sealed-envelope = is not a sealed envelope; seal it with the facility's public key
 
 api-minor-specify-adult = is a minor; specify an adult
 api-must-child-curp-shows = must be the child's CURP, which shows their age
-api-18-month = is 18, or will be this month; they can choose a helper
+api-18-month = is already 18 or turns 18 this month, so a parent cannot represent them; they can choose a helper instead
 
 api-all-shifts-already-ended = all shifts have already ended; check their last date
 api-falls-within-closure-no = falls within a closure and would have no slots; remove the closure first
 api-specifies-practitioner-no = specifies a practitioner who has no shift here; check their staff number
-api-not-exist = does not exist; specify days, hours and practitioner as scheduled
+api-not-exist = matches no closure or extra session; specify the days, hours and practitioner exactly as in the schedule
 api-only-teleconsultation = is only for teleconsultation services; leave it out
-api-shifts-overlap = has shifts from { $one } and from { $other } that overlap on { $date }; separate them, use one with more capacity, or specify a different practitioner in each (needs feature level 9)
+api-shifts-overlap = has shifts starting at { $one } and { $other } that overlap on { $date }; separate them, use one with more capacity, or specify a different practitioner in each (needs feature level 9)
 
 api-must-key-sha-256 = must be the key's SHA-256 thumbprint: 43 characters of base64url

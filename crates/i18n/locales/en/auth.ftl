@@ -10,7 +10,7 @@ auth-issued-not = it was issued to { $found }, not to { $wanted }
 
 auth-cannot-parse-line-issuer = cannot parse line { $line } of the issuer's key file; it must contain `cluster` and, for each key, `[[key]]` with `version` and `secret`
 auth-issuer-needs-1-keys = an issuer needs 1 to { $own_keys_max } keys, each with a unique version from 1 to 255 and 32 random bytes in base64 (`openssl rand -base64 32`)
-auth-version-255-last = version 255 is the last; create a new issuer
+auth-version-255-last = the issuer has reached the maximum key version (255); create a new issuer
 auth-cluster-name-must-1 = a cluster name must have 1 to 64 letters, digits and hyphens
 auth-token-lifetime-must-second = a token's lifetime must be from one second to { $hours } hours
 auth-user-numbers-must-below = user numbers must be below { $named_elsewhere }
@@ -61,7 +61,7 @@ auth-invalid-llave-mx = { $file }: invalid Llave MX settings: { $said }
 
 auth-tokens-audience-but-only = its tokens have the audience { $cluster }, but only { $accepted } is accepted; correct its name, or set its `audience`
 auth-none-keys = none of its keys is for { $algorithms }; correct `algorithms` or `keys`
-auth-citizens-signs = [citizens] signs as { $name }; add an [[issuer]] with that name
+auth-citizens-signs = [citizens] issues tokens as { $name }, which is not a trusted issuer; add an [[issuer]] with that name
 auth-keys-lack-key-citizens = its `keys` lack the key of [citizens]; run `cupo token keys publish` again
 
 auth-not-jwk-set-rfc = not a JWK set (RFC 7517): { $error }
@@ -73,7 +73,7 @@ auth-unexpected-response = { $address }: unexpected response
 auth-no-valid-discovery = { $issuer } has no valid discovery document: { $error }
 auth-reports-different-issuer = { $issuer } reports a different issuer name: { $name }
 auth-address-status = { $address }: status { $status }
-auth-timeout-global = timeout: global
+auth-timeout-global = the request timed out
 auth-https-url-required = { $address }: an https URL is required
 auth-contains-no-pem = { $file }: it contains no PEM certificate
 auth-larger-bytes = { $path }: it is larger than { $answer_bytes_max } bytes

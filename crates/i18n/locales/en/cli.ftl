@@ -4,7 +4,7 @@ cli-place = { $what } ({ $place })
 cli-cannot-use = cannot use { $file }
 cli-check-path-permissions = check the path, its permissions and the free disk space
 cli-not-match-signed = { $file } does not match what was signed
-cli-not-trust-part-indicated = do not trust the part indicated; export another copy from another node: cupo audit export
+cli-not-trust-part-indicated = do not trust the part of the file that failed verification; export a new copy from another node: cupo audit export
 
 cli-replaces-released = it replaces { $old }, which has been released
 cli-slot-closed = its slot was closed; reschedule it: cupo booking transfer { $id }
@@ -23,11 +23,11 @@ cli-booking-not-active-slot = the booking is not active, or its slot was closed:
 
 cli-practitioner-no-shift = practitioner { $practitioner } has no shift on { $date }: cupo schedule show
 
-cli-holds-facility-no-slot = they are holds, or this facility has no slot: ask each patient, then use booking transfer
+cli-holds-facility-no-slot = the remaining appointments are unconfirmed holds, or this facility has no free slot for them; agree on a new slot with each patient, then run cupo booking transfer
 cli-appointments-still-need = appointments that still need rescheduling: { $total }
 
 cli-cluster-name-1-32 = a cluster's name has 1 to 32 lower-case letters, digits and hyphens
-cli-not-node-3-facility = { $who } is not node:3, facility:OCIMB000011 or operator:1
+cli-not-node-3-facility = { $who } is not a valid certificate subject; use a form such as node:3, facility:OCIMB000011 or operator:1
 cli-revoked = revoked
 cli-expired = expired
 cli-valid = valid
@@ -76,19 +76,19 @@ cli-no-context = there is no context { $name }
 cli-no-identity-provider = no identity provider is configured
 cli-sign-failed = sign-in failed
 cli-system-random-number = the system random number generator failed
-cli-without-policy-access = without a policy, access to patient data is not checked, so a cluster is bootstrapped with one
+cli-without-policy-access = bootstrapping a cluster also installs a policy, because access to patient data is not checked without one
 cli-check-file-name = check the file's name
 cli-existing-key-not = an existing key is not overwritten: use another name
 cli-check-directory = check the directory
 cli-check-right-file = check that it is the right file
 cli-correct-file = correct the file
-cli-not-accept = do not accept it; verify it with a server
+cli-not-accept = do not accept the credential; verify it online with a server
 cli-issue-first = issue it first: cupo credential issue
 cli-ask-facility-publish-cupo = ask the facility to publish one with cupo envelope key publish, or pass its key with --key
 cli-check-booking-number = check the booking's number and the person's: cupo booking get
 cli-correct-problem-shown = correct the problem shown
 cli-specify-operator-author = specify the operator with --author operator:NUMBER or CUPO_AUTHOR
-cli-use-create = use one of those, or create it: cupo context use NAME --cluster …
+cli-use-create = use an existing context, or create this one: cupo context use NAME --cluster …
 cli-specify-provider = specify the provider: cupo login --issuer URL, or use a token: cupo login --token -
 cli-run-cupo-login-again = run cupo login again; if it keeps failing, contact the provider's administrator
 cli-try-again = try again
@@ -114,9 +114,9 @@ cli-mail-must-bare-address = --mail-from must be a bare address, like citas@hosp
 cli-mail-must-address-contains = --mail-to must be an address that contains { "{" }person{ "}" }, like { "{" }person{ "}" }@pacientes.example.mx
 cli-appointment = Your appointment
 
-cli-outbox-holds-most = --outbox holds at most { $max } appointments; use one for each --facility
+cli-outbox-holds-most = --outbox holds at most { $max } appointments; use a separate outbox file for each --facility
 
-cli-cupo-remind-not-create = cupo remind did not create it with the same --facility; use another file as --outbox
+cli-cupo-remind-not-create = the file is not an outbox that cupo remind created with the same --facility; pass another file as --outbox
 cli-another-cupo-remind = another cupo remind process is using { $file }; wait for it to finish
 
 cli-delivery-paused-until = delivery is paused until { $until } because the receiver failed
@@ -124,7 +124,7 @@ cli-stays-outbox = it stays in the outbox
 cli-not-retried = it will not be retried
 cli-reminder-not-delivered = reminder { $id } was not delivered ({ $detail }); { $outcome }
 
-cli-write-21-00-8 = write it as 21:00-8:00, from a minute to 23 hours long; or none to send at any hour
+cli-write-21-00-8 = write the quiet hours as a range such as 21:00-8:00, from 1 minute to 23 hours long, or as `none` to send at any hour
 
 cli-services-appointments = Services: { $answers_count }. Appointments to notify: { $appointments }.
 cli-closure-absence = { $day } has a closure or an absence; remove it with { $except } --remove
@@ -147,7 +147,7 @@ cli-create-cupo-snapshot = create one: cupo snapshot save --to { $directory }
 
 cli-cluster-still-running = the cluster is still running: there is nothing to restore
 cli-replace-lost-node-new = replace the lost node with a new one (cupo cluster replace)
-cli-nothing-written = nothing was written: the possible data loss must be accepted
+cli-nothing-written = nothing was written: restoring may lose data, so it requires --accept-loss
 cli-writes-acknowledged-after = writes acknowledged after { $until } may be lost, as may those that other nodes acknowledged before they reached these disks
 cli-another-disk-newer-backup = if there is another disk or a newer backup, add it with --from; otherwise run the command again with --accept-loss
 
@@ -170,7 +170,7 @@ cli-before-applies-whole = `as-before` applies to the whole hospital: omit the c
 cli-accepted = accepted
 cli-rejected-2 = rejected
 cli-no-bed-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
-cli-beds-registered = { $registered } beds are registered; the others are not offered: { $confirm }
+cli-beds-registered = only { $registered } beds are registered, and beds above that number are not offered; to register more: { $confirm }
 cli-incoming-patients-no-bed = { $by } incoming patients have no bed left: cupo booking list
 cli-reserved-incoming-patients = reserved for incoming patients: { $kept }
 

@@ -8,7 +8,7 @@ demo-bookings-cancelled-but = bookings/{ $id } was cancelled but is still active
 demo-bookings-returned-two = bookings/{ $id } was returned for two requests
 demo-holds-bookings-but = { $place } has { $live } holds or bookings but a capacity of { $room }
 
-demo-data-kept-directory = the data is kept in the directory of { $kept }
+demo-data-kept-directory = the data is kept in the directory that contains { $kept }
 demo-facilities-beds-slots-open =
     { $facilities } facilities, { $beds } beds, { $slots } slots.
 

@@ -2,7 +2,7 @@
 
 input-counts-not-add-up = the counts do not add up to the total number of beds; check them
 input-total-shows-others = the total shows that the others are unusable
-input-unusable-beds-subtracted = unusable beds are subtracted; if they already were, specify the total
+input-unusable-beds-subtracted = unusable beds were subtracted from the free beds; if your count already excludes them, also specify the total number of beds
 input-free-beds-offered = { $usable } of { $vacant } free beds are offered: { $detail }
 
 input-or = { " " }or{ " " }
@@ -75,7 +75,7 @@ input-afternoon-night = may be in the afternoon or at night; write it like 14:00
 input-weeks-month-1-2 = the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas
 input-no-shifts = there are no shifts; enter one per row
 input-field-problem-2 = { $field }: { $problem }
-input-differs-columns = differs from the columns from and to; keep only one of them
+input-differs-columns = does not match the columns `from` and `to`; enter the hours either here or in those columns
 input-must-yes-no = must be yes or no
 
 input-specify-state-name-inegi = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC

@@ -23,6 +23,6 @@ problem-export-events = the events contradict their batch: { $said }
 problem-export-signature = the signature does not match the signed data
 problem-export-stranger = signed by an untrusted key
 problem-preferred-ward-needs-emergency = a ward can be chosen only for an emergency that needs a bed; set an emergency triage level, or omit the ward
-problem-export-head = a signed head does not match the preceding batches: they were modified together with their hashes
+problem-export-head = a signed head (the hash of the journal so far) does not match the preceding batches: the batches and their hashes were modified
 problem-export-end = the end record does not match the preceding content
 problem-export-where = at byte { $offset }, from revision { $first }

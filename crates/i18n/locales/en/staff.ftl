@@ -31,10 +31,10 @@ staff-kind-staff-statement = consent stated by staff
 staff-kind-bulk = search or export
 staff-basis-duties = duties
 staff-rule-unspecified = unusual access
-staff-rule-many-people = far more people than peers
+staff-rule-many-people = viewed far more people than peers did
 staff-rule-rejections = many rejected attempts
 staff-rule-emergencies = repeated emergencies
-staff-rule-staff-statements = repeated staff statements
+staff-rule-staff-statements = many consents stated only by staff
 staff-rule-night = access at night
 
 ## Columns.

@@ -102,7 +102,7 @@ web-citizen-book-another-appointment = Book another appointment
 web-citizen-not-waiting-list = You are not on any waiting list.
 web-citizen-join-list = Join this list
 web-citizen-position = Your position: { $position }
-web-citizen-we-offer-slots-up = We offer you slots up to { $last_date }. If you have an appointment here, only earlier ones.
+web-citizen-we-offer-slots-up = We will offer you slots dated up to { $last_date }. If you already have an appointment here, we will only offer earlier slots.
 web-citizen-see-slot-available = See the slot available for you
 web-citizen-leave-list = Leave the list
 
@@ -123,7 +123,7 @@ web-citizen-near-usual-clinic = Near the usual clinic
 web-citizen-choose-day-time = Choose a day and time
 web-citizen-one-slot = 1 slot
 web-citizen-slots = { $count } slots
-web-citizen-first-days = First days
+web-citizen-first-days = Earliest days
 web-citizen-more-days = More days
 web-citizen-morning = Morning
 web-citizen-afternoon = Afternoon
@@ -171,7 +171,7 @@ web-citizen-clear-details-effect = Appointments are kept, but messages stop and 
 web-citizen-yes-clear = Yes, clear them
 
 web-citizen-usual-clinic = Usual clinic
-web-citizen-no-clinic-chosen = Until you choose one, we suggest that of the last appointment.
+web-citizen-no-clinic-chosen = Until you choose a clinic, we suggest the clinic of the last appointment.
 web-citizen-choose-clinic = Choose a clinic
 web-citizen-change-clinic = Change clinic
 web-citizen-remove = Remove

@@ -91,7 +91,7 @@ web-clinic-details-no-patient = This booking has ended or has no registered pati
 web-clinic-no-phone = No phone
 
 web-clinic-calls = Call list
-web-clinic-calls-hint = Patients whom their message did not reach. The soonest appointments are first.
+web-clinic-calls-hint = These patients did not receive the message about their appointment. The soonest appointments are first.
 web-clinic-calls-pending = To call
 web-clinic-calls-empty = There is nobody to call.
 web-clinic-calls-made = Told by phone

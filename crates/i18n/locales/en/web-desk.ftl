@@ -1,8 +1,8 @@
 ### Web UI: desk pages.
 
 web-desk-covered-another = Covered by { $covered }. Another institution needs their consent, except in an emergency.
-web-desk-neither-covers-nor-consent = { $own } neither covers them nor has their consent. Each place shows what is missing.
-web-desk-not-cover-but = { $own } does not cover them, but has an authorisation. Each place shows whether it is sufficient.
+web-desk-neither-covers-nor-consent = { $own } does not cover this patient and does not have their consent. Each search result shows what is needed to book it.
+web-desk-not-cover-but = { $own } does not cover this patient, but has an authorisation. Each search result shows whether that authorisation is sufficient.
 web-desk-credential-no-longer-valid = This credential is no longer valid. Check their identity with another document.
 web-desk-whether-credential-replaced = Whether the credential was replaced cannot be checked here.
 web-desk-patient-record-no-longer = That patient's record is no longer open on this computer. Scan their credential again.
@@ -44,7 +44,7 @@ web-desk-consent-number = Consent number
 web-desk-ask-colleague-recorded = Ask the colleague who recorded it.
 web-desk-enter-only-number = Enter only the number.
 web-desk-open = Open
-web-desk-open-bookings-documents = To open their bookings and documents, ask a colleague to countersign consent { $id } from their own session.
+web-desk-open-bookings-documents = To open the patient's bookings and documents, ask a colleague to sign in and countersign consent { $id }.
 web-desk-countersign-only-also-know = Countersign it only if you also know that the patient gave it.
 web-desk-countersign = Countersign
 web-desk-patient-withdraws = The patient withdraws it
@@ -72,7 +72,7 @@ web-desk-scan-type-press-enter = scan or type it in the search box, and press En
 web-desk-open-2 = Open
 web-desk-unidentified-patient = Unidentified patient
 web-desk-served-computer = Served at this computer
-web-desk-no-need-entered-yet = no need entered yet
+web-desk-no-need-entered-yet = no bed type or specialty entered yet
 web-desk-emergencies-justify = Emergencies to justify
 web-desk-overdue-2 = Overdue
 web-desk-waiting-triage = Waiting for triage
@@ -97,7 +97,7 @@ web-desk-hospital-accepts = the hospital accepts: the patient's consent is pendi
 web-desk-patient-already-another = This patient already has another bed, number { $other }. Have it cancelled if it is not needed.
 web-desk-no-place-type-available-within = No place of this type is available within the search radius yet. One will be requested as soon as it is.
 web-desk-referrals-ahead-nationwide = Referrals ahead of this one nationwide: { $before }.
-web-desk-hand-over-colleague-give = Any colleague at this facility sees it in their worklists and can continue it.
+web-desk-hand-over-colleague-give = Any colleague at this facility can see this referral in their worklists and continue it.
 web-desk-search-paused = The search is paused: this patient's referral { $other } already has a place of this type.
 
 web-desk-representatives = Their representatives
@@ -110,7 +110,7 @@ web-desk-guardian-court-decision = Guardian: court decision
 web-desk-helper-patient-requests = Helper: the patient requests it here
 web-desk-parent-child-curp = For a parent: the child's CURP again, if they have one
 web-desk-ends-optional = Ends on (optional)
-web-desk-without-date-valid-year = Without a date it is valid for a year; with a child's CURP, until they turn 18. Parents and guardians can also give consent; a helper cannot. It is recorded in your name.
+web-desk-without-date-valid-year = Without an end date, the representation lasts a year or, if you enter the child's CURP, until the child turns 18. Parents and guardians can also give consent; a helper cannot. You are logged as the person who recorded it.
 web-desk-record = Record
 web-desk-curp-not-belong-patient = That CURP does not belong to the patient you are serving.
 
@@ -208,5 +208,5 @@ web-desk-code-sent = Code sent. Ask the patient to read it out.
 web-desk-code-received = Code that they received
 web-desk-consent-by-code = With a code on their phone
 web-desk-consent-by-code-hint = It counts as the patient's own consent, with no countersignature. Their phone must be verified.
-web-desk-consent-code-given = The code that was sent to the phone was given.
+web-desk-consent-code-given = It was confirmed with a code sent to the patient's phone.
 web-desk-consent-with-code = Consent with the code

@@ -42,9 +42,9 @@ api-must-form = debe ser { $form }
 
 api-headers-exceed-bytes = los encabezados rebasan { $max } bytes: quita cookies o usa un token más corto
 
-api-applies-only-person = solo aplica a consultas presenciales y con la vista completa
+api-applies-only-person = solo aplica a consultas presenciales y no se puede usar con la vista básica; omítelo
 
-api-citizen-search-person = indica a un ciudadano; busca por persona
+api-citizen-search-person = indica a un ciudadano, pero este filtro solo acepta personal; busca por persona
 
 api-field-person-required-but = o el campo person debe indicarse, pero no ambos
 
@@ -61,12 +61,12 @@ api-not-sealed-envelope = no es un sobre cifrado; cífralo con la llave pública
 
 api-minor-specify-adult = es menor de edad; indica a una persona adulta
 api-must-child-curp-shows = debe ser la CURP del hijo o la hija, que permite comprobar que es menor de edad
-api-18-month = ya tiene 18 años o los cumple este mes; puede elegir a una persona de apoyo
+api-18-month = ya tiene 18 años o los cumple este mes, así que sus padres no pueden actuar en su nombre; puede elegir a una persona de apoyo
 
 api-all-shifts-already-ended = todos los turnos ya terminaron; revisa su fecha final
 api-falls-within-closure-no = coincide con un cierre y no tendría citas; quita primero el cierre
 api-specifies-practitioner-no = indica a un profesional que no tiene turnos aquí; revisa su matrícula
-api-not-exist = no existe; indica días, horas y matrícula como en el horario
+api-not-exist = no coincide con ningún cierre ni sesión extra; indica días, horas y matrícula tal como están en el horario
 api-only-teleconsultation = es solo para servicios de teleconsulta; omítelo
 api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel de funciones 9)
 

@@ -10,7 +10,7 @@ auth-issued-not = se emitió para { $found }, no para { $wanted }
 
 auth-cannot-parse-line-issuer = no se puede interpretar la línea { $line } del archivo de llaves del emisor; debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
 auth-issuer-needs-1-keys = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
-auth-version-255-last = la versión 255 es la última; crea otro emisor
+auth-version-255-last = el emisor llegó a la versión máxima de llave (255); crea otro emisor
 auth-cluster-name-must-1 = el nombre de un clúster debe tener de 1 a 64 letras, dígitos y guiones
 auth-token-lifetime-must-second = la vigencia de un token debe ser de un segundo a { $hours } horas
 auth-user-numbers-must-below = los números de usuario deben ser menores que { $named_elsewhere }
@@ -61,7 +61,7 @@ auth-invalid-llave-mx = { $file }: la configuración de Llave MX no es válida: 
 
 auth-tokens-audience-but-only = sus tokens tienen la audiencia { $cluster }, pero solo se acepta { $accepted }; corrige su nombre o indica su `audience`
 auth-none-keys = ninguna de sus llaves sirve para { $algorithms }; corrige `algorithms` o `keys`
-auth-citizens-signs = [citizens] firma como { $name }; agrega un [[issuer]] con ese nombre
+auth-citizens-signs = [citizens] emite tokens como { $name }, que no es un emisor de confianza; agrega un [[issuer]] con ese nombre
 auth-keys-lack-key-citizens = a sus `keys` les falta la llave de [citizens]; ejecuta de nuevo `cupo token keys publish`
 
 auth-not-jwk-set-rfc = no es un conjunto de llaves JWK (RFC 7517): { $error }

@@ -4,7 +4,7 @@ cli-place = { $what } ({ $place })
 cli-cannot-use = no se puede usar { $file }
 cli-check-path-permissions = revisa la ruta, los permisos y el espacio en disco
 cli-not-match-signed = { $file } no coincide con lo que se firmó
-cli-not-trust-part-indicated = no confíes en la parte indicada; exporta otra copia desde otro nodo: cupo audit export
+cli-not-trust-part-indicated = no confíes en la parte del archivo que no pasó la verificación; exporta otra copia desde otro nodo: cupo audit export
 
 cli-replaces-released = sustituye a { $old }, que ya quedó libre
 cli-slot-closed = su horario se cerró; hay que reprogramarla: cupo booking transfer { $id }
@@ -23,11 +23,11 @@ cli-booking-not-active-slot = la reserva no está vigente o su horario se cerró
 
 cli-practitioner-no-shift = el profesional con matrícula { $practitioner } no tiene turno el { $date }: cupo schedule show
 
-cli-holds-facility-no-slot = son apartados o no hay lugar en esta unidad: consulta a cada paciente y usa booking transfer
+cli-holds-facility-no-slot = las citas restantes son apartados sin confirmar o no tienen lugar en esta unidad; acuerda otro horario con cada paciente y usa cupo booking transfer
 cli-appointments-still-need = citas que siguen pendientes de reprogramar: { $total }
 
 cli-cluster-name-1-32 = un nombre de clúster lleva de 1 a 32 letras minúsculas, dígitos y guiones
-cli-not-node-3-facility = { $who } no es node:3, facility:OCIMB000011 ni operator:1
+cli-not-node-3-facility = { $who } no es un titular de certificado válido; usa una forma como node:3, facility:OCIMB000011 u operator:1
 cli-revoked = revocado
 cli-expired = vencido
 cli-valid = vigente
@@ -76,19 +76,19 @@ cli-no-context = no existe el contexto { $name }
 cli-no-identity-provider = no hay un proveedor de identidad configurado
 cli-sign-failed = no se pudo iniciar sesión
 cli-system-random-number = falló el generador de números aleatorios del sistema
-cli-without-policy-access = sin una política no se controla el acceso a los datos de los pacientes, así que el clúster se inicializa con una
+cli-without-policy-access = al inicializar un clúster también se instala una política, porque sin ella no se controla el acceso a los datos de los pacientes
 cli-check-file-name = revisa el nombre del archivo
 cli-existing-key-not = una llave existente no se sobrescribe: usa otro nombre
 cli-check-directory = revisa el directorio
 cli-check-right-file = revisa que sea el archivo correcto
 cli-correct-file = corrige el archivo
-cli-not-accept = no la aceptes; verifica con un servidor
+cli-not-accept = no aceptes la credencial; verifícala en línea con un servidor
 cli-issue-first = expídela antes: cupo credential issue
 cli-ask-facility-publish-cupo = pide a la unidad que la publique con cupo envelope key publish, o indica su llave con --key
 cli-check-booking-number = revisa el número de la reserva y el de la persona: cupo booking get
 cli-correct-problem-shown = corrige el problema indicado
 cli-specify-operator-author = indica el operador con --author operator:NÚMERO o con CUPO_AUTHOR
-cli-use-create = usa uno de esos, o créalo: cupo context use NOMBRE --cluster …
+cli-use-create = usa un contexto existente o crea este: cupo context use NOMBRE --cluster …
 cli-specify-provider = indica el proveedor: cupo login --issuer URL, o usa un token: cupo login --token -
 cli-run-cupo-login-again = repite cupo login; si el problema continúa, avisa al administrador del proveedor
 cli-try-again = inténtalo de nuevo
@@ -114,9 +114,9 @@ cli-mail-must-bare-address = --mail-from debe ser solo una dirección, como cita
 cli-mail-must-address-contains = --mail-to debe ser una dirección con { "{" }person{ "}" }, como { "{" }person{ "}" }@pacientes.example.mx
 cli-appointment = Tu cita
 
-cli-outbox-holds-most = --outbox admite hasta { $max } citas; usa uno por cada --facility
+cli-outbox-holds-most = --outbox admite hasta { $max } citas; usa un archivo distinto por cada --facility
 
-cli-cupo-remind-not-create = no lo creó cupo remind con el mismo --facility; usa otro archivo en --outbox
+cli-cupo-remind-not-create = el archivo no lo creó cupo remind con el mismo --facility; usa otro archivo en --outbox
 cli-another-cupo-remind = otro proceso de cupo remind está usando { $file }; espera a que termine
 
 cli-delivery-paused-until = los envíos están en pausa hasta { $until } porque el receptor falló
@@ -124,7 +124,7 @@ cli-stays-outbox = queda pendiente
 cli-not-retried = no se reintentará
 cli-reminder-not-delivered = no se entregó el recordatorio { $id } ({ $detail }); { $outcome }
 
-cli-write-21-00-8 = escríbelo como 21:00-8:00, con una duración de un minuto a 23 horas; o none para enviar a cualquier hora
+cli-write-21-00-8 = escribe el horario sin envíos como 21:00-8:00, con una duración de un minuto a 23 horas, o `none` para enviar a cualquier hora
 
 cli-services-appointments = Servicios: { $answers_count }. Citas por avisar: { $appointments }.
 cli-closure-absence = el { $day } tiene un cierre o una ausencia; se quita con { $except } --remove
@@ -147,7 +147,7 @@ cli-create-cupo-snapshot = crea uno: cupo snapshot save --to { $directory }
 
 cli-cluster-still-running = el clúster sigue funcionando: no hay nada que restaurar
 cli-replace-lost-node-new = reemplaza el nodo perdido por uno nuevo (cupo cluster replace)
-cli-nothing-written = no se escribió nada: es necesario aceptar la posible pérdida de datos
+cli-nothing-written = no se escribió nada: al restaurar se pueden perder datos, así que se requiere --accept-loss
 cli-writes-acknowledged-after = pueden perderse los cambios confirmados después de { $until }, y los que confirmaron otros nodos sin llegar a estos discos
 cli-another-disk-newer-backup = si hay otro disco o un respaldo más reciente, agrégalo con --from; si no, repite el comando con --accept-loss
 
@@ -170,7 +170,7 @@ cli-before-applies-whole = «igual» aplica a todo el hospital: quita los conteo
 cli-accepted = aceptada
 cli-rejected-2 = rechazada
 cli-no-bed-booked-until = no se puede reservar hasta que se confirme el número de camas: { $confirm }
-cli-beds-registered = hay { $registered } camas registradas; las demás no se ofrecen: { $confirm }
+cli-beds-registered = solo hay { $registered } camas registradas, y las que exceden ese número no se ofrecen; para registrar más: { $confirm }
 cli-incoming-patients-no-bed = hay { $by } pacientes en camino sin cama disponible: cupo booking list
 cli-reserved-incoming-patients = apartadas o reservadas para pacientes en camino: { $kept }
 

@@ -8,7 +8,7 @@ demo-bookings-cancelled-but = bookings/{ $id } se canceló, pero sigue vigente
 demo-bookings-returned-two = bookings/{ $id } se asignó a dos solicitudes
 demo-holds-bookings-but = { $place } tiene { $live } apartados o reservas y su capacidad es de { $room }
 
-demo-data-kept-directory = los datos se conservan en el directorio de { $kept }
+demo-data-kept-directory = los datos se conservan en el directorio que contiene { $kept }
 demo-facilities-beds-slots-open =
     { $facilities } unidades médicas, { $beds } camas, { $slots } citas.
 

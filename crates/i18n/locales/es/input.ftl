@@ -2,7 +2,7 @@
 
 input-counts-not-add-up = los conteos no suman el total de camas; revísalos
 input-total-shows-others = según el total, las demás no se pueden usar
-input-unusable-beds-subtracted = se descuentan las que no se pueden usar; si ya estaban descontadas, indica el total
+input-unusable-beds-subtracted = las camas que no se pueden usar se descontaron de las libres; si tu conteo ya las excluye, indica también el total de camas
 input-free-beds-offered = se ofrecen { $usable } de { $vacant } camas libres: { $detail }
 
 input-or = { " " }o{ " " }

@@ -72,7 +72,7 @@ web-desk-scan-type-press-enter = escanéala o escríbela en el buscador y presio
 web-desk-open-2 = Abrir
 web-desk-unidentified-patient = Paciente sin identificar
 web-desk-served-computer = Atendidos en este equipo
-web-desk-no-need-entered-yet = sin necesidad registrada
+web-desk-no-need-entered-yet = aún sin tipo de cama ni especialidad
 web-desk-emergencies-justify = Urgencias por justificar
 web-desk-overdue-2 = Plazo vencido
 web-desk-waiting-triage = En espera de triage
@@ -97,7 +97,7 @@ web-desk-hospital-accepts = el hospital acepta: falta el consentimiento del paci
 web-desk-patient-already-another = Este paciente ya tiene otra cama, folio { $other }. Si no se necesita, hay que cancelarla.
 web-desk-no-place-type-available-within = Aún no hay un lugar de este tipo en el radio de búsqueda. Se solicitará en cuanto lo haya.
 web-desk-referrals-ahead-nationwide = Referencias antes que esta en todo el país: { $before }.
-web-desk-hand-over-colleague-give = Cualquier colega de esta unidad la ve en sus pendientes y puede continuarla.
+web-desk-hand-over-colleague-give = Cualquier colega de esta unidad ve esta referencia en sus pendientes y puede continuarla.
 web-desk-search-paused = La búsqueda está en pausa: la referencia { $other } de este paciente ya tiene un lugar de este tipo.
 
 web-desk-representatives = Sus representantes
