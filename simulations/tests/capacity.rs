@@ -5,7 +5,7 @@ use calendar::LocalDate;
 use ledger::model::{BasisKind, ReferralId};
 use ledger::{Event, EventKind, ReferralEvent, View};
 use simulations::capacity::model::{self, state_of_letters};
-use simulations::capacity::occupancy::{self, Beds};
+use simulations::capacity::occupancy::{self, BedCategory};
 use simulations::capacity::{
     Category, Counters, Counts, ExchangeMode, ModeResult, Scenario, Surge, compare, report,
     simulate,
@@ -26,7 +26,7 @@ fn options() -> model::Options {
     }
 }
 
-fn small() -> Scenario {
+fn small_scenario() -> Scenario {
     model::scenario(&options()).expect("valid options")
 }
 
@@ -71,7 +71,7 @@ fn equal_scenarios_give_equal_reports() {
 /// balance of which institution treated whose patients.
 #[test]
 fn counts_match_the_journal() {
-    let scenario = small();
+    let scenario = small_scenario();
     let counted_from = scenario.start.plus_seconds(u64::from(scenario.warm_up) * 86_400);
     let (mut counters, mut requested) = (Counters::new(&scenario), BTreeSet::new());
     let (mut arrived, mut bookings) = (0, BTreeMap::<_, ReferralId>::new());
@@ -114,7 +114,7 @@ fn counts_match_the_journal() {
 /// Without consent, only emergencies cross.
 #[test]
 fn every_crossing_has_a_legal_basis() {
-    let scenario = small();
+    let scenario = small_scenario();
     for (exchange, by_consent) in [(ExchangeMode::Alone, false), (ExchangeMode::Consent(600), true)]
     {
         let (mut consenting, mut kinds) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
@@ -136,7 +136,7 @@ fn every_crossing_has_a_legal_basis() {
 
 #[test]
 fn surges_add_demand_and_closed_facilities_admit_none() {
-    let usual = small();
+    let usual = small_scenario();
     let oaxaca = state_of_letters("OC").expect("a state");
     let beds = |item: &synthetic::Establishment| {
         item.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
@@ -223,7 +223,7 @@ fn replay_options(data: &Path, from: &str, until: &str) -> occupancy::Options {
         data: data.to_path_buf(),
         from: LocalDate::parse(from).expect("a date"),
         until: LocalDate::parse(until).expect("a date"),
-        beds: Beds::Ventilator,
+        beds: BedCategory::Ventilator,
         emergencies_permille: 0,
         seed: 1,
     }

@@ -12,9 +12,9 @@ async fn hospital_tables_are_read_with_warnings() {
     let cluster = Cluster::start().await;
     cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     SyntheticCountry::create(&cluster.client(), 1, 1).await;
-    blocked_beds_are_not_bookable(&cluster).await;
-    two_names_of_a_service_publish_one_timetable(&cluster).await;
-    holidays_are_erased_only_by_clear(&cluster).await;
+    check_blocked_beds_not_bookable(&cluster).await;
+    check_service_aliases_share_timetable(&cluster).await;
+    check_only_clear_erases_holidays(&cluster).await;
 }
 
 /// Runs a command whose last argument is a file with this text.
@@ -25,7 +25,7 @@ async fn run_with_file(cluster: &Cluster, command: &[&str], text: &str) -> Comma
     cluster.cli(&[command, &rest].concat()).await
 }
 
-async fn blocked_beds_are_not_bookable(cluster: &Cluster) {
+async fn check_blocked_beds_not_bookable(cluster: &Cluster) {
     let report = ["ward", "report", HOSPITAL, "--table"];
     let heading = "Área,Total,Ocupadas,Disponibles,Camas bloqueadas,Fuera de servicio";
     let census = format!("{heading},Enfermera\nHospitalización,12,5,7,3,1,Ejemplo\n");
@@ -43,7 +43,7 @@ async fn blocked_beds_are_not_bookable(cluster: &Cluster) {
     assert_eq!(response.json()[0]["bookable"], 3);
 }
 
-async fn two_names_of_a_service_publish_one_timetable(cluster: &Cluster) {
+async fn check_service_aliases_share_timetable(cluster: &Cluster) {
     let timetable = "Especialidad;Consultorio;Días;Horario;Duración\n\
                      Medicina General;1;Lun-Mié-Vie;8 a 13 hrs;20 min\n\
                      general-practice;2;Sábados;9:00-12:00;30\n";
@@ -62,7 +62,7 @@ async fn two_names_of_a_service_publish_one_timetable(cluster: &Cluster) {
     response.expect_success();
 }
 
-async fn holidays_are_erased_only_by_clear(cluster: &Cluster) {
+async fn check_only_clear_erases_holidays(cluster: &Cluster) {
     let replace = ["schedule", "holidays", "IMB", "--file"];
     let stored = async || {
         let list =

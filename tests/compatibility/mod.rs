@@ -135,7 +135,7 @@ impl ReleasedData {
 }
 
 /// Returns the lines of the release's `commands.txt` that start with `prefix`, without that prefix.
-fn released_lines(prefix: &str) -> Vec<String> {
+fn released_command_lines(prefix: &str) -> Vec<String> {
     let text = fs::read_to_string(root().join("tests/compatibility/commands.txt"));
     let text = text.expect("commands.txt is readable");
     let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(prefix)).collect();
@@ -146,7 +146,7 @@ fn released_lines(prefix: &str) -> Vec<String> {
 #[test]
 fn released_flags_and_variables_are_still_accepted() {
     let mut wrong = Vec::new();
-    for line in released_lines("$ cupo") {
+    for line in released_command_lines("$ cupo") {
         // With --help, the preceding arguments are parsed but nothing is executed.
         let args: Vec<_> = line.split_whitespace().chain(["--help"]).collect();
         let output = run(cupo(&args));
@@ -157,7 +157,7 @@ fn released_flags_and_variables_are_still_accepted() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     let help = run(cupo(&["server", "run", "--help"])).expect_success();
     let help: BTreeSet<_> = help.split_whitespace().collect();
-    for variable in released_lines("variable ") {
+    for variable in released_command_lines("variable ") {
         assert!(help.contains(variable.as_str()), "{variable} is no longer supported");
     }
 }
@@ -175,7 +175,7 @@ async fn released_script_runs_and_gets_the_same_columns() {
     let now = fs::read_to_string(directory.path().join("columns"))
         .expect("the script wrote the columns file");
     let now: BTreeMap<_, _> = now.lines().filter_map(|line| line.split_once(':')).collect();
-    for line in released_lines("columns of ") {
+    for line in released_command_lines("columns of ") {
         let (command, columns) = line.split_once(':').expect("a command, then its columns");
         let found: BTreeSet<_> = now.get(command).unwrap_or(&"").split_whitespace().collect();
         let removed: Vec<_> =

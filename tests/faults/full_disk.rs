@@ -4,7 +4,7 @@ use crate::support::client::{request_id, with_deadline};
 use crate::support::cluster::lock_cluster_slot;
 use crate::support::node::copy_all;
 use crate::support::program::run;
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -109,7 +109,7 @@ async fn node_with_full_disk_reports_it() {
         cluster.wait_until_ready().await;
     }
     assert_eq!(probe_write(&desk.client, small, false).await, None, "writes succeed again");
-    final_check(&mut cluster, &desk, load, "a small disk").await;
+    check_final_state(&mut cluster, &desk, load, "a small disk").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -145,7 +145,7 @@ async fn leader_with_full_disk_transfers_leadership() {
     assert_eq!(probe_write(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     fs::remove_file(disk.filler_path()).expect("a file can be removed");
     assert_eq!(probe_write(&desk.client, small, false).await, None, "writes succeed again");
-    final_check(&mut cluster, &desk, load, "a leader's small disk").await;
+    check_final_state(&mut cluster, &desk, load, "a leader's small disk").await;
 }
 
 /// Moves a node's data onto a small disk.

@@ -4,7 +4,7 @@ use crate::support::client::with_deadline;
 use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::Outcome;
-use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use bytes::Bytes;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
@@ -30,21 +30,21 @@ const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 const QUEUED_REQUESTS: usize = 16;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn hung_node_costs_little_and_serves_no_stale_reads() {
+async fn hung_node_barely_delays_clients_and_serves_no_stale_reads() {
     let mut cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), country, REQUEST_TIMEOUT);
     let load = Load::start(&desk, 8, 11);
     tokio::time::sleep(Duration::from_millis(500)).await;
     let leader = cluster.leader().await;
-    hang(&mut cluster, &desk, leader, "the leader").await;
+    check_hung_node(&mut cluster, &desk, leader, "the leader").await;
     let follower = (cluster.leader().await + 1) % 3;
-    hang(&mut cluster, &desk, follower, "a follower").await;
-    final_check(&mut cluster, &desk, load, "two nodes that hung").await;
+    check_hung_node(&mut cluster, &desk, follower, "a follower").await;
+    check_final_state(&mut cluster, &desk, load, "two nodes that hung").await;
 }
 
 /// Suspends a node for a few seconds under load, and checks its responses after it resumes.
-async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
+async fn check_hung_node(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
     // Connect before the node hangs, and without keep-alive pings that would close the connection,
     // so that later requests reach its socket.
     let address = format!("http://{}", cluster.nodes[hung].address);

@@ -6,7 +6,7 @@ use crate::support::desk::{book_request, booking_items};
 use crate::support::http2::{PREFACE, SETTINGS};
 use crate::support::observer::Outcome;
 use crate::support::scenario::env_number;
-use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -137,7 +137,7 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
         );
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    final_check(&mut cluster, &desk, load, "out of file descriptors").await;
+    check_final_state(&mut cluster, &desk, load, "out of file descriptors").await;
     let log = cluster.nodes[limited_node].read_log();
     assert!(log.contains("rejecting new connections"), "{log}");
 }

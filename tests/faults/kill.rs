@@ -1,7 +1,7 @@
 //! Kills servers at random times under load.
 
 use crate::support::scenario::{env_number, seed};
-use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use std::time::Duration;
@@ -43,6 +43,6 @@ async fn acknowledged_writes_survive_random_kills_exactly_once() {
             desk.history.granted_count() - before
         );
     }
-    final_check(&mut cluster, &desk, load, &repro_command).await;
+    check_final_state(&mut cluster, &desk, load, &repro_command).await;
     assert!(desk.history.granted_count() > 100, "{repro_command}: too few bookings succeeded");
 }

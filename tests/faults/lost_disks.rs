@@ -139,7 +139,7 @@ async fn wait_until_ready(client: &Client, terminal: &Terminal) {
 /// Two of the three machines are lost, and only the event journal of the third is readable. That
 /// journal has more bookings than the backup, but lacks the last ones that the lost nodes made.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn manual_recovers_from_loss_of_two_nodes() {
+async fn documented_steps_recover_from_loss_of_two_nodes() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.terminal.run("cupo snapshot save --to copies").expect_success();
@@ -165,7 +165,7 @@ async fn manual_recovers_from_loss_of_two_nodes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn manual_recovers_from_loss_of_all_nodes() {
+async fn documented_steps_recover_from_loss_of_all_nodes() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.terminal.run("cupo snapshot save --to copies").expect_success();
@@ -182,7 +182,7 @@ async fn manual_recovers_from_loss_of_all_nodes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn manual_recovers_from_loss_of_one_node() {
+async fn documented_steps_recover_from_loss_of_one_node() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.export_bookings();

@@ -71,7 +71,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     for _ in 0..WATCHES {
         watches.push(watch(&address).await);
     }
-    let (bulk, accepted) = unread_bulk_stream(&address).await;
+    let (bulk, accepted) = send_bulk_without_reading(&address).await;
     let (dead, hung) = (hung_watch(&address).await, Instant::now());
     let load = Load::start(&desk, 4, 13);
     let sent = Instant::now();
@@ -215,7 +215,7 @@ async fn assert_dropped(mut watch: Streaming<WatchResponse>) {
 }
 
 /// Sends operations endlessly without reading responses, and counts the messages accepted.
-async fn unread_bulk_stream(
+async fn send_bulk_without_reading(
     address: &str,
 ) -> (Streaming<wire::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
     let (accepted, stream_id) = (Arc::new(AtomicUsize::new(0)), request_id());

@@ -40,7 +40,7 @@ fn top_level_modules_form_no_cycle() {
         let edges = graphs.entry(package.to_owned()).or_default().entry(parts[0].to_owned());
         edges.or_default().extend(used.filter(|module| module != parts[0]));
     }
-    let cycles = graphs.into_iter().map(|(package, graph)| (package, cyclic_part(graph)));
+    let cycles = graphs.into_iter().map(|(package, graph)| (package, modules_in_cycles(graph)));
     let cycles: Vec<_> = cycles.filter(|(_, graph)| !graph.is_empty()).collect();
     assert!(cycles.is_empty(), "{cycles:#?}");
 }
@@ -50,7 +50,7 @@ fn cycle_is_found_through_grouped_imports() {
     let files =
         [("a", "use crate::{b::{X, Y}, c};"), ("b", "crate::a::f();"), ("c", "// crate::a")];
     let graph = files.map(|(module, text)| (module.to_owned(), used_modules(text))).into();
-    assert_eq!(cyclic_part(graph).keys().collect::<Vec<_>>(), ["a", "b"]);
+    assert_eq!(modules_in_cycles(graph).keys().collect::<Vec<_>>(), ["a", "b"]);
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -91,7 +91,7 @@ fn re_exports(root: &Path) -> BTreeMap<String, String> {
 
 /// Repeatedly removes the modules that depend on no remaining module. What is left are the modules
 /// in dependency cycles and the modules that depend on those.
-fn cyclic_part(mut graph: Graph) -> Graph {
+fn modules_in_cycles(mut graph: Graph) -> Graph {
     loop {
         let remaining: BTreeSet<_> = graph.keys().cloned().collect();
         graph.retain(|_, used| {

@@ -1,6 +1,6 @@
 //! Tests a rolling restart of all nodes under load.
 
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, final_check};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use std::time::Duration;
 
 /// Every request must complete within this time, even during a restart.
@@ -20,7 +20,7 @@ async fn rolling_restart_under_load_rejects_no_request() {
         let granted = desk.history.granted_count() - before;
         assert!(granted > 0, "nothing was booked while node {} was restarted", index + 1);
     }
-    let records = final_check(&mut cluster, &desk, load, "rolling restart").await;
+    let records = check_final_state(&mut cluster, &desk, load, "rolling restart").await;
     // A stopping node sends its clients to another node. No client may see a "no leader" error.
     for reason in records.transient_errors.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)"];

@@ -1,7 +1,7 @@
 //! Tests a rolling upgrade under load from each released binary to the current one.
 
 use crate::support::cluster::READY_TIMEOUT;
-use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
@@ -87,7 +87,8 @@ async fn upgrade(packed: &Path) {
         assert_downgrade_rejected(&mut cluster, first, &released).await;
     }
 
-    let records = final_check(&mut cluster, &desk, load, "rolling upgrade from a release").await;
+    let records =
+        check_final_state(&mut cluster, &desk, load, "rolling upgrade from a release").await;
     for reason in records.transient_errors.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)", "(Internal)"];
         assert!(

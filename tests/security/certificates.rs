@@ -8,7 +8,7 @@ use crate::support::desk::{book_request, booking_items};
 use crate::support::node::Node;
 use crate::support::program::{cupo, root, run};
 use crate::support::terminal::{Section, Terminal};
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
 use auth::ClientTls;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -141,7 +141,7 @@ async fn certificate_changes_reject_only_revoked_callers() {
     assert!(desk.history.granted_count() > granted, "nothing was booked meanwhile");
     wait_until("every node has new files again", async || reload_count(&cluster) >= 2).await;
     more.stop().await;
-    final_check(&mut cluster, &desk, load, "certificates renewed and revoked").await;
+    check_final_state(&mut cluster, &desk, load, "certificates renewed and revoked").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -299,7 +299,7 @@ async fn change_keys() {
     // with their new keys.
     cluster.nodes[0].stop().await;
     cluster.nodes[0].start();
-    final_check(&mut cluster, &desk, load, "keys changed between machines").await;
+    check_final_state(&mut cluster, &desk, load, "keys changed between machines").await;
 }
 
 /// Books with a token at each node, over a new connection.

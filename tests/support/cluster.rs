@@ -18,7 +18,7 @@ use wire::v1::GetStatusResponse;
 pub const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Offset from a node's client port to its peer port, as in `cluster/three`.
-const PEER_OFFSET: u16 = 100;
+const PEER_PORT_OFFSET: u16 = 100;
 
 /// Range of server ports, below the ephemeral range.
 const PORTS: std::ops::Range<u16> = 18_000..31_000;
@@ -27,7 +27,7 @@ const PORTS: std::ops::Range<u16> = 18_000..31_000;
 const NODES_MAX: u16 = 8;
 
 /// Offset from a node's real port to the port of the proxy in front of it.
-const PROXIED_OFFSET: u16 = 5;
+const PROXIED_PORT_OFFSET: u16 = 5;
 
 /// Allows one cluster at a time: on a small machine, two would starve each other of CPU.
 static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
@@ -87,11 +87,11 @@ impl Cluster {
 
     /// Writes the configuration of three servers without starting them.
     pub async fn configure() -> Self {
-        Self::configure_on(|_| Ipv4Addr::LOCALHOST).await
+        Self::configure_on_hosts(|_| Ipv4Addr::LOCALHOST).await
     }
 
     /// Writes the configuration of three servers, each with the address that `host` returns.
-    pub async fn configure_on(host: fn(usize) -> Ipv4Addr) -> Self {
+    pub async fn configure_on_hosts(host: fn(usize) -> Ipv4Addr) -> Self {
         let permit = lock_cluster_slot().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (nodes, port) = (Vec::new(), first_free_port());
@@ -120,7 +120,7 @@ impl Cluster {
         cluster.start_nodes().await;
         let proxy = Proxy::start(&cluster, seed).await;
         let member = |(index, node): (usize, &Node)| {
-            let proxy_port = cluster.proxy_peer_port(index) - PEER_OFFSET;
+            let proxy_port = cluster.proxy_peer_port(index) - PEER_PORT_OFFSET;
             (node.id, format!("127.0.0.1:{proxy_port}"))
         };
         cluster.client().bootstrap(cluster.nodes.iter().enumerate().map(member)).await;
@@ -130,12 +130,12 @@ impl Cluster {
 
     /// Returns a node's real peer port.
     pub fn peer_port(&self, index: usize) -> u16 {
-        self.port + PEER_OFFSET + index as u16
+        self.port + PEER_PORT_OFFSET + index as u16
     }
 
     /// Returns the proxy port through which peers reach a node.
     pub fn proxy_peer_port(&self, index: usize) -> u16 {
-        self.peer_port(index) + PROXIED_OFFSET
+        self.peer_port(index) + PROXIED_PORT_OFFSET
     }
 
     /// Starts the servers and waits until they respond.
@@ -295,6 +295,8 @@ pub fn first_free_port() -> u16 {
     let first = (std::process::id() % u32::from(steps)) as u16;
     (0..steps)
         .map(|step| PORTS.start + (first + step) % steps * 10)
-        .find(|port| (0..NODES_MAX).all(|nth| free(port + nth) && free(port + PEER_OFFSET + nth)))
+        .find(|port| {
+            (0..NODES_MAX).all(|nth| free(port + nth) && free(port + PEER_PORT_OFFSET + nth))
+        })
         .expect("a range of ports is free")
 }

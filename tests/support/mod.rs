@@ -21,5 +21,5 @@ pub use client::{Client, reason_of};
 pub use cluster::Cluster;
 pub use country::SyntheticCountry;
 pub use desk::{Desk, Load};
-pub use outcome_check::final_check;
+pub use outcome_check::check_final_state;
 pub use scenario::Scenario;

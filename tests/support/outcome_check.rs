@@ -9,7 +9,12 @@ use std::time::Duration;
 ///
 /// Every failure message includes `label`, which names the scenario or the command that reproduces
 /// it.
-pub async fn final_check(cluster: &mut Cluster, desk: &Desk, load: Load, label: &str) -> Records {
+pub async fn check_final_state(
+    cluster: &mut Cluster,
+    desk: &Desk,
+    load: Load,
+    label: &str,
+) -> Records {
     cluster.wait_until_ready().await;
     load.stop().await;
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;

@@ -1,6 +1,6 @@
 //! A scenario of random faults that can be repeated from its seed.
 
-use super::{Cluster, Desk, Load, SyntheticCountry, final_check};
+use super::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
@@ -96,7 +96,7 @@ impl Scenario {
         // Wait for at least `GRANTED_MIN` granted places, which a slow machine may not have reached
         // yet.
         wait_for_grants(GRANTED_MIN).await;
-        final_check(cluster, &desk, load, &repro_command).await;
+        check_final_state(cluster, &desk, load, &repro_command).await;
     }
 }
 

@@ -26,7 +26,7 @@ fn payload(first: u64, count: u64) -> Vec<u8> {
     bytes
 }
 
-fn export_of(per_batch: u64) -> Vec<u8> {
+fn build_export(per_batch: u64) -> Vec<u8> {
     let signer = Signer::new(&[5; 32]);
     let mut at = BaseState::genesis();
     let home = Jurisdiction::MEXICO;
@@ -76,7 +76,7 @@ fn bench(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("verify");
     group.throughput(Throughput::Elements(EVENTS)).sample_size(10);
     for per_batch in [10, 200] {
-        let export = export_of(per_batch);
+        let export = build_export(per_batch);
         let verified = |export: &Vec<u8>| verify(&export[..], &[]).expect("the export is valid");
         assert_eq!(verified(&export).events, EVENTS);
         group.bench_function(format!("{per_batch} events per batch"), |bencher| {

@@ -22,7 +22,7 @@ pub(crate) fn summarize_events(
     last: u64,
     since: u64,
 ) -> Result<EventSummary, &'static str> {
-    let mut input = Input(payload);
+    let mut input = ProtobufReader(payload);
     let (mut base, mut base_moment) = (0, 0);
     let (mut event_count, mut revision, mut moment) = (0, first, since);
     while let Some((number, wire_type)) = input.read_field_key()? {
@@ -30,7 +30,8 @@ pub(crate) fn summarize_events(
             (2, VARINT) => base = input.varint()?,
             (3, FIXED64) => base_moment = input.fixed64()?,
             (4, DELIMITED) => {
-                let (revision_delta, moment_delta) = read_deltas(Input(input.delimited()?))?;
+                let (revision_delta, moment_delta) =
+                    read_deltas(ProtobufReader(input.delimited()?))?;
                 let event_revision = base.wrapping_add(revision_delta);
                 let event_moment = base_moment.wrapping_add(moment_delta);
                 if event_revision < revision || event_revision > last {
@@ -49,7 +50,7 @@ pub(crate) fn summarize_events(
 
 /// Returns an event's revision and timestamp, as offsets from the batch's base revision and base
 /// timestamp.
-fn read_deltas(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
+fn read_deltas(mut input: ProtobufReader<'_>) -> Result<(u64, u64), &'static str> {
     let (mut revision, mut moment) = (0, 0);
     while let Some((number, wire_type)) = input.read_field_key()? {
         match (number, wire_type) {
@@ -67,11 +68,11 @@ const DELIMITED: u8 = 2;
 const FIXED32: u8 = 5;
 
 /// The unread bytes of a protobuf message.
-struct Input<'a>(&'a [u8]);
+struct ProtobufReader<'a>(&'a [u8]);
 
 const TRUNCATED: &str = "the events end in the middle of a value";
 
-impl<'a> Input<'a> {
+impl<'a> ProtobufReader<'a> {
     fn read_field_key(&mut self) -> Result<Option<(u64, u8)>, &'static str> {
         if self.0.is_empty() {
             return Ok(None);

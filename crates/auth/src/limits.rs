@@ -10,11 +10,11 @@ pub const TOKEN_SECONDS_MAX: u64 = 24 * 60 * 60;
 
 /// The number of seconds by which Microsoft Entra ID backdates a token's issue time (`iat`). Its
 /// one-day application tokens therefore appear to last this much longer than a day.
-pub const BACKDATED_SECONDS: u64 = 5 * 60;
+pub const ISSUE_TIME_BACKDATE_SECONDS: u64 = 5 * 60;
 
 // A revocation must be remembered for as long as the revoked token is valid.
 const _: () = assert!(
-    TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS
+    TOKEN_SECONDS_MAX + ISSUE_TIME_BACKDATE_SECONDS + LEEWAY_SECONDS
         < ledger::limits::REVOCATION_RETENTION_SECONDS
 );
 
@@ -42,7 +42,7 @@ pub const CACHED_TOKENS_MAX: usize = 16_384;
 
 /// The maximum concurrent sign-ins through Llave MX, the Mexican government's citizen login. Any
 /// further citizens must retry.
-pub const SIGN_INS_MAX: usize = 64;
+pub const CONCURRENT_SIGN_INS_MAX: usize = 64;
 
 /// The interval at which files are reloaded.
 pub const FILE_RELOAD_INTERVAL: Duration = Duration::from_secs(1);

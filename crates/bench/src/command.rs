@@ -323,7 +323,7 @@ impl TestBed {
     ) -> Infallible {
         match every {
             Some(every) => {
-                disk::watch(&self.disks, &connections.channel(0), every, print_line).await
+                disk::monitor_usage(&self.disks, &connections.channel(0), every, print_line).await
             }
             None => std::future::pending().await,
         }

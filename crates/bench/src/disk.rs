@@ -10,7 +10,7 @@ use tonic::transport::Channel;
 
 /// Calls `report` once per `interval` with the disk usage of all servers and the revision of
 /// `server`. Runs until the future is dropped.
-pub async fn watch(
+pub async fn monitor_usage(
     disks: &[PathBuf],
     server: &Channel,
     interval: Duration,

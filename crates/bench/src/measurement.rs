@@ -122,10 +122,10 @@ impl Measurement {
         json!({
             "measurement": name,
             "parameters": parameters,
-            "per_second": rounded(self.rate()),
+            "per_second": rounded_json(self.rate()),
             "counted": self.counted_for_rate,
             "operations": self.operations,
-            "operations_per_second": rounded(per_second(self.operations, self.elapsed)),
+            "operations_per_second": rounded_json(per_second(self.operations, self.elapsed)),
             "refused": self.rejected,
             "failed": self.failed,
             "failures": self.failures_by_reason,
@@ -149,7 +149,7 @@ fn per_second(count: u64, elapsed: Duration) -> f64 {
     rate
 }
 
-fn rounded(rate: f64) -> Value {
+fn rounded_json(rate: f64) -> Value {
     json!(rate.round())
 }
 

@@ -6,7 +6,7 @@ use super::command::{SEED, TestBed, print_line};
 use super::echo::unregistered_person;
 use super::measurement::Measurement;
 use super::refer::fetch_hospital_positions;
-use super::search::on_one_thread;
+use super::search::run_on_one_thread;
 use super::unary::book_request;
 use crate::arguments::BenchAppointments;
 use demo::{Connections, DemoError};
@@ -48,7 +48,7 @@ impl TestBed {
         let alone = self.measure_search_only(args.seconds, &places, now).await?;
         print_line(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
         let (addresses, before) = (self.addresses.clone(), self.cpu_seconds());
-        let [searches, bookings] = on_one_thread(async move || {
+        let [searches, bookings] = run_on_one_thread(async move || {
             let mut rng = SeededRng::new(SEED, booked);
             let connections = Connections::new(&addresses, 1)?;
             // Warm up: connect to each server and let it build its search index before timing.
@@ -92,7 +92,7 @@ impl TestBed {
         now: Moment,
     ) -> Result<Measurement, DemoError> {
         let (addresses, places) = (self.addresses.clone(), places.to_vec());
-        on_one_thread(async move || {
+        run_on_one_thread(async move || {
             let mut client = BookingServiceClient::new(Connections::new(&addresses, 1)?.channel(0));
             let mut rng = SeededRng::new(SEED, 1);
             client.search_places(random_search_request(&mut rng, &places, now)).await?;

@@ -78,7 +78,7 @@ impl<'a> ClusterUnderTest<'a> {
         let calls = CallOptions { in_flight, duration, steady: false, json: false };
         let pool = &self.test_bed.pool;
         let (measured, booked) =
-            unary::closed_loop_for(&self.connections, pool, calls, &self.persons).await;
+            unary::closed_loop_for_people(&self.connections, pool, calls, &self.persons).await;
         self.test_bed.cancel_bookings(booked).await.map(|()| measured)
     }
 }

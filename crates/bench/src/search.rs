@@ -44,7 +44,7 @@ impl TestBed {
                 let duration = args.scale.seconds;
                 let calls = CallOptions { in_flight, duration, steady: false, json: false };
                 let (addresses, places) = (self.addresses.clone(), Arc::clone(&places));
-                let measured = on_one_thread(async move || {
+                let measured = run_on_one_thread(async move || {
                     let connections = Connections::new(&addresses, 1)?;
                     Ok(search(&connections, &places, &need, calls).await)
                 });
@@ -65,7 +65,7 @@ impl TestBed {
 /// Runs a measurement on one thread, which leaves the other cores to the servers. This keeps
 /// results comparable with the other benchmarked systems, whose load generator `pgbench` also runs
 /// on one thread.
-pub(super) async fn on_one_thread<T: Send + 'static>(
+pub(super) async fn run_on_one_thread<T: Send + 'static>(
     measure: impl AsyncFnOnce() -> Result<T, DemoError> + Send + 'static,
 ) -> Result<T, DemoError> {
     let measured = tokio::task::spawn_blocking(|| {

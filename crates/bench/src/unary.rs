@@ -22,7 +22,7 @@ use wire::v1::place::Place as PlaceName;
 use wire::v1::{BookRequest, CancelBookingRequest, Leg, Place};
 
 /// Number of live bookings per worker in steady-state mode, beyond which the oldest is cancelled.
-const LIVE_PER_WORKER: usize = 16;
+const LIVE_BOOKINGS_PER_WORKER: usize = 16;
 
 /// Timer ticks per second in an open loop.
 const TICKS_PER_SECOND: u32 = 500;
@@ -47,11 +47,11 @@ pub async fn closed_loop(
     pool: &Arc<PlacePool>,
     calls: CallOptions,
 ) -> (Measurement, Vec<u64>) {
-    closed_loop_for(connections, pool, calls, &Arc::default()).await
+    closed_loop_for_people(connections, pool, calls, &Arc::default()).await
 }
 
 /// Runs a closed loop for the registered people with these person numbers.
-pub async fn closed_loop_for(
+pub async fn closed_loop_for_people(
     connections: &Connections,
     pool: &Arc<PlacePool>,
     calls: CallOptions,
@@ -98,7 +98,7 @@ async fn run_worker(
             response.map(|granted| granted.into_inner().grants.first().map(|grant| grant.id))
         };
         live.extend(measurement.record_call(sent_at, response.map(Response::new)).flatten());
-        if calls.steady && live.len() > LIVE_PER_WORKER {
+        if calls.steady && live.len() > LIVE_BOOKINGS_PER_WORKER {
             let oldest = live.pop_front().unwrap_or_default();
             match client.cancel_booking(connections.authenticated(cancel_request(oldest))).await {
                 Ok(_) => measurement.operations += 1,

@@ -27,7 +27,7 @@ pub fn clinic_record(code: &str, specialty: i32, is_remote: bool) -> ServiceReco
 /// Returns an import record with the facility's current details and `service` as its only service.
 /// Importing the record adds that service and changes nothing else.
 #[must_use]
-pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
+pub fn record_with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
     FacilityRecord {
         clues: last_segment(&facility.name).to_owned(),
         institution_code: last_segment(&facility.institution).to_owned(),

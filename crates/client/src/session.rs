@@ -229,7 +229,7 @@ impl Session {
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.send_as(CallKind::Change, attempt).await
+        self.send_with_kind(CallKind::Change, attempt).await
     }
 
     /// Sends a read-only call.
@@ -241,7 +241,7 @@ impl Session {
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.send_as(CallKind::Read, attempt).await
+        self.send_with_kind(CallKind::Read, attempt).await
     }
 
     /// Tries the servers in turn until one responds or the deadline passes. A membership change,
@@ -249,7 +249,11 @@ impl Session {
     ///
     /// # Errors
     /// Fails if a server rejects the call or none responds in time.
-    pub async fn send_as<T, F, A>(&self, purpose: CallKind, attempt: F) -> Result<T, ClientError>
+    pub async fn send_with_kind<T, F, A>(
+        &self,
+        purpose: CallKind,
+        attempt: F,
+    ) -> Result<T, ClientError>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
@@ -315,9 +319,10 @@ impl Session {
             let keep_trying =
                 futile < self.servers.len() || began.elapsed() < limits::CONNECTION_REFUSED_TIMEOUT;
             let Some(pause) = pause.filter(|pause| *pause < left && keep_trying) else {
-                let is_final = !status::is_transport(&status) && status.code() != Code::Unavailable;
+                let is_final =
+                    !status::is_transport_error(&status) && status.code() != Code::Unavailable;
                 let in_doubt = abandoned_attempt && purpose != CallKind::Read && !is_final;
-                let lost_without_quorum = no_quorum && status::is_transport(&status);
+                let lost_without_quorum = no_quorum && status::is_transport_error(&status);
                 if in_doubt || lost_without_quorum || status::is_timeout(&status) {
                     return Err(self.timeout_error(purpose, &address, no_quorum));
                 }
@@ -445,7 +450,7 @@ impl Session {
         if let Some(cause) = TlsError::find_in(&status) {
             return ClientError::TlsFailed { address, cause, request: self.request };
         }
-        if status::is_transport(&status) {
+        if status::is_transport_error(&status) {
             record_failure(&mut servers, address, status::describe(&status));
             return ClientError::Unreachable { servers, request: self.request };
         }

@@ -43,7 +43,7 @@ pub(super) fn is_timeout(status: &Status) -> bool {
 
 /// Returns whether the failure is a transport error. A server's own rejections always carry a
 /// reason.
-pub(super) fn is_transport(status: &Status) -> bool {
+pub(super) fn is_transport_error(status: &Status) -> bool {
     let lost = matches!(status.code(), Code::Unavailable | Code::Unknown | Code::Cancelled);
     lost && status.get_details_error_info().is_none()
 }
@@ -66,7 +66,7 @@ pub(super) fn retry_delay(status: &Status, attempts: usize, servers: usize) -> O
         // newer version or the newer certificates.
         return (attempts < servers).then_some(Duration::ZERO);
     }
-    let transient = is_transport(status) || status.code() == Code::Unavailable;
+    let transient = is_transport_error(status) || status.code() == Code::Unavailable;
     if !transient || is_timeout(status) {
         return None;
     }
@@ -83,10 +83,10 @@ fn causes(status: &Status) -> impl Iterator<Item = &(dyn Error + 'static)> {
 }
 
 fn has_io_error(status: &Status, kind: io::ErrorKind) -> bool {
-    causes(status).filter_map(kind_of).any(|actual| actual == kind)
+    causes(status).filter_map(io_error_kind).any(|actual| actual == kind)
 }
 
-fn kind_of(error: &(dyn Error + 'static)) -> Option<io::ErrorKind> {
+fn io_error_kind(error: &(dyn Error + 'static)) -> Option<io::ErrorKind> {
     if error.is::<TimeoutExpired>() {
         return Some(io::ErrorKind::TimedOut);
     }

@@ -46,11 +46,13 @@ impl Explain for ConfigurationError {
                 FIX_VALUE_HINT,
             ),
             Self::SharedAddress { first, second, address } => {
-                shared_address(*first, *second, address)
+                explain_shared_address(*first, *second, address)
             }
-            Self::ListenMismatch { node, listen, member } => listen_mismatch(*node, listen, member),
+            Self::ListenMismatch { node, listen, member } => {
+                explain_listen_mismatch(*node, listen, member)
+            }
             Self::OutsideJurisdiction { node_jurisdiction, allowed } => {
-                outside_jurisdiction(node_jurisdiction, allowed)
+                explain_jurisdiction(node_jurisdiction, allowed)
             }
             Self::NotLoopback { address, missing } => explain_not_loopback(address, missing),
         }
@@ -67,7 +69,7 @@ fn explain_unknown_name(reason: &str, summary: Texts<String>, nearest: &str) -> 
     )
 }
 
-fn outside_jurisdiction(here: &str, allowed: &str) -> Explanation {
+fn explain_jurisdiction(here: &str, allowed: &str) -> Explanation {
     Explanation::new(
         Exit::Denied,
         "JURISDICTION_REFUSED",
@@ -77,7 +79,7 @@ fn outside_jurisdiction(here: &str, allowed: &str) -> Explanation {
     )
 }
 
-fn shared_address(first: u64, second: u64, address: &str) -> Explanation {
+fn explain_shared_address(first: u64, second: u64, address: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "MEMBERS_SHARE_ADDRESS",
@@ -87,7 +89,7 @@ fn shared_address(first: u64, second: u64, address: &str) -> Explanation {
     )
 }
 
-fn listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation {
+fn explain_listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "LISTEN_IS_NOT_MEMBER",

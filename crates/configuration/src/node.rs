@@ -159,7 +159,7 @@ pub struct Checkpoints {
     pub log_mebibytes: u64,
 }
 
-fn half_the_cores() -> u64 {
+fn default_worker_threads() -> u64 {
     let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     u64::try_from(cores / 2).unwrap_or(1).clamp(1, limits::WORKER_THREADS_MAX)
 }
@@ -175,7 +175,7 @@ impl Default for Node {
             measured_ways: PathBuf::new(),
             jurisdiction: Jurisdiction::MEXICO.to_string(),
             signing_key: PathBuf::new(),
-            worker_threads: half_the_cores(),
+            worker_threads: default_worker_threads(),
             stop_seconds: 10,
             log: "info,openraft=error".to_owned(),
             origins: String::new(),

@@ -85,8 +85,8 @@ where
         .build()
         .map_err(syntax_error)?;
 
-    let known = flattened(defaults.cache.clone());
-    let in_file = flattened(from_file.cache.clone());
+    let known = flatten_keys(defaults.cache.clone());
+    let in_file = flatten_keys(from_file.cache.clone());
     let mut origins: BTreeMap<String, Origin> =
         known.keys().map(|key| (key.clone(), Origin::Default)).collect();
     for key in in_file.keys() {
@@ -98,7 +98,7 @@ where
         builder = builder.set_override(&key, value).map_err(syntax_error)?;
     }
     let merged = builder.build().map_err(syntax_error)?;
-    let values = flattened(merged.cache.clone());
+    let values = flatten_keys(merged.cache.clone());
     let typed = merged
         .try_deserialize()
         .map_err(|error| wrong_type_error(&error, &values, &origins, &path_text))?;
@@ -131,7 +131,7 @@ pub fn most_similar_name<'a>(known: impl Iterator<Item = &'a String>, name: &str
 pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
     let text = toml::to_string(&T::default()).unwrap_or_default();
     let config = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).build();
-    config.map(|config| flattened(config.cache).into_keys().collect()).unwrap_or_default()
+    config.map(|config| flatten_keys(config.cache).into_keys().collect()).unwrap_or_default()
 }
 
 /// Returns how different two keys are: the number of bytes of the longer key that are outside their
@@ -193,7 +193,7 @@ fn format_value(value: &Value) -> String {
     }
 }
 
-fn flattened(value: Value) -> BTreeMap<String, Value> {
+fn flatten_keys(value: Value) -> BTreeMap<String, Value> {
     fn walk(prefix: &str, table: Map<String, Value>, into: &mut BTreeMap<String, Value>) {
         let sorted: BTreeMap<String, Value> = table.into_iter().collect();
         for (key, value) in sorted {

@@ -11,7 +11,7 @@ const TOTAL_RATE_KEY: &str = "admission.commands_per_second";
 const INSTITUTION_RATE_KEY: &str = "admission.institution_commands_per_second";
 const CALLER_RATE_KEY: &str = "admission.caller_commands_per_second";
 
-/// The keys of the limits for one caller, in the order of [`Admission::per_caller`].
+/// The keys of the limits for one caller, in the order of [`Admission::per_caller_rates_mut`].
 const PER_CALLER_RATE_KEYS: [&str; 5] = [
     CALLER_RATE_KEY,
     "admission.anonymous_commands_per_second",
@@ -37,7 +37,7 @@ impl Default for LoopbackRates {
 }
 
 impl Admission {
-    const fn per_caller(&mut self) -> [&mut u64; 5] {
+    const fn per_caller_rates_mut(&mut self) -> [&mut u64; 5] {
         [
             &mut self.caller_commands_per_second,
             &mut self.anonymous_commands_per_second,
@@ -61,7 +61,7 @@ impl Admission {
         self.loopback = LoopbackRates { total: ceiling, caller: caller.unwrap_or(ceiling) };
 
         let mut resolved = Vec::new();
-        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.per_caller()) {
+        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.per_caller_rates_mut()) {
             if !is_set(key) {
                 *rate = caller.unwrap_or(default(*rate)).min(ceiling);
             }
@@ -90,7 +90,8 @@ impl Admission {
     pub(crate) fn check_rates(&self) -> Result<(), ConfigurationError> {
         let (total, max) = (self.commands_per_second, u32::MAX.into());
         check_range(TOTAL_RATE_KEY, total, 1, max, "1/s")?;
-        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.clone().per_caller()) {
+        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.clone().per_caller_rates_mut())
+        {
             check_range(key, *rate, 1, total, "1/s")?;
         }
         check_range(INSTITUTION_RATE_KEY, self.institution_commands_per_second, 1, max, "1/s")

@@ -3,7 +3,7 @@
 
 use super::connections::Connections;
 use super::error::DemoError;
-use super::feed::Feed;
+use super::feed::CapacityReporter;
 use super::people::OPERATOR;
 use calendar::{LocalDate, official_holiday_on};
 use client::{ClientError, Session};
@@ -186,7 +186,7 @@ pub async fn load_country(
         check_outcomes(&outcomes, &[])?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
     }
-    let mut feed = Feed::new(connections.clone());
+    let mut feed = CapacityReporter::new(connections.clone());
     let names = establishments
         .iter()
         .map(|establishment| format!("facilities/{}", establishment.record.clues));
@@ -203,7 +203,7 @@ pub async fn load_country(
 }
 
 async fn publish_agendas(
-    feed: &mut Feed,
+    feed: &mut CapacityReporter,
     batch: &[Establishment],
     now: Moment,
     loaded: &mut LoadedCountry,
@@ -249,7 +249,7 @@ async fn publish_agendas(
 }
 
 async fn report_wards(
-    feed: &mut Feed,
+    feed: &mut CapacityReporter,
     batch: &[Establishment],
     now: Moment,
     rng: &mut SeededRng,

@@ -130,7 +130,7 @@ pub async fn read_commitments(
     let mut commitments = Vec::new();
     let names: Vec<&String> = facilities.iter().collect();
     for batch in names.chunks(CONCURRENT_LISTS) {
-        let lists = batch.iter().map(|facility| list(connections, node, facility));
+        let lists = batch.iter().map(|facility| list_commitments(connections, node, facility));
         for list in futures::future::try_join_all(lists).await? {
             commitments.extend(list);
         }
@@ -138,7 +138,7 @@ pub async fn read_commitments(
     Ok(commitments)
 }
 
-async fn list(
+async fn list_commitments(
     connections: &Connections,
     node: usize,
     facility: &str,
@@ -284,11 +284,11 @@ mod tests {
         ObservedCommitment { id, person: vec![person; 16], held: false, place }
     }
 
-    fn bed(id: u64, person: u8) -> ObservedCommitment {
+    fn bed_booking(id: u64, person: u8) -> ObservedCommitment {
         ObservedCommitment { place: Place::Bed("ward".to_owned()), ..slot_booking(id, person, 0) }
     }
 
-    const fn booked(id: u64, index: u16) -> Outcome {
+    const fn booked_outcome(id: u64, index: u16) -> Outcome {
         Outcome::Booked { id, place: slot_number(AGENDA, index) }
     }
 
@@ -308,7 +308,7 @@ mod tests {
     #[test]
     fn consistent_histories_have_no_violations() {
         check(
-            &[(1, booked(10, 0)), (2, booked(11, 1))],
+            &[(1, booked_outcome(10, 0)), (2, booked_outcome(11, 1))],
             &[slot_booking(10, 1, 0), slot_booking(11, 2, 1)],
             &[],
         );
@@ -330,16 +330,28 @@ mod tests {
             &[ObservedCommitment { held: true, ..slot_booking(10, 1, 0) }],
             &[],
         );
-        check(&[], &[slot_booking(10, 9, 0), bed(11, 8), bed(12, 7)], &[]);
+        check(&[], &[slot_booking(10, 9, 0), bed_booking(11, 8), bed_booking(12, 7)], &[]);
     }
 
     #[test]
     fn each_kind_of_violation_is_detected() {
-        check(&[(1, booked(10, 0))], &[], &[Violation::Lost { id: 10 }]);
-        check(&[(1, booked(10, 0))], &[slot_booking(10, 2, 0)], &[Violation::Lost { id: 10 }]);
-        check(&[(1, booked(10, 0))], &[slot_booking(10, 1, 1)], &[Violation::Moved { id: 10 }]);
+        check(&[(1, booked_outcome(10, 0))], &[], &[Violation::Lost { id: 10 }]);
+        check(
+            &[(1, booked_outcome(10, 0))],
+            &[slot_booking(10, 2, 0)],
+            &[Violation::Lost { id: 10 }],
+        );
+        check(
+            &[(1, booked_outcome(10, 0))],
+            &[slot_booking(10, 1, 1)],
+            &[Violation::Moved { id: 10 }],
+        );
         let twice = [slot_booking(10, 1, 0), slot_booking(11, 1, 1)];
-        check(&[(1, booked(10, 0))], &twice, &[Violation::Duplicated { ids: vec![10, 11] }]);
+        check(
+            &[(1, booked_outcome(10, 0))],
+            &twice,
+            &[Violation::Duplicated { ids: vec![10, 11] }],
+        );
         check(&[(1, Outcome::Unknown)], &twice, &[Violation::Duplicated { ids: vec![10, 11] }]);
         check(
             &[(1, Outcome::Rejected)],
@@ -353,7 +365,11 @@ mod tests {
             &[Violation::CancelledButLive { id: 10 }],
         );
         let shared = [Violation::Lost { id: 10 }, Violation::ReturnedTwice { id: 10 }];
-        check(&[(1, booked(10, 0)), (2, booked(10, 0))], &[slot_booking(10, 1, 0)], &shared);
+        check(
+            &[(1, booked_outcome(10, 0)), (2, booked_outcome(10, 0))],
+            &[slot_booking(10, 1, 0)],
+            &shared,
+        );
         let slot = slot_number(AGENDA, 0).to_string();
         let full = Violation::Overbooked { place: slot, live: 2, capacity: 1 };
         check(
@@ -362,6 +378,6 @@ mod tests {
             &[full],
         );
         let ward = Violation::Overbooked { place: "ward".to_owned(), live: 3, capacity: 2 };
-        check(&[], &[bed(1, 1), bed(2, 2), bed(3, 3)], &[ward]);
+        check(&[], &[bed_booking(1, 1), bed_booking(2, 2), bed_booking(3, 3)], &[ward]);
     }
 }

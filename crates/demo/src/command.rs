@@ -157,7 +157,7 @@ impl DemoRun<'_> {
             others.extract_if(.., |own| samples::facility_name(own) == manual_facility).next();
         if let Some(own) = &own {
             samples::open_clinic(&desk_session, own).await?;
-            samples::name_logins(&desk_session, &manual_facility).await?;
+            samples::set_login_names(&desk_session, &manual_facility).await?;
         }
         screen.print(t!("message-phone-address", address = self.phone));
         screen.print(self.welcome_text(&loaded, Uuid::from_bytes(visitor)));
@@ -182,11 +182,11 @@ impl DemoRun<'_> {
         ));
         let (rate, seed) = (self.demo.rate, self.demo.seed);
         if let Some(own) = own.filter(|_| !self.demo.check && !self.demo.no_sample_cases) {
-            let cases = samples::run_cases(Arc::clone(&desk_session), own, others, seed);
+            let cases = samples::run_sample_cases(Arc::clone(&desk_session), own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
         }
         let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
-            .naming_patients_of(&manual_facility);
+            .with_sample_names_at(&manual_facility);
         let booking_stop = stop.clone();
         tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
         self.monitor(&mut screen, &mut events, &counters).await?;

@@ -14,7 +14,7 @@ pub struct Counters {
     booked: AtomicU64,
     rejected: AtomicU64,
     failed: AtomicU64,
-    reported_items: AtomicU64,
+    record_reported_items: AtomicU64,
     latency: Mutex<Histogram<u64>>,
 }
 
@@ -44,7 +44,7 @@ impl Default for Counters {
             booked: AtomicU64::new(0),
             rejected: AtomicU64::new(0),
             failed: AtomicU64::new(0),
-            reported_items: AtomicU64::new(0),
+            record_reported_items: AtomicU64::new(0),
             latency: Mutex::new(latency),
         }
     }
@@ -52,7 +52,7 @@ impl Default for Counters {
 
 impl Counters {
     /// Records an acknowledged booking and its latency.
-    pub fn booked(&self, elapsed: Duration) {
+    pub fn record_booking(&self, elapsed: Duration) {
         self.booked.fetch_add(1, Ordering::Relaxed);
         let micros = u64::try_from(elapsed.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
         // The histogram is consistent after each record, so a poisoned lock is safe to use.
@@ -61,19 +61,19 @@ impl Counters {
     }
 
     /// Records a request that was rejected or found no free place.
-    pub fn rejected(&self) {
+    pub fn record_rejection(&self) {
         self.rejected.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Records a request that failed or timed out.
-    pub fn failed(&self) {
+    pub fn record_failure(&self) {
         self.failed.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Records that the cluster applied `count` items from a facility's capacity stream, such as
     /// bed reports and patient arrivals.
-    pub fn reported_items(&self, count: usize) {
-        self.reported_items.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
+    pub fn record_reported_items(&self, count: usize) {
+        self.record_reported_items.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
     }
 
     /// Returns the current counters and resets the latency histogram.
@@ -83,7 +83,7 @@ impl Counters {
             booked: self.booked.load(Ordering::Relaxed),
             rejected: self.rejected.load(Ordering::Relaxed),
             failed: self.failed.load(Ordering::Relaxed),
-            reported: self.reported_items.load(Ordering::Relaxed),
+            reported: self.record_reported_items.load(Ordering::Relaxed),
             p50_micros: latency.value_at_quantile(0.5),
             p99_micros: latency.value_at_quantile(0.99),
         };
@@ -100,16 +100,16 @@ mod tests {
     fn snapshot_keeps_counts_and_resets_latencies() {
         let counters = Counters::default();
         for millis in 1..=100 {
-            counters.booked(Duration::from_millis(millis));
+            counters.record_booking(Duration::from_millis(millis));
         }
-        counters.rejected();
-        counters.failed();
-        counters.reported_items(7);
+        counters.record_rejection();
+        counters.record_failure();
+        counters.record_reported_items(7);
         let first = counters.snapshot();
         assert_eq!((first.booked, first.rejected, first.failed, first.reported), (100, 1, 1, 7));
         assert!((49_000..52_000).contains(&first.p50_micros), "{first:?}");
         assert!((98_000..101_000).contains(&first.p99_micros), "{first:?}");
-        counters.booked(Duration::from_secs(3_600));
+        counters.record_booking(Duration::from_secs(3_600));
         let second = counters.snapshot();
         assert_eq!(second.booked, 101);
         assert!(second.p99_micros >= 59_000_000, "{second:?}");

@@ -39,9 +39,9 @@ const ATTEMPTS_MAX: usize = 6;
 /// higher request rates, each tick sends several requests.
 const TICKS_PER_SECOND: u32 = 100;
 
-/// Limits the number of live bookings to `rate * LIVE_SECONDS`. Beyond that, each new booking
+/// Limits the number of live bookings to `rate * BOOKING_LIFETIME_SECONDS`. Beyond that, each new booking
 /// cancels the oldest one.
-const LIVE_SECONDS: u32 = 60;
+const BOOKING_LIFETIME_SECONDS: u32 = 60;
 
 /// The load generator: all simulated desks.
 #[derive(Debug)]
@@ -71,14 +71,14 @@ impl Desks {
         history: Arc<History>,
         rate: u32,
     ) -> Self {
-        let live_max = usize::try_from(rate * LIVE_SECONDS).unwrap_or(usize::MAX);
+        let live_max = usize::try_from(rate * BOOKING_LIFETIME_SECONDS).unwrap_or(usize::MAX);
         let live_bookings = Arc::new(Mutex::new(VecDeque::new()));
         Self { session, counters, history, live_bookings, live_max, named_facility: None }
     }
 
     /// Gives sample names to the patients who are booked at this facility.
     #[must_use]
-    pub fn naming_patients_of(self, facility: &str) -> Self {
+    pub fn with_sample_names_at(self, facility: &str) -> Self {
         Self { named_facility: Some(facility.into()), ..self }
     }
 
@@ -180,7 +180,7 @@ impl Desk {
     async fn serve(&self, patient_request: PatientRequest) {
         let Some(items) = self.search(patient_request.need).await else { return };
         let Ok(person) = register_with_consent(&self.session).await else {
-            return self.counters.failed();
+            return self.counters.record_failure();
         };
         self.history.record_sent(person);
         let started = Instant::now();
@@ -190,22 +190,24 @@ impl Desk {
         };
         match response {
             Ok(granted) => {
-                let Some(grant) = granted.grants.first() else { return self.counters.failed() };
-                self.counters.booked(started.elapsed());
+                let Some(grant) = granted.grants.first() else {
+                    return self.counters.record_failure();
+                };
+                self.counters.record_booking(started.elapsed());
                 let outcome = Outcome::Booked { id: grant.id, place: grant.place_number };
                 self.history.record(person, outcome);
                 if self.named_facility.as_deref().is_some_and(|name| grant.place.starts_with(name))
                 {
                     // The booking stands even if the patient stays without a name.
-                    drop(super::samples::name_patient(&self.session, person).await);
+                    drop(super::samples::put_sample_details(&self.session, person).await);
                 }
                 self.track(LiveBooking { id: grant.id, person }).await;
             }
             Err(error) if is_final_error(&error) => {
-                self.counters.rejected();
+                self.counters.record_rejection();
                 self.history.record(person, Outcome::Rejected);
             }
-            Err(_) => self.counters.failed(),
+            Err(_) => self.counters.record_failure(),
         }
     }
 
@@ -219,14 +221,14 @@ impl Desk {
         };
         let result = self.session.read(call!(BookingServiceClient::search_places, request)).await;
         let Ok(result) = result else {
-            self.counters.failed();
+            self.counters.record_failure();
             return None;
         };
         let by_number = |number| Place { place: Some(PlaceName::Number(number)) };
         let candidates: Vec<Place> =
             result.candidates.iter().map(|result| by_number(result.place_number)).collect();
         if candidates.is_empty() {
-            self.counters.rejected();
+            self.counters.record_rejection();
             return None;
         }
         Some(vec![Leg { candidates }])

@@ -36,7 +36,7 @@ const ATTEMPTS_MAX: u32 = 300;
 
 /// A capacity stream for many facilities that reconnects automatically.
 #[derive(Debug)]
-pub struct Feed {
+pub struct CapacityReporter {
     connections: Connections,
     stream_id: Uuid,
     server_index: usize,
@@ -51,7 +51,7 @@ struct OpenStream {
     incarnation: u64,
 }
 
-impl Feed {
+impl CapacityReporter {
     /// Creates a feed. The stream is opened on first use.
     #[must_use]
     pub fn new(connections: Connections) -> Self {
@@ -92,7 +92,7 @@ impl Feed {
         let mut tries = 0;
         while !pending.is_empty() {
             let before = pending.len();
-            if let Err(status) = self.exchange(&mut pending, &mut outcomes).await {
+            if let Err(status) = self.send_pending(&mut pending, &mut outcomes).await {
                 self.open_stream = None;
                 tries = if pending.len() < before { 0 } else { tries };
                 self.fail_over(&mut tries, status).await?;
@@ -102,7 +102,7 @@ impl Feed {
     }
 
     /// Sends the pending items over one connection, and removes each one that gets a final outcome.
-    async fn exchange(
+    async fn send_pending(
         &mut self,
         pending: &mut VecDeque<CapacityItem>,
         outcomes: &mut Vec<Outcome>,

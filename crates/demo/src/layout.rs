@@ -22,14 +22,14 @@ const EXAMPLE_NODE_FILES: [&str; 3] = [
 const PORT_FIRST: u16 = 7_401;
 
 /// Offset from a node's client port to its peer port in the example files.
-const PEER_OFFSET: u16 = 100;
+const PEER_PORT_OFFSET: u16 = 100;
 
 /// The first node's port to try if the default ports are taken. Further candidates follow in steps
 /// of ten.
 const PORT_FALLBACK: u16 = 17_401;
 
 /// Offset from the first of a block of ten ports to the one that a demo binds to claim the block.
-const CLAIM_OFFSET: u16 = 8;
+const LOCK_PORT_OFFSET: u16 = 8;
 
 /// Number of fallback ports to try.
 const FALLBACK_PORTS_MAX: u16 = 200;
@@ -164,10 +164,10 @@ fn with_ports(text: &str, first: u16) -> String {
 fn claim_ports() -> io::Result<(u16, [TcpListener; 2])> {
     let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
     let claim = |first: u16| {
-        let claim = bind(first + CLAIM_OFFSET)?;
+        let claim = bind(first + LOCK_PORT_OFFSET)?;
         (0..3).all(|nth| bind(first + nth).is_some()).then_some(claim)
     };
-    let claim_both = |first: u16| Some((first, [claim(first)?, claim(first + PEER_OFFSET)?]));
+    let claim_both = |first: u16| Some((first, [claim(first)?, claim(first + PEER_PORT_OFFSET)?]));
     let others = (0..FALLBACK_PORTS_MAX).map(|step| PORT_FALLBACK + step * 10);
     std::iter::once(PORT_FIRST).chain(others).find_map(claim_both).ok_or_else(|| {
         io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")

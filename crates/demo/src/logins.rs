@@ -147,7 +147,7 @@ fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
         identity::Issuer::generate(&RandomBytes::new(*b"the key of a demo proves nothing"));
     let Day(today) = ledger::model::Day::of(output::tables::now()).into();
     let until = Day(today + i32::from(VALIDITY_DAYS));
-    let published = PublishedKey::of(&signer, Day(today - 1), until, until)
+    let published = PublishedKey::from_issuer(&signer, Day(today - 1), until, until)
         .and_then(|key| PublishedKeys::new(vec![key]));
     write_private(
         &directory.join("credential-keys.toml"),

@@ -17,13 +17,13 @@ const SHORTAGE_DAYS: f64 = 21.0;
 const SHORTAGE_RISE: f64 = 0.24;
 
 /// The period in days and the amplitude of each wave that occupancy follows.
-const WAVES: [(f64, f64); 4] = [(1.0, 0.025), (4.3, 0.015), (7.0, 0.02), (31.0, 0.03)];
+const OCCUPANCY_CYCLES: [(f64, f64); 4] = [(1.0, 0.025), (4.3, 0.015), (7.0, 0.02), (31.0, 0.03)];
 
 /// Writes the history of every node that has none.
 pub fn write(layout: &Layout, country: SyntheticCountry, now: Moment) -> io::Result<()> {
     let mut nodes = layout.nodes().iter().filter(|node| !node.data.join(file::NAME).exists());
     let Some(first) = nodes.next() else { return Ok(()) };
-    file::save(&first.data, &invent(country, now.seconds()))?;
+    file::save(&first.data, &generate_history(country, now.seconds()))?;
     let source = first.data.join(file::NAME);
     nodes.try_for_each(|node| std::fs::copy(&source, node.data.join(file::NAME)).map(drop))
 }
@@ -47,7 +47,7 @@ fn starting_wards(country: SyntheticCountry) -> Vec<(Clues, u8, Beds)> {
     wards
 }
 
-fn invent(country: SyntheticCountry, now: u64) -> History {
+fn generate_history(country: SyntheticCountry, now: u64) -> History {
     let mut history = History::default();
     let wards = starting_wards(country);
     history.record(now, wards.iter().map(|(clues, area, beds)| (clues.as_str(), *area, *beds)));
@@ -61,12 +61,13 @@ fn invent(country: SyntheticCountry, now: u64) -> History {
         let (today, is_state) = (series.daily[0].beds, matches!(region, Region::State(_)));
         let is_short = SHORTAGE_STATES.iter().any(|state| code.starts_with(state));
         // All states share the daily wave. The other waves differ.
-        let phases = WAVES.map(|(days, _)| if days > 1.0 { rng.below(360).into() } else { 0.0 });
+        let phases =
+            OCCUPANCY_CYCLES.map(|(days, _)| if days > 1.0 { rng.below(360).into() } else { 0.0 });
         let wanted = ages.iter().filter(|age| is_state || age.is_multiple_of(DAY_SECONDS));
         let samples: Vec<_> = wanted
-            .map(|age| Sample { time: now - age, beds: past(today, *age, phases, is_short) })
+            .map(|age| Sample { time: now - age, beds: beds_at_age(today, *age, phases, is_short) })
             .collect();
-        *series = series_of(region, &samples, now);
+        *series = build_series(region, &samples, now);
         if is_state {
             let sum = sums.entry((Region::Country, *area)).or_default();
             sum.resize(ages.len(), Beds::default());
@@ -75,12 +76,12 @@ fn invent(country: SyntheticCountry, now: u64) -> History {
     }
     for (key, sum) in sums {
         let samples = ages.iter().zip(sum).map(|(age, beds)| Sample { time: now - age, beds });
-        history.0.insert(key, series_of(&Region::Country, &Vec::from_iter(samples), now));
+        history.0.insert(key, build_series(&Region::Country, &Vec::from_iter(samples), now));
     }
     history
 }
 
-fn series_of(region: &Region, samples: &[Sample], now: u64) -> Series {
+fn build_series(region: &Region, samples: &[Sample], now: u64) -> Series {
     let mut series = Series::default();
     samples.iter().for_each(|sample| series.push(region, *sample));
     series.expire(now);
@@ -88,10 +89,12 @@ fn series_of(region: &Region, samples: &[Sample], now: u64) -> Series {
 }
 
 /// Returns the beds `age` seconds ago. `phases` are in degrees.
-fn past(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds {
+fn beds_at_age(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds {
     let days = age as f64 / DAY_SECONDS as f64;
     let mut freer = if is_short { SHORTAGE_RISE * (days / SHORTAGE_DAYS).min(1.0) } else { 0.0 };
-    for ((period, amplitude), phase) in WAVES.into_iter().zip(phases.map(f64::to_radians)) {
+    for ((period, amplitude), phase) in
+        OCCUPANCY_CYCLES.into_iter().zip(phases.map(f64::to_radians))
+    {
         freer += amplitude * ((TAU * days / period + phase).sin() - phase.sin());
     }
     let free = f64::from(today.free) + freer * f64::from(today.reporting);
@@ -106,13 +109,16 @@ mod tests {
     #[test]
     fn history_ends_at_the_first_reports_after_a_rising_shortage() {
         let (country, now) = (SyntheticCountry { seed: 1, facilities: 600 }, 1_800_000_000);
-        let history = invent(country, now);
+        let history = generate_history(country, now);
         let nation = &history.0[&(Region::Country, 0)];
         assert_eq!((nation.recent.len(), nation.daily.len()), (97, 57));
         let free: u32 = starting_wards(country).iter().map(|(.., beds)| beds.free).sum();
         assert_eq!(nation.recent[96].beds.free, free);
         let sonora = &history.0[&(Region::State("SR".to_owned()), 0)].daily;
         assert!(sonora[0].beds.free > sonora[56].beds.free);
-        assert!(Spread::of(&history.state_days(2, now)).is_some() && !history.is_due(now));
+        assert!(
+            Spread::from_history(&history.daily_percent_by_state(2, now)).is_some()
+                && !history.is_due(now)
+        );
     }
 }

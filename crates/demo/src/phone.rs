@@ -132,7 +132,7 @@ impl Inbox {
                         @for sms in messages.iter() {
                             li id=(sms.id) {
                                 small { (t!(language, "message-phone-to", to = sms.to)) }
-                                p lang=(sms.language) { (self.with_links(&sms.text)) }
+                                p lang=(sms.language) { (self.linkify(&sms.text)) }
                             }
                         }
                     }
@@ -141,7 +141,7 @@ impl Inbox {
         }
     }
 
-    fn with_links(&self, text: &str) -> Markup {
+    fn linkify(&self, text: &str) -> Markup {
         html! {
             @for word in text.split_inclusive(' ') {
                 @if word.starts_with(&self.link_prefix) {

@@ -155,17 +155,17 @@ impl Hospital {
             Some(Message::Outcomes(batch)) => {
                 let reasons = batch.outcomes.iter().map(wire::v1::Outcome::reason);
                 let applied = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
-                counters.reported_items(applied.count());
+                counters.record_reported_items(applied.count());
                 if reasons.into_iter().any(is_retryable) {
                     return Err(Status::unavailable("an item failed with a retryable error"));
                 }
             }
             Some(Message::Live(live)) => {
                 for commitment in live.commitments {
-                    self.add_live(commitment);
+                    self.add_live_commitment(commitment);
                 }
                 if live.complete {
-                    self.apply_live();
+                    self.resync_wards();
                     self.revision = Some(live.revision);
                 }
             }
@@ -179,7 +179,7 @@ impl Hospital {
         Ok(None)
     }
 
-    fn add_live(&mut self, commitment: Commitment) {
+    fn add_live_commitment(&mut self, commitment: Commitment) {
         let state = match commitment.status() {
             CommitmentStatus::Held => CommitmentState::Held,
             CommitmentStatus::Arrived => CommitmentState::Arrived,
@@ -189,7 +189,7 @@ impl Hospital {
         ward.insert(commitment.number, ReceivedCommitment { id: commitment.id, state });
     }
 
-    fn apply_live(&mut self) {
+    fn resync_wards(&mut self) {
         let live = std::mem::take(&mut self.live_commitments);
         let none = BTreeMap::new();
         for ward in &mut self.wards {

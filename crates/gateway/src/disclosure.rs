@@ -47,7 +47,7 @@ impl Reader<'_> {
 
 impl GatewayState {
     /// Journals a read of a person's data, and returns a view that includes the journalled read.
-    pub(crate) async fn record_read_and_view(
+    pub(crate) async fn view_after_audited_read(
         &self,
         call: &CallContext,
         subject: &PersonRef,
@@ -78,7 +78,7 @@ impl GatewayState {
             return ownership;
         }
         let subject = PersonRef::Number(person);
-        self.record_read_and_view(call, &subject, reader, Purpose::ReferralDocuments)
+        self.view_after_audited_read(call, &subject, reader, Purpose::ReferralDocuments)
             .await
             .map(drop)
     }
@@ -157,7 +157,7 @@ impl GatewayState {
         let Some(author) = call.caller.author else { return };
         let should_record = |person: &PersonId| {
             author.role != Role::Facility
-                || self.read_audit.is_new((author, person), Instant::now())
+                || self.read_audit.insert_if_new((author, person), Instant::now())
         };
         self.record_disclosure_async(
             call,
@@ -187,7 +187,7 @@ impl GatewayState {
         let author = call.caller.author;
         if author.is_some()
             && self.replica.with_latest_view(|view| view.level().supports(Feature::ListReadAudit))
-            && self.read_audit.is_new((author, facility), Instant::now())
+            && self.read_audit.insert_if_new((author, facility), Instant::now())
         {
             let operation = Operation::ReadList(ReadList { facility, at: self.clock.now() });
             let caller = self.caller_context(call).unwrap_or_default();
@@ -211,7 +211,7 @@ impl GatewayState {
         }
         if !self.accepts_requests() {
             let key = |record: &Command| (record.author, ledger::record_hash(0, &record.operation));
-            records.retain(|record| self.read_audit.is_new(key(record), Instant::now()));
+            records.retain(|record| self.read_audit.insert_if_new(key(record), Instant::now()));
             return self.read_audit.enqueue(records);
         }
         self.read_audit.record_in_background(&self.replica, records, call.deadline);

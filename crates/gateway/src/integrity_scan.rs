@@ -76,7 +76,7 @@ mod tests {
     use ledger::model::Revision;
     use std::sync::mpsc;
 
-    fn at(revision: u64) -> IntegrityReport {
+    fn report_at(revision: u64) -> IntegrityReport {
         IntegrityReport { revision: Revision(revision), ..IntegrityReport::default() }
     }
 
@@ -86,17 +86,25 @@ mod tests {
         let (release, held) = mpsc::channel::<()>();
         let long = move || {
             held.recv().expect_err("nothing is ever sent");
-            at(1)
+            report_at(1)
         };
         let soon = || Instant::now() + Duration::from_millis(5);
         let late = || Instant::now() + Duration::from_secs(60);
         assert_eq!(scan.join(long, soon()).await, Err(ErrorReason::Verifying.into()));
-        assert_eq!(scan.join(|| at(2), soon()).await, Err(ErrorReason::Verifying.into()));
+        assert_eq!(scan.join(|| report_at(2), soon()).await, Err(ErrorReason::Verifying.into()));
         drop(release);
-        assert_eq!(scan.join(|| at(3), late()).await, Ok(at(1)), "the check outlives its callers");
-        assert_eq!(scan.join(|| at(4), late()).await, Ok(at(4)), "a delivered result is discarded");
+        assert_eq!(
+            scan.join(|| report_at(3), late()).await,
+            Ok(report_at(1)),
+            "the check outlives its callers"
+        );
+        assert_eq!(
+            scan.join(|| report_at(4), late()).await,
+            Ok(report_at(4)),
+            "a delivered result is discarded"
+        );
         let aborted = scan.join(|| std::panic::resume_unwind(Box::new(())), late()).await;
         assert_eq!(aborted, Err(ErrorReason::Stopping.into()));
-        assert_eq!(scan.join(|| at(5), late()).await, Ok(at(5)));
+        assert_eq!(scan.join(|| report_at(5), late()).await, Ok(report_at(5)));
     }
 }

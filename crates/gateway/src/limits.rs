@@ -28,7 +28,7 @@ pub(crate) const PAGE_SIZE_DEFAULT: usize = 100;
 
 /// The maximum records scanned per page, so that a filter without matches does not scan the whole
 /// country.
-pub(crate) const PAGE_SCANNED_MAX: usize = 20_000;
+pub(crate) const SCANNED_PER_PAGE_MAX: usize = 20_000;
 
 /// The maximum available days that a search returns per service.
 pub(crate) const FREE_DAYS_MAX: u32 = 14;
@@ -79,7 +79,7 @@ pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
 /// The number of new commitments that the quota check scans per step. The ledger is locked during
 /// each step.
-pub(crate) const QUOTA_SCAN_STEP: usize = 1_024;
+pub(crate) const QUOTA_SCAN_BATCH: usize = 1_024;
 
 /// How often the rate-limit state of idle callers is evicted.
 pub(crate) const CALLERS_EVICTION_INTERVAL: Duration = Duration::from_secs(60);
@@ -173,7 +173,7 @@ pub(crate) const OVERFLOW_CONNECTIONS_MAX: usize = 64;
 
 /// How long an over-limit connection stays open: enough for a handshake, a request and its response
 /// across the country.
-pub(crate) const OVERFLOW_TIMEOUT: Duration = Duration::from_secs(2);
+pub(crate) const OVERFLOW_CONNECTION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The time allowed for a connection's handshake, so that dead or idle clients do not keep using up
 /// the connection limit. After the handshake, keep-alive pings detect dead clients.
@@ -184,7 +184,7 @@ pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
 /// The maximum stranded bookings per response. It is low because each one needs a search for
 /// alternative places.
-pub(crate) const STRANDED_MAX: usize = 100;
+pub(crate) const STRANDED_BOOKINGS_MAX: usize = 100;
 /// The alternative places listed for each stranded booking.
 pub(crate) const ALTERNATIVES_MAX: usize = 3;
 /// The free slots tried per service when searching for alternatives. Many are tried because the
@@ -210,7 +210,7 @@ pub(crate) const AFFECTED_APPOINTMENTS_MAX: usize = 10_000;
 
 const _: () = {
     assert!(PAGE_SIZE_DEFAULT <= PAGE_SIZE_MAX);
-    assert!(PAGE_SIZE_MAX <= PAGE_SCANNED_MAX);
+    assert!(PAGE_SIZE_MAX <= SCANNED_PER_PAGE_MAX);
     assert!(CANDIDATES_DEFAULT <= router::limits::CANDIDATES_MAX);
     // A message resent after a disconnect must still be within the ledger's deduplication window.
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);
@@ -282,9 +282,9 @@ pub const NEAREST_HOSPITALS: usize = 8;
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
 
 /// How often the leader looks for messages to send.
-pub const MESSAGE_INTERVAL: Duration = Duration::from_millis(250);
+pub const MESSAGE_POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// The bookings that the message worker scans per `MESSAGE_INTERVAL`: a million in about 15
+/// The bookings that the message worker scans per `MESSAGE_POLL_INTERVAL`: a million in about 15
 /// seconds.
 pub const MESSAGE_SWEEP_BATCH: usize = 16_384;
 
@@ -308,7 +308,7 @@ pub const MESSAGES_IN_FLIGHT_MAX: usize = 16;
 pub const MESSAGE_RETRY_SECONDS: u64 = 24 * 60 * 60;
 
 /// How long a message may stay unsent before staff are asked to telephone the patient.
-pub const UNREACHED_AFTER_SECONDS: u64 = 30 * 60;
+pub const PHONE_FALLBACK_SECONDS: u64 = 30 * 60;
 
 /// The maximum age of a booking for which a confirmation message is sent. Without this limit,
 /// turning messages on would announce every existing booking as new.

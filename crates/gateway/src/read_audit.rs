@@ -34,8 +34,8 @@ impl ReadAudit {
 
     /// Remembers this read, and returns whether it is new: true unless the same read was seen
     /// within `READ_DEDUP_INTERVAL`.
-    pub fn is_new(&self, read: impl Hash, now: Instant) -> bool {
-        let mut state = self.state_at(now);
+    pub fn insert_if_new(&self, read: impl Hash, now: Instant) -> bool {
+        let mut state = self.state_after_eviction(now);
         let read = state.recent.hasher().hash_one(read);
         let is_new = state.recent.insert(read);
         state.recent_by_age.extend(is_new.then_some((now, read)));
@@ -44,12 +44,12 @@ impl ReadAudit {
 
     /// Returns whether the same read was seen within `READ_DEDUP_INTERVAL`, without remembering it.
     pub fn is_recent(&self, read: impl Hash, now: Instant) -> bool {
-        let state = self.state_at(now);
+        let state = self.state_after_eviction(now);
         state.recent.contains(&state.recent.hasher().hash_one(read))
     }
 
     /// Returns the state after evicting the reads that are too old or too many.
-    fn state_at(&self, now: Instant) -> MutexGuard<'_, AuditState> {
+    fn state_after_eviction(&self, now: Instant) -> MutexGuard<'_, AuditState> {
         let mut state = self.state();
         let AuditState { recent, recent_by_age, .. } = &mut *state;
         while let Some(&(time, oldest)) = recent_by_age.front()
@@ -123,8 +123,9 @@ mod tests {
     fn reads_are_deduplicated_and_the_queue_is_bounded() {
         let (reads, now) = (ReadAudit::default(), Instant::now());
         let records = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
-        let new = records
-            .map(|(read, halves)| reads.is_new(read, now + READ_DEDUP_INTERVAL / 2 * halves));
+        let new = records.map(|(read, halves)| {
+            reads.insert_if_new(read, now + READ_DEDUP_INTERVAL / 2 * halves)
+        });
         assert_eq!(new, [true, false, true, true, false]);
         reads.enqueue(vec![Command::without_request_id(Operation::Tick); PENDING_READS_MAX + 3]);
         assert_eq!(reads.state().dropped, 3);

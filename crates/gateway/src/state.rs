@@ -200,7 +200,7 @@ impl GatewayState {
         message: &(dyn MutatingRequest + Sync),
         build: &(dyn Fn(&View) -> Result<Operation, InputError> + Sync),
     ) -> Result<AppliedChange, ApiError> {
-        let request = RequestId::Unique(request::uuid("request_id", message.request_id())?);
+        let request = RequestId::Unique(request::parse_uuid("request_id", message.request_id())?);
         let (author, caller) =
             (call.caller.resolve_author(message.author())?, self.caller_context(call)?);
         let operation = match self.replica.with_latest_view(build) {
@@ -219,7 +219,7 @@ impl GatewayState {
             Outcome::Done(done) => Ok(AppliedChange { done, revision: result.revision }),
             Outcome::Rejected(rejection) => {
                 let zone = |view: &View| resources::operation_time_zone(view, &build(view).ok()?);
-                Err(ApiError::rejected_at(rejection, || self.replica.with_latest_view(zone)))
+                Err(ApiError::rejection_in_zone(rejection, || self.replica.with_latest_view(zone)))
             }
         }
     }

@@ -24,7 +24,7 @@ impl GatewayState {
     }
 
     /// Returns this node's signing identity.
-    pub(crate) fn attestation(&self) -> Result<&SigningIdentity, ApiError> {
+    pub(crate) fn signing_identity(&self) -> Result<&SigningIdentity, ApiError> {
         let identity = self.settings.attestation.as_ref();
         identity.ok_or_else(|| {
             ApiError::lower_layer_failure(
@@ -36,7 +36,7 @@ impl GatewayState {
 
     /// Signs a tree head.
     pub(crate) fn sign(&self, head: TreeHead) -> Result<SignedHead, ApiError> {
-        let identity = self.attestation()?;
+        let identity = self.signing_identity()?;
         Ok(identity.signer.sign(Head {
             cluster: identity.cluster.clone(),
             incarnation: self.replica.view().incarnation(),

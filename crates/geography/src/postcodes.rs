@@ -4,7 +4,7 @@ use crate::states::{STATES, State};
 
 /// The last two-digit prefix of each state's block of postcodes, in ascending order.
 #[rustfmt::skip]
-const LAST_PREFIXES: [(u32, &str); 32] = [
+const LAST_PREFIX_BY_STATE: [(u32, &str); 32] = [
     (19, "DF"), (20, "AS"), (22, "BC"), (23, "BS"), (24, "CC"), (27, "CL"), (28, "CM"), (30, "CS"),
     (33, "CH"), (35, "DG"), (38, "GT"), (41, "GR"), (43, "HG"), (49, "JC"), (57, "MC"), (61, "MN"),
     (62, "MS"), (63, "NT"), (67, "NL"), (71, "OC"), (75, "PL"), (76, "QT"), (77, "QR"), (79, "SP"),
@@ -15,7 +15,7 @@ const LAST_PREFIXES: [(u32, &str); 32] = [
 #[must_use]
 pub fn state_of_postcode(postcode: &str) -> Option<&'static State> {
     let prefix = postcode.parse::<u32>().ok().filter(|_| postcode.len() == 5)? / 1_000;
-    let (_, code) = LAST_PREFIXES.iter().find(|(last, _)| prefix <= *last)?;
+    let (_, code) = LAST_PREFIX_BY_STATE.iter().find(|(last, _)| prefix <= *last)?;
     STATES.iter().find(|state| state.clues_prefix == *code)
 }
 
@@ -24,7 +24,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_postcode_names_its_state() {
+    fn postcode_maps_to_its_state() {
         for (postcode, expected) in [
             ("09000", Some("DF")),
             ("20000", Some("AS")),
@@ -39,7 +39,8 @@ mod tests {
 
     #[test]
     fn every_state_has_postcodes() {
-        let has_block = |state: &State| LAST_PREFIXES.iter().any(|row| row.1 == state.clues_prefix);
+        let has_block =
+            |state: &State| LAST_PREFIX_BY_STATE.iter().any(|row| row.1 == state.clues_prefix);
         assert!(STATES.iter().all(has_block));
     }
 }

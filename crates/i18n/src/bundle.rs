@@ -91,7 +91,7 @@ impl Bundle {
     pub fn variables(&self, id: &str) -> Vec<&str> {
         let mut names = Vec::new();
         if let Some(pattern) = self.fluent.get_message(id).and_then(|message| message.value()) {
-            collect_pattern(pattern, &mut names);
+            collect_pattern_variables(pattern, &mut names);
         }
         names.sort_unstable();
         names.dedup();
@@ -105,27 +105,29 @@ impl fmt::Debug for Bundle {
     }
 }
 
-fn collect_pattern<'a>(pattern: &Pattern<&'a str>, names: &mut Vec<&'a str>) {
+fn collect_pattern_variables<'a>(pattern: &Pattern<&'a str>, names: &mut Vec<&'a str>) {
     for element in &pattern.elements {
         if let PatternElement::Placeable { expression } = element {
-            collect_expression(expression, names);
+            collect_expression_variables(expression, names);
         }
     }
 }
 
-fn collect_expression<'a>(expression: &Expression<&'a str>, names: &mut Vec<&'a str>) {
+fn collect_expression_variables<'a>(expression: &Expression<&'a str>, names: &mut Vec<&'a str>) {
     let inline = match expression {
         Expression::Inline(inline) => inline,
         Expression::Select { selector, variants } => {
             for variant in variants {
-                collect_pattern(&variant.value, names);
+                collect_pattern_variables(&variant.value, names);
             }
             selector
         }
     };
     match inline {
         InlineExpression::VariableReference { id } => names.push(id.name),
-        InlineExpression::Placeable { expression } => collect_expression(expression, names),
+        InlineExpression::Placeable { expression } => {
+            collect_expression_variables(expression, names)
+        }
         _ => {}
     }
 }

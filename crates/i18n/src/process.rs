@@ -7,7 +7,7 @@ use crate::Language;
 
 /// Returns the language of the first setting that names a supported language, or Spanish if none
 /// does. The locales `C` and `POSIX` name no language.
-fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
+fn choose_language<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
     settings.into_iter().flatten().find_map(Language::from_tag).unwrap_or_default()
 }
 
@@ -34,7 +34,7 @@ pub fn init(arguments: &[String]) -> Language {
         variable("LC_MESSAGES"),
         variable("LANG"),
     ];
-    *CURRENT.get_or_init(|| choose(settings.iter().map(Option::as_deref)))
+    *CURRENT.get_or_init(|| choose_language(settings.iter().map(Option::as_deref)))
 }
 
 /// Returns the language chosen by [`init`], or Spanish before that call.
@@ -57,7 +57,7 @@ mod tests {
     fn first_setting_with_a_language_wins() {
         #[track_caller]
         fn check(settings: &[Option<&str>], expected: Language) {
-            assert_eq!(choose(settings.iter().copied()), expected, "{settings:?}");
+            assert_eq!(choose_language(settings.iter().copied()), expected, "{settings:?}");
         }
         check(&[], Language::Es);
         check(&[None, None], Language::Es);

@@ -5,9 +5,9 @@ use std::io::{Error, ErrorKind};
 
 /// The OS error codes `EPERM`, `EIO` and `EMFILE`, which have no `ErrorKind` of their own. The
 /// numbers are the same on every Unix.
-const NOT_PERMITTED: i32 = 1;
+const OS_ERROR_EPERM: i32 = 1;
 const OS_ERROR_EIO: i32 = 5;
-const TOO_MANY_FILES: i32 = 24;
+const OS_ERROR_EMFILE: i32 = 24;
 
 /// Describes an I/O error in every language. An error of an unknown kind, or one that carries its
 /// own description, keeps its English text, which users can still search for.
@@ -38,9 +38,9 @@ pub fn error_chain(error: &(dyn std::error::Error + 'static)) -> Texts<String> {
 
 fn describe(error: &Error) -> Option<Message> {
     Some(match (error.kind(), error.raw_os_error()) {
-        (_, Some(NOT_PERMITTED)) => t!("system-not-permitted"),
+        (_, Some(OS_ERROR_EPERM)) => t!("system-not-permitted"),
         (_, Some(OS_ERROR_EIO)) => t!("system-input-output"),
-        (_, Some(TOO_MANY_FILES)) => t!("system-too-many-files"),
+        (_, Some(OS_ERROR_EMFILE)) => t!("system-too-many-files"),
         // `read_to_string` returns `InvalidData` for invalid UTF-8. Other `InvalidData` errors
         // carry their own description, which `io_error` uses instead of this message.
         (ErrorKind::InvalidData, None) => t!("system-invalid-utf8"),

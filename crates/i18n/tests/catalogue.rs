@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 type Variables = BTreeSet<String>;
 
 /// Prefixes of the messages whose arguments are only known at run time, not at the call site.
-const RUN_TIME_ARGUMENTS: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
+const DYNAMIC_ARGUMENT_PREFIXES: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
 
 /// Messages whose English version quotes a library's error and whose Spanish version does not, so
 /// their variables may differ between languages.
-const QUOTES_ENGLISH: [&str; 6] = [
+const IDS_QUOTING_LIBRARY_ERRORS: [&str; 6] = [
     "cli-json-invalid",
     "identity-facility-key-file-not",
     "import-workbook-cannot-opened",
@@ -34,7 +34,8 @@ fn every_language_has_the_same_messages_and_variables() {
     let mut problems = Vec::new();
     for id in es.keys().chain(en.keys()).collect::<BTreeSet<_>>() {
         match (es.get(id), en.get(id)) {
-            (Some(es), Some(en)) if es == en || QUOTES_ENGLISH.contains(&id.as_str()) => {}
+            (Some(es), Some(en))
+                if es == en || IDS_QUOTING_LIBRARY_ERRORS.contains(&id.as_str()) => {}
             (Some(es), Some(en)) => problems.push(format!("{id}: es has {es:?}, en has {en:?}")),
             (None, _) => problems.push(format!("{id} is missing in es")),
             (_, None) => problems.push(format!("{id} is missing in en")),
@@ -75,7 +76,7 @@ fn every_message_is_used_and_every_call_matches_its_message() {
         let source = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
         for Call { id, arguments } in calls(source) {
             unused.remove(&id);
-            let is_deferred = RUN_TIME_ARGUMENTS.iter().any(|prefix| id.starts_with(prefix));
+            let is_deferred = DYNAMIC_ARGUMENT_PREFIXES.iter().any(|prefix| id.starts_with(prefix));
             match messages.get(&id) {
                 None => problems.push(format!("{name}: {id} does not exist")),
                 Some(variables) if *variables == arguments || is_deferred => {}

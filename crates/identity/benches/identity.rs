@@ -26,14 +26,14 @@ fn issuer() -> Issuer {
     Issuer::generate(&bytes(1))
 }
 
-fn signed() -> SignedCredential {
+fn signed_credential() -> SignedCredential {
     let (issued, expires) = (Day(DAY), Day(DAY + 3_650));
     let credential = Credential { person: person(7), generation: 1, issued, expires };
     issuer().issue(credential).expect("dates are in order")
 }
 
 fn keys() -> PublishedKeys {
-    let key = PublishedKey::of(&issuer(), Day(DAY), Day(DAY + 365), Day(DAY + 4_000));
+    let key = PublishedKey::from_issuer(&issuer(), Day(DAY), Day(DAY + 365), Day(DAY + 4_000));
     PublishedKeys::new(vec![key.expect("dates are in order")]).expect("a single key is valid")
 }
 
@@ -47,12 +47,12 @@ fn tokens(c: &mut Criterion) {
     group.bench_function("curp_parse", |b| {
         b.iter(|| Curp::parse(black_box("AAAA991231HASBBB94")));
     });
-    group.bench_function("token", |b| b.iter(|| keys.current(black_box(&identifier))));
+    group.bench_function("token", |b| b.iter(|| keys.current_token(black_box(&identifier))));
     group.finish();
 }
 
 fn credentials(c: &mut Criterion) {
-    let (issuer, signed, verifier) = (issuer(), signed(), Verifier::new(keys()));
+    let (issuer, signed, verifier) = (issuer(), signed_credential(), Verifier::new(keys()));
     let text = signed.to_text();
     let presented = PresentationTime { day: Day(DAY + 1), at_seconds: SECOND };
     let credential = verifier.verify(&signed, presented).expect("valid credential").credential;

@@ -29,7 +29,7 @@ impl From<ledger::model::Day> for Day {
 impl Day {
     /// Returns the day of a valid date in years 1 to 9999.
     #[must_use]
-    pub fn of(year: i32, month: u8, day: u8) -> Option<Self> {
+    pub fn from_ymd(year: i32, month: u8, day: u8) -> Option<Self> {
         let number = Self::days_since_epoch(year, i32::from(month), i32::from(day));
         let candidate = Self(number);
         let exists = (1..=9999).contains(&year)
@@ -52,7 +52,7 @@ impl Day {
             return None;
         }
         let year = text[..4].parse().ok()?;
-        Self::of(year, text[5..7].parse().ok()?, text[8..].parse().ok()?)
+        Self::from_ymd(year, text[5..7].parse().ok()?, text[8..].parse().ok()?)
     }
 
     /// Returns the year, month and day of the month.
@@ -153,7 +153,7 @@ mod tests {
         ) {
             let _ = Day(number).year_month_day();
             let _ = Day::parse(&text);
-            if let Some(candidate) = Day::of(year, month, day) {
+            if let Some(candidate) = Day::from_ymd(year, month, day) {
                 prop_assert_eq!(candidate.year_month_day(), (year, month, day));
             }
         }

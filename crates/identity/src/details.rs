@@ -85,7 +85,8 @@ mod tests {
     use ledger::model::{CommitmentId, ReferralId};
     use std::num::NonZeroU128;
 
-    const NAME: Binding = Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::FullName);
+    const NAME_BINDING: Binding =
+        Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::FullName);
 
     fn keys(current: u8, versions: &[u8]) -> Keys {
         let key = |version: &u8| {
@@ -101,17 +102,17 @@ mod tests {
         let keys = keys(1, &[1]);
         for length in 0..=254 {
             let plaintext = vec![PADDING_START; length];
-            let value = keys.encrypt(NAME, &plaintext).unwrap();
-            assert_eq!(keys.decrypt(NAME, &value), Some(plaintext));
+            let value = keys.encrypt(NAME_BINDING, &plaintext).unwrap();
+            assert_eq!(keys.decrypt(NAME_BINDING, &value), Some(plaintext));
         }
-        assert_eq!(keys.encrypt(NAME, &[1; 400]), None);
+        assert_eq!(keys.encrypt(NAME_BINDING, &[1; 400]), None);
     }
 
     #[test]
     fn value_is_bound_to_its_person_field_and_case() {
         let keys = keys(1, &[1]);
         let bindings = [
-            NAME,
+            NAME_BINDING,
             Binding::Detail(PersonId(NonZeroU128::MAX), DetailField::FullName),
             Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::Phone),
             Binding::Summary(Case::OfCommitment { commitment: CommitmentId(1) }),
@@ -127,22 +128,26 @@ mod tests {
     #[test]
     fn altered_or_truncated_value_is_rejected() {
         let keys = keys(1, &[1]);
-        let bytes = keys.encrypt(NAME, b"Ana Ejemplo").unwrap().bytes().to_vec();
+        let bytes = keys.encrypt(NAME_BINDING, b"Ana Ejemplo").unwrap().bytes().to_vec();
         for at in 0..bytes.len() {
             let mut altered = bytes.clone();
             altered[at] ^= 1;
             for value in [&altered[..], &bytes[..at]].into_iter().filter_map(Encrypted::new) {
-                assert_eq!(keys.decrypt(NAME, &value), None);
+                assert_eq!(keys.decrypt(NAME_BINDING, &value), None);
             }
         }
     }
 
     #[test]
     fn older_key_decrypts_until_it_is_removed() {
-        let old = keys(1, &[1]).encrypt(NAME, b"Ana").unwrap();
-        assert_eq!(keys(1, &[1, 2]).encrypt(NAME, b"Ana").as_ref(), Some(&old), "deterministic");
-        assert_eq!(keys(2, &[1, 2]).decrypt(NAME, &old).as_deref(), Some(&b"Ana"[..]));
-        assert_eq!(keys(2, &[1, 2]).encrypt(NAME, b"Ana").unwrap().key_version(), 2);
-        assert_eq!(keys(2, &[2]).decrypt(NAME, &old), None);
+        let old = keys(1, &[1]).encrypt(NAME_BINDING, b"Ana").unwrap();
+        assert_eq!(
+            keys(1, &[1, 2]).encrypt(NAME_BINDING, b"Ana").as_ref(),
+            Some(&old),
+            "deterministic"
+        );
+        assert_eq!(keys(2, &[1, 2]).decrypt(NAME_BINDING, &old).as_deref(), Some(&b"Ana"[..]));
+        assert_eq!(keys(2, &[1, 2]).encrypt(NAME_BINDING, b"Ana").unwrap().key_version(), 2);
+        assert_eq!(keys(2, &[2]).decrypt(NAME_BINDING, &old), None);
     }
 }

@@ -11,7 +11,7 @@ use std::fmt;
 pub struct KeyId(pub [u8; 4]);
 
 impl KeyId {
-    pub(crate) fn of(key: &VerifyingKey) -> Self {
+    pub(crate) fn from_key(key: &VerifyingKey) -> Self {
         let hash = Sha256::digest(key.as_bytes());
         Self([hash[0], hash[1], hash[2], hash[3]])
     }

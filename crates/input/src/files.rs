@@ -14,13 +14,17 @@ pub fn read_bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> 
     if file == Path::new("-") {
         return read_limited(io::stdin().lock(), file, bytes_max);
     }
-    read_limited(fs::File::open(file).map_err(|error| unreadable(file, error))?, file, bytes_max)
+    read_limited(
+        fs::File::open(file).map_err(|error| unreadable_error(file, error))?,
+        file,
+        bytes_max,
+    )
 }
 
 fn read_limited(reader: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let mut bytes = Vec::new();
-    reader.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable(file, error))?;
+    reader.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable_error(file, error))?;
     if bytes.len() > bytes_max {
         return Err(LocalError::TooLong { file: display_name(file), bytes_max });
     }
@@ -48,7 +52,7 @@ pub fn read_file_or_line(file: &Path, bytes_max: usize) -> Result<String, LocalE
     let mut line = String::new();
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let mut reader = io::stdin().lock().take(limit);
-    reader.read_line(&mut line).map_err(|error| unreadable(file, error))?;
+    reader.read_line(&mut line).map_err(|error| unreadable_error(file, error))?;
     match line.len() > bytes_max {
         true => Err(LocalError::TooLong { file: display_name(file), bytes_max }),
         false => Ok(line),
@@ -100,7 +104,7 @@ pub fn invalid_file_error(file: &Path, problem: Texts<String>) -> LocalError {
 }
 
 /// Returns an unreadable-file error.
-pub fn unreadable(file: &Path, error: io::Error) -> LocalError {
+pub fn unreadable_error(file: &Path, error: io::Error) -> LocalError {
     LocalError::Unreadable { file: display_name(file), error }
 }
 

@@ -58,7 +58,7 @@ impl table::Column for Column {
         (Self::Source, &["source", "fuente", "fundamento", "fundamento legal"]),
     ];
     const REQUIRED: &'static [&'static [Self]] = &[&[Self::Date], &[Self::Name]];
-    const FILLERS: &'static [&'static str] = &["DE"];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &["DE"];
 }
 
 type Row<'a> = table::Row<'a, Column>;

@@ -15,7 +15,7 @@ use wire::FieldError;
 use wire::v1::{Quotas, ScheduleException, Shift};
 
 pub use crate::values::shift_hours::{
-    TypedTime, parse_minute_of_day, parse_time, resolve_shift_minutes,
+    ParsedTime, parse_minute_of_day, parse_time, resolve_shift_minutes,
 };
 pub use crate::values::weekdays::{Days, parse_days};
 
@@ -138,7 +138,7 @@ impl table::Column for Column {
         &[Self::To, Self::Hours],
         &[Self::Minutes],
     ];
-    const FILLERS: &'static [&'static str] = &["DE", "LA", "POR", "MIN"];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &["DE", "LA", "POR", "MIN"];
 
     fn output_columns() -> Vec<&'static str> {
         tables::schedules::SHIFT.columns().iter().map(|column| column.key).collect()

@@ -12,21 +12,21 @@ use std::num::{NonZeroU8, NonZeroU128};
 use std::time::{Duration, Instant};
 
 const PEOPLE: u64 = 10_000_000;
-const LINES: u64 = 256;
+const FEED_BATCH_LINES: u64 = 256;
 const FACILITIES: u32 = 2_000;
 const SLOTS: u32 = 360;
 const CONSENTS: u64 = 100_000;
 const BATCH: usize = 512;
 const ROUNDS: usize = 600;
 
-struct Register {
+struct PeopleBench {
     ledger: Ledger,
     millis: u64,
     people: u64,
     random: u64,
 }
 
-impl Register {
+impl PeopleBench {
     fn new(people: u64) -> Self {
         let random = 0x9e37_79b9_7f4a_7c15;
         let mut register =
@@ -58,8 +58,8 @@ impl Register {
     /// IMSS.
     fn load(&mut self) {
         let (before, started) = (resident_bytes(), Instant::now());
-        for part in 0..self.people.div_ceil(LINES) {
-            let numbers = part * LINES..((part + 1) * LINES).min(self.people);
+        for part in 0..self.people.div_ceil(FEED_BATCH_LINES) {
+            let numbers = part * FEED_BATCH_LINES..((part + 1) * FEED_BATCH_LINES).min(self.people);
             let line = |n| AffiliationLine {
                 person: person(n),
                 link: Some(Link {
@@ -261,7 +261,7 @@ fn resident_bytes() -> usize {
 
 fn main() {
     let people = std::env::var("CUPO_BENCH_PEOPLE").ok().and_then(|n| n.parse().ok());
-    let mut register = Register::new(people.unwrap_or(PEOPLE));
+    let mut register = PeopleBench::new(people.unwrap_or(PEOPLE));
     register.load();
     register.grant_consents();
     // Interleave the variants, so that machine noise affects them equally.

@@ -345,7 +345,7 @@ impl Ledger {
     /// Returns the total number of commitments that have ended, which is the next position in the
     /// eviction queue.
     #[must_use]
-    pub const fn ended_total(&self) -> u64 {
+    pub const fn ended_commitment_total(&self) -> u64 {
         self.state.next_ended
     }
 

@@ -43,7 +43,7 @@ pub const SERVICES_PER_FACILITY_MAX: usize = 256;
 pub const BEDS_PER_SERVICE_MAX: u32 = 10_000;
 
 /// Maximum live commitments per bed service: twice the maximum number of beds.
-pub const LIVE_PER_WARD_MAX: usize = 20_000;
+pub const COMMITMENTS_PER_WARD_MAX: usize = 20_000;
 
 /// Maximum exceptions in a ward's report. An exception is a commitment that the report does not
 /// include although its number is at most `accounted_through`. A ward with more exceptions should
@@ -186,7 +186,7 @@ pub const ARRIVAL_SECONDS_DEFAULT: u32 = 4 * 3_600;
 
 /// Seconds after an agenda's end within which booking outcomes can be reported: three days, to
 /// cover a weekend.
-pub const UNREPORTED_AFTER_SECONDS: u64 = 3 * 86_400;
+pub const OUTCOME_WINDOW_SECONDS: u64 = 3 * 86_400;
 
 /// Seconds without a report after which a ward ranks lower.
 pub const STALE_AFTER_SECONDS: u64 = 30 * 60;
@@ -202,7 +202,7 @@ pub const BED_COUNT_SKEW_SECONDS: u64 = 300;
 pub const UNRELIABILITY_HALF_LIFE_SECONDS: u64 = 7 * 86_400;
 
 /// Number of Mexican states (INEGI).
-pub const STATE_COUNT: usize = 32;
+pub const MEXICAN_STATE_COUNT: usize = 32;
 
 /// Maximum multiplier in the routing weights, in thousandths: a factor of ten.
 pub const WEIGHT_PERMILLE_MAX: u16 = 10_000;
@@ -211,7 +211,7 @@ pub const WEIGHT_PERMILLE_MAX: u16 = 10_000;
 pub const SPEED_KMH_MAX: u16 = 200;
 
 /// Maximum value of one ranking penalty, in seconds: a day.
-pub const WEIGHT_SECONDS_MAX: u32 = 86_400;
+pub const RANKING_PENALTY_SECONDS_MAX: u32 = 86_400;
 
 /// Maximum search radius in seconds of road travel: a day. A larger radius means the whole country,
 /// which takes less than three days to cross.
@@ -228,7 +228,7 @@ pub const EXPIRIES_PER_ENTRY_MAX: usize = 1_024;
 
 /// Retention of an ended commitment in seconds, so that a late confirmation gets *expired* rather
 /// than *unknown*. Its history stays in the journal.
-pub const ENDED_RETENTION_SECONDS: u64 = 600;
+pub const COMMITMENT_RETENTION_SECONDS: u64 = 600;
 
 /// Retention of an ended commitment in seconds once [corrections](crate::operations::Correct) are
 /// enabled. It is also the window for correcting a mistake.
@@ -250,11 +250,11 @@ pub const REQUESTS_MAX: usize = 4_194_304;
 pub const REQUEST_RETENTION_SECONDS: u64 = 86_400;
 
 /// Maximum seconds by which a request ID's timestamp may be ahead of the log's time.
-pub const REQUEST_AHEAD_SECONDS: u64 = 300;
+pub const REQUEST_SKEW_SECONDS_MAX: u64 = 300;
 
 /// Maximum bulk streams retained. A stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At
 /// the limit, the least recently used stream is evicted if it has been idle for longer than
-/// [`REQUEST_AHEAD_SECONDS`]. Unknown streams whose ID is as old as the evicted one are then
+/// [`REQUEST_SKEW_SECONDS_MAX`]. Unknown streams whose ID is as old as the evicted one are then
 /// rejected, so the evicted stream's commands are never applied twice.
 pub const STREAMS_MAX: usize = 8_192;
 
@@ -292,10 +292,10 @@ pub const PEOPLE_WITH_DETAILS_MAX: u64 = 30_000_000;
 
 /// Days for which the default policy retains patient details. This covers the usual interval
 /// between two visits of a chronic patient.
-pub const DETAILS_DAYS_DEFAULT: u16 = 90;
+pub const DETAILS_RETENTION_DAYS_DEFAULT: u16 = 90;
 
 /// Maximum retention of details after a person's last activity, in days: two years.
-pub const DETAILS_DAYS_MAX: u16 = 730;
+pub const DETAILS_RETENTION_DAYS_MAX: u16 = 730;
 
 /// Maximum size of an encrypted detail or case summary. The longest value, an e-mail address of
 /// 254 bytes, fits with its padding, nonce and tag.
@@ -314,7 +314,7 @@ pub const AFFILIATIONS_PER_PERSON_MAX: usize = 16;
 pub const LINKS_PER_PERSON_MAX: usize = 32;
 
 /// Maximum duplicates merged into one person.
-pub const MERGED_PER_PERSON_MAX: usize = 32;
+pub const DUPLICATES_PER_PERSON_MAX: usize = 32;
 
 /// Maximum representatives per person: two parents and two others.
 pub const REPRESENTATIVES_MAX: usize = 4;
@@ -383,7 +383,7 @@ pub const ENVELOPE_KEYS_PER_FACILITY_MAX: usize = 8;
 /// Maximum envelopes retained. They belong to live cross-institution bookings.
 pub const ENVELOPES_MAX: u64 = 262_144;
 /// Maximum total size of all envelopes: 1 GiB. See [`ENVELOPES_MAX`].
-pub const ENVELOPES_BYTES_MAX: u64 = 1 << 30;
+pub const TOTAL_ENVELOPE_BYTES_MAX: u64 = 1 << 30;
 
 /// Retention of a token revocation, in seconds. A token lives for at most a day, and the issuers'
 /// clock skew is under an hour.
@@ -403,13 +403,13 @@ pub const COHORTS_MAX: usize = 128;
 
 /// Minimum time that a policy may allow for answering, deciding or justifying, in seconds: a
 /// minute.
-pub const POLICY_SECONDS_MIN: u32 = 60;
-/// Maximum time that a policy may allow, in seconds: ninety days. See [`POLICY_SECONDS_MIN`].
-pub const POLICY_SECONDS_MAX: u32 = 90 * 86_400;
+pub const POLICY_TIMEOUT_SECONDS_MIN: u32 = 60;
+/// Maximum time that a policy may allow, in seconds: ninety days. See [`POLICY_TIMEOUT_SECONDS_MIN`].
+pub const POLICY_TIMEOUT_SECONDS_MAX: u32 = 90 * 86_400;
 
 /// An emergency is a legal basis only for care that starts within this many seconds. An appointment
 /// more than a day away is not needed to stabilise a patient, so it can wait for consent.
-pub const EMERGENCY_SECONDS_MAX: u64 = 86_400;
+pub const EMERGENCY_LEAD_SECONDS_MAX: u64 = 86_400;
 
 /// Minimum journal retention in days: five years including two leap days, as NOM-004-SSA3-2012
 /// (5.4) requires for clinical records. No policy may set a shorter retention, so an operator
@@ -435,13 +435,13 @@ pub const INVITATIONS_MAX: usize = 8;
 
 /// Maximum candidate places in one search result for a referral. It equals the number of candidates
 /// that the audit record of a routing decision can hold.
-pub const OFFER_CANDIDATES_MAX: usize = DECISION_ROWS_MAX;
+pub const OFFER_CANDIDATES_MAX: usize = DECISION_CANDIDATES_MAX;
 
 /// Maximum candidates in a decision record.
-pub const DECISION_ROWS_MAX: usize = 8;
+pub const DECISION_CANDIDATES_MAX: usize = 8;
 
 /// Maximum exclusion reasons in a decision record.
-pub const DECISION_EXCLUDED_MAX: usize = 32;
+pub const EXCLUSION_REASONS_MAX: usize = 32;
 
 /// Maximum services that a referral's search skips because they declined or did not answer. At the
 /// limit, the service that has been skipped longest becomes a candidate again.
@@ -453,7 +453,7 @@ pub const REFERRAL_INSTITUTIONS_MAX: usize = 64;
 /// Minimum seconds before a referral's search is escalated to the staff worklist. Even patients who
 /// need a place immediately get this long, so that the worklist shows only referrals that the
 /// automatic search could not place.
-pub const SEARCH_SECONDS_MIN: u64 = 10;
+pub const ESCALATION_DELAY_SECONDS_MIN: u64 = 10;
 
 /// Maximum seconds from arrival to admission. NOM-027-SSA3-2013, 5.6 allows 12 hours in the
 /// emergency department for causes attributable to the service.
@@ -484,7 +484,7 @@ const _: () = {
     // A slot's patient count must still fit in a u8 when the slot is booked over capacity.
     assert!(SLOT_CAPACITY_MAX < u8::MAX);
     assert!(ORDERS_PER_PERSON_MAX < ORDERS_RETAINED_PER_PERSON_MAX);
-    assert!(LIVE_PER_WARD_MAX >= 2 * BEDS_PER_SERVICE_MAX as usize);
+    assert!(COMMITMENTS_PER_WARD_MAX >= 2 * BEDS_PER_SERVICE_MAX as usize);
     // A `PersistentArray` grows by factors of sixteen until an index fits, which fails for the
     // largest indexes, so sequence numbers must stay below them.
     assert!(STREAM_SEQUENCE_MAX < u64::MAX >> 4);

@@ -5,7 +5,7 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
 /// Raises the soft descriptor limit to the hard limit. Returns the maximum number of client
 /// connections, after reserving descriptors for files and peers.
-pub(super) fn connections_max() -> usize {
+pub(super) fn raise_descriptor_limit() -> usize {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).is_ok();
     let descriptor_limit = if raised { maximum } else { current };

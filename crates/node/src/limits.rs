@@ -58,7 +58,7 @@ const _: () = {
 };
 
 /// How often a starting server checks for a leader.
-pub const READY_INTERVAL: Duration = Duration::from_millis(50);
+pub const READY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six
 /// million pairs; a million covers the 400 nearest to each, in about 32 MiB.

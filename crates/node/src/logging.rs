@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal};
 use tracing_subscriber::EnvFilter;
 
 /// Log targets that released versions used, each paired with the target that now logs those events.
-const MOVED_TARGETS: [(&str, &str); 3] =
+const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
     [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
 
 /// Logs to stderr with the `log` setting as filter. A terminal gets colours unless `NO_COLOR` is
@@ -12,18 +12,18 @@ const MOVED_TARGETS: [(&str, &str); 3] =
 pub(crate) fn init(setting: &str) {
     let colours = io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
     tracing_subscriber::fmt()
-        .with_env_filter(EnvFilter::new(with_moved_targets(setting)))
+        .with_env_filter(EnvFilter::new(with_renamed_targets(setting)))
         .with_ansi(colours)
         .with_writer(io::stderr)
         .init();
 }
 
-/// For each filter directive that names a target in `MOVED_TARGETS`, adds a copy for the current
+/// For each filter directive that names a target in `RENAMED_LOG_TARGETS`, adds a copy for the current
 /// target. The copies come first, so a directive that names the current target overrides them.
-fn with_moved_targets(setting: &str) -> String {
+fn with_renamed_targets(setting: &str) -> String {
     let copies = setting.split(',').filter_map(|directive| {
         let (target, level) = directive.split_at(directive.find('=').unwrap_or(directive.len()));
-        let (_, current) = MOVED_TARGETS.iter().find(|(released, _)| *released == target)?;
+        let (_, current) = RENAMED_LOG_TARGETS.iter().find(|(released, _)| *released == target)?;
         Some(format!("{current}{level},"))
     });
     copies.chain([setting.to_owned()]).collect()
@@ -35,8 +35,8 @@ mod tests {
 
     #[test]
     fn released_targets_also_select_their_current_crates() {
-        assert_eq!(with_moved_targets("info,replica=debug"), "info,replica=debug");
-        assert_eq!(with_moved_targets("warn,access=debug"), "auth=debug,warn,access=debug");
-        assert_eq!(with_moved_targets("pages,gateway=off"), "web,workers=off,pages,gateway=off");
+        assert_eq!(with_renamed_targets("info,replica=debug"), "info,replica=debug");
+        assert_eq!(with_renamed_targets("warn,access=debug"), "auth=debug,warn,access=debug");
+        assert_eq!(with_renamed_targets("pages,gateway=off"), "web,workers=off,pages,gateway=off");
     }
 }

@@ -62,7 +62,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let peer_acceptor = tls.as_ref().map(|tls| tls.peer_acceptor(on_one_machine));
     let peer_server = PeerServer::new(peer_identity, replica.clone(), stop_peers.clone());
     let peer_server = peer_server.with_acceptor(peer_acceptor);
-    let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public(public));
+    let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public_certificate(public));
     let mut peer_server =
         Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
     if authenticator.as_ref().is_none_or(|authenticator| authenticator.trust_loopback()) {
@@ -172,7 +172,7 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         citizen_places_max: usize::try_from(admission.citizen_places).unwrap_or(usize::MAX),
         caller_holds_max: usize::try_from(admission.caller_holds).unwrap_or(usize::MAX),
         proxies: admission.proxies.clone(),
-        connections_max: descriptors::connections_max(),
+        connections_max: descriptors::raise_descriptor_limit(),
         calls_max: usize::try_from(admission.in_flight).unwrap_or(usize::MAX),
         allowed_origins: config.node.allowed_origins().map(str::to_owned).collect(),
         occupancy_directory: Some(config.node.data.clone()),
@@ -197,7 +197,7 @@ async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerp
         if let Some(leader) = status.leader.filter(|_| !status.diverged) {
             break leader.id.0;
         }
-        tokio::time::sleep(limits::READY_INTERVAL).await;
+        tokio::time::sleep(limits::READY_POLL_INTERVAL).await;
     };
     if let Err(error) = key_record.save() {
         replica.failures().record("identity-key-record", "", &error);

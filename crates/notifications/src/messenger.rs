@@ -1,8 +1,8 @@
 //! The channels, timing and texts of the messages that a cluster sends itself.
 
 use crate::channels::{DeliveryError, SmtpClient, Webhook};
-use crate::outbox::appointment::{Mode, VisitDetails};
-use crate::text::{Template, Wording};
+use crate::outbox::appointment::{AttendanceMode, VisitDetails};
+use crate::text::{Template, TemplateValues};
 use crate::timing::{QuietHours, parse_zone_or_default};
 use calendar::rfc3339;
 use i18n::{Language, t};
@@ -54,7 +54,7 @@ pub struct Announcement<'a> {
     /// The appointment's start time.
     pub start: Moment,
     /// How the patient attends.
-    pub mode: Mode,
+    pub mode: AttendanceMode,
     /// The time zone of the patient's facility.
     pub zone: &'a str,
     /// The telephone number of the patient's facility; may be empty.
@@ -116,7 +116,7 @@ impl Messenger {
         };
         let deadline = (topic == Topic::Offer).then_some(announcement.deadline);
         let wording =
-            Wording { facts, known: facts, zone, telephone, deadline, no_show_cost: None };
+            TemplateValues { facts, known: facts, zone, telephone, deadline, no_show_cost: None };
         let mut text = wording.render(template, language)?;
         if announcement.is_for_representative {
             text = t!(language, "message-text-for-representative", text);

@@ -2,7 +2,7 @@
 //! decides which messages to send. The decision does not depend on how a visit reached its state.
 
 use crate::outbox::Outbox;
-use crate::outbox::appointment::{Appointment, Attempt, State, VisitDetails};
+use crate::outbox::appointment::{Appointment, Attempt, VisitDetails, VisitStatus};
 use crate::text::{MessageInputs, Reminder, Template};
 use crate::timing::{QuietHours, parse_zone_or_default};
 use crate::visit::{FetchedBooking, Visit};
@@ -72,7 +72,7 @@ impl Outbox {
         // so that the patient does not think those were cancelled.
         let confirms = !messages.is_empty();
         for visit in live {
-            if confirms && visit.facts.state == State::Booked {
+            if confirms && visit.facts.state == VisitStatus::Booked {
                 self.update(&visit.ids(), |entry| (entry.unsure, entry.dirty) = (true, true));
             }
             messages.extend(self.plan_message(&visit, options, now));
@@ -120,7 +120,7 @@ impl Outbox {
             now,
         );
         let lead_hours = hours.filter(|hours| {
-            matches!(facts.state, State::Booked | State::Closed)
+            matches!(facts.state, VisitStatus::Booked | VisitStatus::Closed)
                 && sent.is_none_or(|item| *hours < item)
         });
         let is_unsure = all.iter().any(|entry| entry.unsure);
@@ -132,7 +132,7 @@ impl Outbox {
                 if let Some(text) = Template::for_change(known, facts, is_released) =>
             {
                 let is_first_offer =
-                    text == Template::Offer && known.state == State::Held && !is_unsure;
+                    text == Template::Offer && known.state == VisitStatus::Held && !is_unsure;
                 let id = format!("{number}-{}", text.kind());
                 if is_first_offer {
                     (text, id)
@@ -141,7 +141,7 @@ impl Outbox {
                     (text, format!("{id}-{version}"))
                 }
             }
-            (_, Some(hours)) if facts.state == State::Closed => {
+            (_, Some(hours)) if facts.state == VisitStatus::Closed => {
                 (Template::Closed, format!("{number}-{hours}-closed"))
             }
             (_, Some(hours)) => {
@@ -153,7 +153,7 @@ impl Outbox {
                 )
             }
             _ => {
-                self.update(&ids, |entry| record_known(entry, facts));
+                self.update(&ids, |entry| record_known_details(entry, facts));
                 return None;
             }
         };
@@ -183,7 +183,7 @@ impl Outbox {
             // about this visit, and this outbox cannot see them.
             let is_shared = !own.is_empty() && reading.has_participant_outside(own);
             let entry = self.stored.appointments.get_mut(&reading.id)?;
-            entry.news |= entry.has_other_time();
+            entry.news |= entry.start_differs_from_known();
             complete_known_details(entry, reading, facts);
             entry.unsure |= entry.attempt.as_ref().is_some_and(|attempt| attempt.facts != *facts)
                 || (is_shared && entry.news && entry.booked);
@@ -241,7 +241,7 @@ impl Outbox {
     /// Records that the receiver has a message.
     pub fn record_delivered(&mut self, message: &Message) {
         self.update(&message.ids, |entry| {
-            record_known(entry, &message.facts);
+            record_known_details(entry, &message.facts);
             (entry.notified, entry.sent) = (true, message.lead_hours.or(entry.sent));
         });
     }
@@ -277,11 +277,11 @@ fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, fac
 }
 
 /// Records that the patient knows these facts.
-fn record_known(entry: &mut Appointment, facts: &VisitDetails) {
+fn record_known_details(entry: &mut Appointment, facts: &VisitDetails) {
     let known = std::mem::replace(&mut entry.known, facts.clone());
     // Messages about an ended or closed visit state neither place nor modality, so the patient
     // still knows the previous ones.
-    if facts.state.is_ended() || matches!(facts.state, State::Closed | State::Lapsed) {
+    if facts.state.is_ended() || matches!(facts.state, VisitStatus::Closed | VisitStatus::Lapsed) {
         (entry.known.facility, entry.known.mode) = (known.facility, known.mode);
     }
     entry.clear_pending();

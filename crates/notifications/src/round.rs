@@ -78,7 +78,7 @@ pub async fn run(
     let now = environment.now();
     outbox.remove_past(now);
     let due = outbox.due_patients(options.hours_before, options.quiet, now);
-    let paused = outbox.stored.backoff.until(now);
+    let paused = outbox.stored.backoff.next_attempt_at(now);
     if let Some(until) = paused.filter(|_| !due.is_empty()) {
         let until = calendar::rfc3339::format(until);
         environment.warn(t!("cli-delivery-paused-until", until));

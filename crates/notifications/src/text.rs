@@ -1,7 +1,7 @@
 //! The text and fields of a message. Anyone may read a lock screen, so the text names neither the
 //! service nor the facility, whose name may reveal an illness.
 
-use crate::outbox::appointment::{Mode, State, VisitDetails};
+use crate::outbox::appointment::{AttendanceMode, VisitDetails, VisitStatus};
 use crate::timing::parse_zone_or_default;
 use crate::visit::Visit;
 use calendar::rfc3339;
@@ -68,20 +68,20 @@ impl Template {
         let other_number = known.number != current.number;
         let other_place = known.facility != current.facility && !current.mode.is_from_home();
         Some(match current.state {
-            State::Held | State::Rebooked => return None,
-            State::Offered => Self::Offer,
-            State::Lapsed => Self::Lapsed,
-            State::Gone => Self::Gone,
-            State::Cancelled if is_released => Self::OfferWithdrawn,
-            State::Cancelled if other_start => Self::MovedAndCancelled,
-            State::Cancelled => Self::Cancelled,
-            State::Closed if other_start => Self::MovedAndClosed,
-            State::Closed => Self::Closed,
-            State::Booked if known.state == State::Rebooked => Self::Booked,
-            State::Booked if known.mode_differs(current) && !other_number => Self::OtherMode,
-            State::Booked if other_place => Self::Elsewhere,
-            State::Booked if other_start || other_number => Self::Moved,
-            State::Booked => Self::Reconfirmed,
+            VisitStatus::Held | VisitStatus::Rebooked => return None,
+            VisitStatus::Offered => Self::Offer,
+            VisitStatus::Lapsed => Self::Lapsed,
+            VisitStatus::Gone => Self::Gone,
+            VisitStatus::Cancelled if is_released => Self::OfferWithdrawn,
+            VisitStatus::Cancelled if other_start => Self::MovedAndCancelled,
+            VisitStatus::Cancelled => Self::Cancelled,
+            VisitStatus::Closed if other_start => Self::MovedAndClosed,
+            VisitStatus::Closed => Self::Closed,
+            VisitStatus::Booked if known.state == VisitStatus::Rebooked => Self::Booked,
+            VisitStatus::Booked if known.mode_differs(current) && !other_number => Self::OtherMode,
+            VisitStatus::Booked if other_place => Self::Elsewhere,
+            VisitStatus::Booked if other_start || other_number => Self::Moved,
+            VisitStatus::Booked => Self::Reconfirmed,
         })
     }
 
@@ -143,12 +143,12 @@ impl MessageInputs<'_> {
     pub(crate) fn compose_reminder(&self, text: Template, id: String) -> Option<Reminder> {
         let (facts, booking) = (&self.visit.facts, &self.visit.first_booking().booking);
         let modality = match facts.mode {
-            Mode::Video | Mode::VideoAtUnit => "video",
-            Mode::Telephone => "telephone",
+            AttendanceMode::Video | AttendanceMode::VideoAtUnit => "video",
+            AttendanceMode::Telephone => "telephone",
             _ => "in_person",
         };
         let facility = &self.visit.first_booking().facility;
-        let wording = Wording {
+        let wording = TemplateValues {
             facts,
             known: self.known,
             zone: &facility.time_zone,
@@ -162,7 +162,7 @@ impl MessageInputs<'_> {
             person: Uuid::from_slice(&booking.person).ok()?.to_string(),
             facility: facts.facility.clone(),
             start_time: facts.start.clone(),
-            stranded: matches!(facts.state, State::Closed | State::Lapsed),
+            stranded: matches!(facts.state, VisitStatus::Closed | VisitStatus::Lapsed),
             text_es: wording.render(text, Language::Es)?,
             text_en: wording.render(text, Language::En)?,
             kind: text.kind(),
@@ -173,7 +173,7 @@ impl MessageInputs<'_> {
 }
 
 /// The values that fill a template.
-pub(crate) struct Wording<'a> {
+pub(crate) struct TemplateValues<'a> {
     /// The visit's current details.
     pub facts: &'a VisitDetails,
     /// The details that the patient already knows.
@@ -188,16 +188,16 @@ pub(crate) struct Wording<'a> {
     pub no_show_cost: Option<u32>,
 }
 
-impl Wording<'_> {
+impl TemplateValues<'_> {
     /// Fills a template; `None` if the visit has no valid time.
     pub fn render(&self, text: Template, language: Language) -> Option<String> {
         let facts = self.facts;
         let part = |part: Message| part.into_language(language);
         let how = match facts.mode {
-            Mode::Video => t!(language, "reminder-video-call"),
-            Mode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
-            Mode::Telephone => t!(language, "reminder-telephone-call"),
-            Mode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
+            AttendanceMode::Video => t!(language, "reminder-video-call"),
+            AttendanceMode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
+            AttendanceMode::Telephone => t!(language, "reminder-telephone-call"),
+            AttendanceMode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
             // Say explicitly that the visit is in person, because the visit that this notice
             // replaces may have been remote.
             _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
@@ -242,7 +242,7 @@ impl Wording<'_> {
         };
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
-        let clocks = match facts.mode.is_unfetched() || facts.mode == Mode::Clinic {
+        let clocks = match facts.mode.is_unfetched() || facts.mode == AttendanceMode::Clinic {
             false if facts.facility == self.facts.facility => {
                 format!(", {}", tables::zone_label(self.zone).into_language(language))
             }

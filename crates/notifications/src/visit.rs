@@ -1,7 +1,7 @@
 //! Groups a patient's bookings into visits. The participants' bookings of a teleconsultation are
 //! one visit, and so are adjacent slots of one service.
 
-use crate::outbox::appointment::{Appointment, Mode, State, VisitDetails};
+use crate::outbox::appointment::{Appointment, AttendanceMode, VisitDetails, VisitStatus};
 use crate::timing::parse_zone_or_default;
 use calendar::rfc3339;
 use ledger::model::Moment;
@@ -60,33 +60,33 @@ impl FetchedBooking {
             .any(|participant| participant.name.split('/').nth(1) != Some(last_segment(facility)))
     }
 
-    fn state(&self, stored: &Appointment, now: Moment) -> Option<State> {
+    fn state(&self, stored: &Appointment, now: Moment) -> Option<VisitStatus> {
         let has_started = stored.start <= now.seconds();
         Some(match self.booking.status() {
             // The booking was moved to a time that has already passed. It needs a message only if
             // the patient still expects a future time.
             Status::Booked | Status::NoShow if has_started => {
-                stored.known.starts_after(now).then_some(State::Gone)?
+                stored.known.starts_after(now).then_some(VisitStatus::Gone)?
             }
-            Status::Booked if self.booking.stranded => State::Closed,
-            Status::Booked => State::Booked,
-            Status::Held if self.booking.stranded => State::Lapsed,
-            Status::Held if stored.offered || stored.is_announced() => State::Offered,
-            Status::Held => State::Held,
-            Status::Cancelled | Status::Withdrawn => State::Cancelled,
-            Status::Released if stored.ended => State::Cancelled,
-            Status::Transferred => State::Gone,
+            Status::Booked if self.booking.stranded => VisitStatus::Closed,
+            Status::Booked => VisitStatus::Booked,
+            Status::Held if self.booking.stranded => VisitStatus::Lapsed,
+            Status::Held if stored.offered || stored.is_announced() => VisitStatus::Offered,
+            Status::Held => VisitStatus::Held,
+            Status::Cancelled | Status::Withdrawn => VisitStatus::Cancelled,
+            Status::Released if stored.ended => VisitStatus::Cancelled,
+            Status::Transferred => VisitStatus::Gone,
             _ => return None,
         })
     }
 
-    fn mode(&self) -> Mode {
+    fn mode(&self) -> AttendanceMode {
         match self.booking.modality() {
-            Modality::Unspecified => Mode::Clinic,
-            Modality::Video if self.teleconsultation.sides.len() > 1 => Mode::VideoAtUnit,
-            Modality::Video => Mode::Video,
-            Modality::Telephone => Mode::Telephone,
-            Modality::InPerson => Mode::AtSpecialist,
+            Modality::Unspecified => AttendanceMode::Clinic,
+            Modality::Video if self.teleconsultation.sides.len() > 1 => AttendanceMode::VideoAtUnit,
+            Modality::Video => AttendanceMode::Video,
+            Modality::Telephone => AttendanceMode::Telephone,
+            Modality::InPerson => AttendanceMode::AtSpecialist,
         }
     }
 
@@ -164,8 +164,8 @@ impl Visit {
                 visits.push(part);
                 continue;
             };
-            if part.facts.state == State::Closed {
-                visit.facts.state = State::Closed;
+            if part.facts.state == VisitStatus::Closed {
+                visit.facts.state = VisitStatus::Closed;
             }
             visit.bookings.extend(part.bookings);
             visit.previous_numbers.extend(part.previous_numbers);
@@ -174,7 +174,7 @@ impl Visit {
     }
 
     fn continues_with(&self, part: &Self) -> bool {
-        let kind = |state| if state == State::Closed { State::Booked } else { state };
+        let kind = |state| if state == VisitStatus::Closed { VisitStatus::Booked } else { state };
         let (state, next) = (kind(self.facts.state), &part.bookings[0]);
         let is_adjacent = (state.is_ended() || self.facts.mode == part.facts.mode)
             && self.bookings.iter().any(|entry| entry.is_followed_by(next));

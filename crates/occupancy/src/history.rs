@@ -113,7 +113,7 @@ impl Series {
     /// Returns the bed counts 24 hours before `now`, or `None` if no sample is within two sampling
     /// intervals of that time.
     #[must_use]
-    pub fn day_before(&self, now: u64) -> Option<Beds> {
+    pub fn beds_a_day_ago(&self, now: u64) -> Option<Beds> {
         let distance = |sample: &&Sample| (sample.time + DAY_SECONDS).abs_diff(now);
         let nearest = self.recent.iter().min_by_key(distance)?;
         (distance(&nearest) <= 2 * SAMPLE_SECONDS).then_some(nearest.beds)
@@ -157,7 +157,7 @@ impl History {
     /// Returns one map per state, from day number to the occupancy of `area` in percent. Covers the
     /// last [`DAYS_KEPT`] days, excluding the day of `now`.
     #[must_use]
-    pub fn state_days(&self, area: u8, now: u64) -> Vec<BTreeMap<u64, f64>> {
+    pub fn daily_percent_by_state(&self, area: u8, now: u64) -> Vec<BTreeMap<u64, f64>> {
         let kept = mexico_city_day_of(now).saturating_sub(DAYS_KEPT)..mexico_city_day_of(now);
         let days = |series: &Series| {
             let finished = series.daily.iter().filter(|sample| kept.contains(&sample.day()));
@@ -216,9 +216,9 @@ mod tests {
             history.record(START + seconds, [("OCIMB000011", 2, beds(free))]);
         }
         let now = START + DAY_SECONDS;
-        assert_eq!(history.state_days(2, now), [BTreeMap::from([(20_000, 50.0)])]);
+        assert_eq!(history.daily_percent_by_state(2, now), [BTreeMap::from([(20_000, 50.0)])]);
         let country = &history.0[&(Region::Country, 2)];
-        assert_eq!(country.day_before(now), Some(beds(9)));
-        assert_eq!(country.day_before(now + 3_600), None);
+        assert_eq!(country.beds_a_day_ago(now), Some(beds(9)));
+        assert_eq!(country.beds_a_day_ago(now + 3_600), None);
     }
 }

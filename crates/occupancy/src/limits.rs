@@ -17,7 +17,7 @@ pub const OUTLOOK_DAYS: u64 = 3;
 /// The minimum number of past forecast errors needed to compute a forecast range. The range
 /// excludes the lowest and the highest tenth of the errors, so with fewer, each tenth would have
 /// under five.
-pub const ERRORS_MIN: usize = 50;
+pub const FORECAST_ERRORS_MIN: usize = 50;
 
 /// The maximum size of the history file. The history of 5,000 hospitals, each with every bed area,
 /// takes about a fifth of this.

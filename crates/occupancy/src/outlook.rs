@@ -5,11 +5,11 @@
 //! a state's occupancy at most a few percent better than assuming no change. `tests/replay.rs`
 //! checks both rules against that data.
 
-use crate::limits::{ERRORS_MIN, OUTLOOK_DAYS};
+use crate::limits::{FORECAST_ERRORS_MIN, OUTLOOK_DAYS};
 use std::collections::BTreeMap;
 
 /// A state's occupancy in percent, by day number. Days may be missing.
-pub type Days = BTreeMap<u64, f64>;
+pub type OccupancyByDay = BTreeMap<u64, f64>;
 
 /// The 10th and 90th percentiles of past three-day changes in occupancy, in percentage points.
 /// These changes are the errors of forecasting that occupancy stays the same.
@@ -18,9 +18,9 @@ pub struct Spread([f64; 2]);
 
 impl Spread {
     /// Computes the spread from the three-day occupancy changes of all states together. Returns
-    /// `None` if there are fewer than [`ERRORS_MIN`] changes.
+    /// `None` if there are fewer than [`FORECAST_ERRORS_MIN`] changes.
     #[must_use]
-    pub fn of(states: &[Days]) -> Option<Self> {
+    pub fn from_history(states: &[OccupancyByDay]) -> Option<Self> {
         let mut errors = Vec::new();
         for days in states {
             let change = |(day, before)| Some(days.get(&(day + OUTLOOK_DAYS))? - before);
@@ -28,7 +28,7 @@ impl Spread {
         }
         errors.sort_unstable_by(f64::total_cmp);
         let tenth = errors.len() / 10;
-        (errors.len() >= ERRORS_MIN)
+        (errors.len() >= FORECAST_ERRORS_MIN)
             .then(|| Self([errors[tenth], errors[errors.len() - 1 - tenth]]))
     }
 
@@ -68,26 +68,26 @@ impl Thresholds {
     /// Returns the lowest limit above the occupancy `percent`, if that limit is at most `margin`
     /// points away.
     #[must_use]
-    pub fn near(&self, percent: f64) -> Option<u32> {
+    pub fn nearby_limit(&self, percent: f64) -> Option<u32> {
         let next = self.limits.into_iter().filter(|limit| percent < f64::from(*limit)).min()?;
         (percent + f64::from(self.margin) >= f64::from(next)).then_some(next)
     }
 
     /// Returns the highest limit that the occupancy has reached.
     #[must_use]
-    pub fn reached(&self, percent: f64) -> Option<u32> {
+    pub fn reached_limit(&self, percent: f64) -> Option<u32> {
         self.limits.into_iter().filter(|limit| percent >= f64::from(*limit)).max()
     }
 
     /// Counts past warnings, and those that came true within three days. Warnings less than three
     /// days old are left out.
     #[must_use]
-    pub fn track_record(&self, states: &[Days]) -> TrackRecord {
+    pub fn track_record(&self, states: &[OccupancyByDay]) -> TrackRecord {
         let mut record = TrackRecord::default();
         for days in states {
             let last = days.last_key_value().map_or(0, |(day, _)| *day);
             for (day, percent) in days.iter().filter(|(day, _)| **day + OUTLOOK_DAYS <= last) {
-                let Some(limit) = self.near(*percent) else { continue };
+                let Some(limit) = self.nearby_limit(*percent) else { continue };
                 let next = days.range(day + 1..=day + OUTLOOK_DAYS).map(|(_, percent)| *percent);
                 if let Some(peak) = next.reduce(f64::max) {
                     record.warnings += 1;
@@ -105,12 +105,12 @@ mod tests {
 
     #[test]
     fn range_leaves_out_a_tenth_of_the_errors_on_each_side() {
-        let state = |change: i32| Days::from([(1, 50.0), (4, 50.0 + f64::from(change))]);
+        let state = |change: i32| OccupancyByDay::from([(1, 50.0), (4, 50.0 + f64::from(change))]);
         let states: Vec<_> = (-20..30).map(state).collect();
-        let spread = Spread::of(&states).expect("fifty errors are enough");
+        let spread = Spread::from_history(&states).expect("fifty errors are enough");
         assert_eq!(spread.range(50.0), [35.0, 74.0]);
         assert_eq!(spread.range(90.0), [75.0, 100.0]);
-        assert_eq!(Spread::of(&states[1..]), None);
+        assert_eq!(Spread::from_history(&states[1..]), None);
     }
 
     #[test]
@@ -123,7 +123,10 @@ mod tests {
             (85.0, Some(90), Some(70)),
             (100.0, None, Some(90)),
         ] {
-            assert_eq!((thresholds.near(percent), thresholds.reached(percent)), (near, reached));
+            assert_eq!(
+                (thresholds.nearby_limit(percent), thresholds.reached_limit(percent)),
+                (near, reached)
+            );
         }
     }
 

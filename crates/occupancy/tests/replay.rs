@@ -3,30 +3,30 @@
 //! Only days from 1 September 2020 on are evaluated.
 
 use occupancy::limits::{DAY_SECONDS, OUTLOOK_DAYS};
-use occupancy::outlook::{Days, Spread, Thresholds};
+use occupancy::outlook::{OccupancyByDay, Spread, Thresholds};
 use occupancy::{Beds, History};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 
 const AREA: u8 = 1;
-const LIMIT: u32 = 70;
+const LIMIT_PERCENT: u32 = 70;
 
 /// Returns the number of days since 31 December 2019, for a date in 2020 or 2021.
 fn day_number(date: &str) -> u64 {
-    const MONTHS: [u64; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+    const DAYS_PER_MONTH: [u64; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
     let parts: Vec<u64> = date.split('-').map(|part| part.parse().expect("a date")).collect();
     let leap_day = u64::from(date >= "2020-03");
-    let months: u64 = MONTHS[..parts[1] as usize - 1].iter().sum();
+    let months: u64 = DAYS_PER_MONTH[..parts[1] as usize - 1].iter().sum();
     (parts[0] - 2020) * 365 + months + parts[2] + leap_day
 }
 
-fn read_states() -> Vec<Days> {
+fn read_states() -> Vec<OccupancyByDay> {
     let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set");
     let file = PathBuf::from(folder).join("red_irag_occupancy_by_state.csv.gz");
     let text = Command::new("zcat").arg(file).output().expect("zcat runs").stdout;
     let text = String::from_utf8(text).expect("the file is UTF-8");
-    let mut states = BTreeMap::<&str, Days>::new();
+    let mut states = BTreeMap::<&str, OccupancyByDay>::new();
     for line in text.lines().skip(1) {
         let cells: Vec<_> = line.split(',').collect();
         if let Ok(percent) = cells[2].parse::<f64>() {
@@ -39,7 +39,7 @@ fn read_states() -> Vec<Days> {
 
 #[test]
 #[ignore = "needs the published data"]
-fn range_holds_four_times_in_five() {
+fn forecast_range_covers_80_percent_of_outcomes() {
     let states = read_states();
     let codes: Vec<_> = (0..states.len()).map(|index| format!("{index:02}IMB000011")).collect();
     let (mut history, mut held, mut ranges) = (History::default(), 0, 0);
@@ -50,7 +50,7 @@ fn range_holds_four_times_in_five() {
             Some((code.as_str(), AREA, Beds { reporting: 10_000, free, stale: 0 }))
         });
         history.record(noon, wards);
-        let spread = Spread::of(&history.state_days(AREA, noon));
+        let spread = Spread::from_history(&history.daily_percent_by_state(AREA, noon));
         for days in states.iter().filter(|_| day >= day_number("2020-09-01")) {
             if let (Some(today), Some(later)) = (days.get(&day), days.get(&(day + OUTLOOK_DAYS))) {
                 let [low, high] = spread.expect("there are past errors").range(*today);
@@ -67,17 +67,19 @@ fn range_holds_four_times_in_five() {
 /// reaches the limit after a week below it.
 #[test]
 #[ignore = "needs the published data"]
-fn onsets_are_warned_of() {
-    let thresholds = Thresholds { limits: [LIMIT; 2], ..Thresholds::default() };
+fn most_limit_crossings_are_preceded_by_a_warning() {
+    let thresholds = Thresholds { limits: [LIMIT_PERCENT; 2], ..Thresholds::default() };
     let first = day_number("2020-09-01");
     let (mut states, mut warned, mut onsets) = (read_states(), 0, 0);
     for days in &states {
         for (day, percent) in days.range(first + OUTLOOK_DAYS..) {
             let before = |count| days.range(day - count..*day).map(|(_, percent)| *percent);
-            let was_calm = before(7).reduce(f64::max).is_some_and(|peak| peak < LIMIT.into());
-            if was_calm && thresholds.reached(*percent).is_some() {
+            let was_calm =
+                before(7).reduce(f64::max).is_some_and(|peak| peak < LIMIT_PERCENT.into());
+            if was_calm && thresholds.reached_limit(*percent).is_some() {
                 onsets += 1;
-                warned += u32::from(before(OUTLOOK_DAYS).any(|p| thresholds.near(p).is_some()));
+                warned +=
+                    u32::from(before(OUTLOOK_DAYS).any(|p| thresholds.nearby_limit(p).is_some()));
             }
         }
     }

@@ -23,7 +23,7 @@ struct EncodedCheckpoint {
 }
 
 impl EncodedCheckpoint {
-    fn of(country: &fixture::SyntheticCountry) -> Self {
+    fn encode(country: &fixture::SyntheticCountry) -> Self {
         let mut chunks = Vec::new();
         let meta = write(&country.ledger, |_, bytes| {
             chunks.push(bytes.to_vec());
@@ -61,7 +61,7 @@ fn main() {
     );
 
     let started = Instant::now();
-    let first = EncodedCheckpoint::of(&country);
+    let first = EncodedCheckpoint::encode(&country);
     let (write_time, megabytes) = (started.elapsed(), first.bytes() as f64 / 1e6);
     println!("written in {write_time:?}: {} chunks, {megabytes:.1} MB", first.chunks.len());
     let started = Instant::now();
@@ -72,7 +72,7 @@ fn main() {
 
     country.book(10_000);
     let before: BTreeSet<&[u8]> = first.chunks.iter().map(Vec::as_slice).collect();
-    let next = EncodedCheckpoint::of(&country);
+    let next = EncodedCheckpoint::encode(&country);
     let new = next.chunks.iter().filter(|chunk| !before.contains(chunk.as_slice()));
     let new_bytes: usize = new.map(Vec::len).sum();
     println!(
@@ -82,7 +82,8 @@ fn main() {
     );
 
     let mut criterion = Criterion::default().configure_from_args().sample_size(10);
-    criterion.bench_function("write a checkpoint", |b| b.iter(|| EncodedCheckpoint::of(&country)));
+    criterion
+        .bench_function("write a checkpoint", |b| b.iter(|| EncodedCheckpoint::encode(&country)));
     criterion.bench_function("restore a checkpoint", |b| b.iter(|| next.restore()));
     criterion.final_summary();
 }

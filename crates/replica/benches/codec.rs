@@ -15,7 +15,7 @@ use std::hint::black_box;
 #[allow(dead_code, reason = "shared with the tests, which use the rest")]
 mod fixture;
 
-const GROUP: usize = 64;
+const COMMANDS_PER_ENTRY: usize = 64;
 
 fn booking(country: &mut fixture::SyntheticCountry) -> Command {
     let mut command = country.booking_command();
@@ -35,11 +35,11 @@ fn bench(criterion: &mut Criterion) {
     single.bench_function("decode", |b| b.iter(|| decode_command(black_box(&bytes))));
     single.finish();
 
-    let commands: Vec<_> = (0..GROUP).map(|_| booking(&mut country)).collect();
+    let commands: Vec<_> = (0..COMMANDS_PER_ENTRY).map(|_| booking(&mut country)).collect();
     let parts: Vec<_> = commands.iter().map(encode_command).collect();
     let entry = encode_entry(Moment::MAX, &commands);
     let mut group = criterion.benchmark_group("a group of 64 bookings");
-    group.throughput(Throughput::Elements(GROUP as u64));
+    group.throughput(Throughput::Elements(COMMANDS_PER_ENTRY as u64));
     group.bench_function("encode", |b| b.iter(|| encode_entry(Moment::MAX, black_box(&commands))));
     group.bench_function("assemble", |b| b.iter(|| assemble_entry(Moment::MAX, black_box(&parts))));
     group.bench_function("decode", |b| b.iter(|| decode_entry(black_box(&entry))));
@@ -50,8 +50,8 @@ fn bench(criterion: &mut Criterion) {
     let journal = encode_events(&events);
     println!(
         "an event has {} bytes, a response {}",
-        journal.len() / GROUP,
-        responses.len() / GROUP
+        journal.len() / COMMANDS_PER_ENTRY,
+        responses.len() / COMMANDS_PER_ENTRY
     );
     group.bench_function("encode responses", |b| b.iter(|| encode_applied(black_box(&applied))));
     group.bench_function("decode responses", |b| b.iter(|| decode_applied(black_box(&responses))));
@@ -61,7 +61,7 @@ fn bench(criterion: &mut Criterion) {
 }
 
 fn booking_batch(country: &mut fixture::SyntheticCountry) -> Vec<Command> {
-    (0..GROUP).map(|_| country.booking_command()).collect()
+    (0..COMMANDS_PER_ENTRY).map(|_| country.booking_command()).collect()
 }
 
 criterion_group!(benches, bench);

@@ -31,7 +31,7 @@ const CALLERS: usize = 8;
 const BATCH: usize = 64;
 /// Measured rounds, after one warm-up round.
 const ROUNDS: usize = 4;
-const ROUND: Duration = Duration::from_secs(1);
+const ROUND_DURATION: Duration = Duration::from_secs(1);
 
 fn main() {
     three::run(|clusters: [_; 2]| async move {
@@ -114,7 +114,7 @@ async fn run_round(replicas: &[Replica], provider: Provider) -> Cost {
     for _ in 0..CALLERS {
         let (node, done) = (replicas[0].clone(), Arc::clone(&done));
         tasks.push(tokio::spawn(async move {
-            while started.elapsed() < ROUND {
+            while started.elapsed() < ROUND_DURATION {
                 let commands = (0..BATCH).map(|_| command(booking(provider))).collect();
                 let deadline = Instant::now() + Duration::from_secs(10);
                 let applied =

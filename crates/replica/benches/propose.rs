@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// How long each row of the result table is measured.
-const ROW_DURATION: Duration = Duration::from_secs(4);
+const CASE_DURATION: Duration = Duration::from_secs(4);
 
 mod three;
 
@@ -29,13 +29,13 @@ fn main() {
             for (callers, batch) in
                 [(1, 1), (64, 1), (256, 1), (1, 64), (8, 64), (16, 64), (4, 8_192)]
             {
-                measure_row(at, node, callers, batch).await;
+                measure_throughput(at, node, callers, batch).await;
             }
         }
     });
 }
 
-async fn measure_row(at: &str, node: &Replica, callers: usize, batch: usize) {
+async fn measure_throughput(at: &str, node: &Replica, callers: usize, batch: usize) {
     let done = Arc::new(AtomicU64::new(0));
     let started = Instant::now();
     let mut tasks = Vec::new();
@@ -43,7 +43,7 @@ async fn measure_row(at: &str, node: &Replica, callers: usize, batch: usize) {
         let (node, done) = (node.clone(), done.clone());
         tasks.push(tokio::spawn(async move {
             let mut times = Vec::new();
-            while started.elapsed() < ROW_DURATION {
+            while started.elapsed() < CASE_DURATION {
                 let commands = (0..batch).map(|_| command()).collect();
                 let sent_at = Instant::now();
                 let deadline = sent_at + Duration::from_secs(10);

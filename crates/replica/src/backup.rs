@@ -28,7 +28,7 @@ impl CheckpointBackup {
     /// Fails if its metadata cannot be decoded.
     pub(crate) fn newest(reader: &CheckpointReader) -> Result<Option<Self>, String> {
         let Some(checkpoint) = reader.latest() else { return Ok(None) };
-        let metadata = CheckpointMetaMessage::of(&checkpoint)?;
+        let metadata = CheckpointMetaMessage::from_checkpoint(&checkpoint)?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| error.to_string())?;
         let (revision, digest) = (ledger_meta.revision, ledger_meta.digest);
@@ -52,7 +52,7 @@ impl CheckpointBackup {
             cluster,
             note,
             identity_keys,
-            ..CheckpointMetaMessage::of(&self.checkpoint)?
+            ..CheckpointMetaMessage::from_checkpoint(&self.checkpoint)?
         };
         Ok(Self { meta: metadata.encode_to_vec(), ..self })
     }

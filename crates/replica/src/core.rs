@@ -1,6 +1,6 @@
 //! The state shared by most components of a replica.
 
-use crate::gate::Gate;
+use crate::gate::AdmissionGate;
 use crate::member::{ClusterIdentity, NodeId, Residency};
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
@@ -43,7 +43,7 @@ pub(crate) struct Core {
     /// The state that this node publishes to readers.
     pub published: Arc<PublishedState>,
     /// The flags that decide whether this node accepts commands.
-    pub gate: Arc<Gate>,
+    pub gate: Arc<AdmissionGate>,
     /// The supervisor of this node's background tasks.
     pub tasks: Supervisor,
     /// The callback that stops this node on a fatal error.

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::sync::watch;
 
 /// The conditions under which this node rejects work, and its shutdown state.
-pub(crate) struct Gate {
+pub(crate) struct AdmissionGate {
     stopping: AtomicBool,
     transferring_leadership: AtomicBool,
     diverged: AtomicBool,
@@ -15,7 +15,7 @@ pub(crate) struct Gate {
     idle: watch::Sender<bool>,
 }
 
-impl Gate {
+impl AdmissionGate {
     pub fn new() -> Self {
         Self {
             stopping: AtomicBool::new(false),
@@ -111,7 +111,7 @@ impl Gate {
     }
 
     /// Waits until this node has no commands in flight.
-    pub async fn idle(&self) {
+    pub async fn wait_until_idle(&self) {
         // `wait_for` fails only if the sender is dropped. The gate owns the sender, so the wait
         // ends only when the node is idle.
         drop(self.idle.subscribe().wait_for(|idle| *idle).await);

@@ -48,7 +48,7 @@ pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,
     StartError, WatchError,
 };
-pub use journal::leaves::{LeafBatch, Leaves};
+pub use journal::leaves::{LeafBatch, LeafBatches};
 pub use maintenance::integrity::IntegrityReport;
 pub use member::{ClusterIdentity, Member, MemberLevel, NodeId, Residency};
 pub use read::Consistency;

@@ -122,10 +122,10 @@ pub const TICK_INTERVAL_MIN: Duration = Duration::from_millis(20);
 pub const RETRY_DELAY: Duration = Duration::from_millis(20);
 
 /// The retry delay suggested to callers when there is no quorum: the duration of an election.
-pub const NO_QUORUM_RETRY: Duration = Duration::from_secs(1);
+pub const NO_QUORUM_RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// The retry delay suggested to callers when the queue is full: the time to drain it.
-pub const OVERLOADED_RETRY: Duration = Duration::from_millis(500);
+pub const OVERLOAD_RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The free disk space, in bytes, below which no more commands are accepted. It leaves room for the
 /// active log segment, a checkpoint's pack file and the journal, and for rewriting the last
@@ -133,12 +133,12 @@ pub const OVERLOADED_RETRY: Duration = Duration::from_millis(500);
 pub const FREE_BYTES_MIN: u64 = 128 << 20;
 
 /// The interval between checks of the free disk space.
-pub const FREE_BYTES_INTERVAL: Duration = Duration::from_millis(500);
+pub const DISK_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The interval at which the history indexer, once caught up, checks whether the journal's oldest
 /// segment has expired. A segment holds days of events, so checking hourly would be enough, but
 /// checking every minute costs almost nothing.
-pub const RETENTION_INTERVAL: Duration = Duration::from_secs(60);
+pub const PRUNE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The interval between journal syncs. It affects only how soon readers of the journal see new
 /// batches, not durability, because a restart rewrites the journal from the checkpoint and the log.

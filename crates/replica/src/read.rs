@@ -3,7 +3,7 @@
 
 use crate::core::Core;
 use crate::error::ReadError;
-use crate::limits::NO_QUORUM_RETRY;
+use crate::limits::NO_QUORUM_RETRY_DELAY;
 use crate::raft::members;
 use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
@@ -91,7 +91,7 @@ impl Reader {
 
     async fn read_linearizable(&self, deadline: Instant) -> Result<Arc<View>, ReadError> {
         let (confirmed, response) = oneshot::channel();
-        let no_quorum = ReadError::NoQuorum { retry_after: NO_QUORUM_RETRY };
+        let no_quorum = ReadError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY };
         if self.read_index_requests.send(confirmed).is_err() {
             return Err(no_quorum);
         }

@@ -29,7 +29,7 @@ const CANDIDATES: usize = 8;
 /// full.
 const SLOTS_PER_DAY: u16 = 15;
 const WEEKS: u16 = 15;
-const FULL_WEEKS: u16 = 2;
+const FULLY_BOOKED_WEEKS: u16 = 2;
 
 fn main() {
     let facilities = env_number("FACILITIES", 31_000) as u32;
@@ -213,12 +213,12 @@ impl SyntheticCountry {
         for agenda in (5 * number..5 * number + 5).map(AgendaId) {
             let slot = |index| Place::Slot(SlotId { agenda, index });
             self.apply(
-                (0..SLOTS_PER_DAY * FULL_WEEKS)
+                (0..SLOTS_PER_DAY * FULLY_BOOKED_WEEKS)
                     .map(|index| Operation::Hold(book(slot(index))))
                     .collect(),
             );
         }
-        assert_eq!(self.granted.len(), usize::from(5 * SLOTS_PER_DAY * FULL_WEEKS));
+        assert_eq!(self.granted.len(), usize::from(5 * SLOTS_PER_DAY * FULLY_BOOKED_WEEKS));
         self.granted.clear();
     }
 

@@ -28,11 +28,11 @@ pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 /// The number of places that a search for a referral ranks: the place that gets the offer, and the
 /// runners-up. More are ranked if the policy invites more facilities at once. The decision record
 /// contains the cost of each.
-pub const PLACES_CONSIDERED: usize = 5;
+pub const PLACES_RANKED: usize = 5;
 
 /// Minimum seconds between two "no place found" journal records for the same referral. The journal
 /// should explain why a patient waits, without repeating that every second.
-pub const NO_PLACE_REPEAT_SECONDS: u64 = 15 * 60;
+pub const EMPTY_RESULT_INTERVAL_SECONDS: u64 = 15 * 60;
 
 /// Maximum referrals scanned per planning pass. Each service class has its own queue and gets an
 /// equal share of this limit; what short queues do not use goes to the long ones. A referral beyond

@@ -27,14 +27,14 @@ pub const APPEND_BYTES_MAX: u64 = 256 << 20;
 
 /// The size at which the write buffer is flushed to the operating system before more is accepted,
 /// in bytes.
-pub const BUFFER_BYTES: usize = 4 << 20;
+pub const WRITE_BUFFER_BYTES: usize = 4 << 20;
 
 /// The block size for sequential reads, in bytes.
-pub const BLOCK_BYTES: usize = 256 << 10;
+pub const READ_BLOCK_BYTES: usize = 256 << 10;
 
 /// The total payload size, in bytes, of the newest entries that a log caches in memory. This covers
 /// several seconds at full load, so that an up-to-date follower is never served from disk.
-pub const TAIL_BYTES: u64 = 64 << 20;
+pub const LOG_CACHE_BYTES: u64 = 64 << 20;
 
 /// The maximum number of live log entries. Each takes 12 bytes of memory for its disk position (48
 /// MiB in total).
@@ -87,7 +87,7 @@ pub const IDENTITY_BYTES_MAX: u64 = 4 << 10;
 const _: () = assert!(SEGMENT_BYTES_MAX + APPEND_BYTES_MAX * 2 < u32::MAX as u64);
 const _: () = assert!(SEGMENT_BYTES <= SEGMENT_BYTES_MAX);
 const _: () = assert!(RECORD_BYTES_MAX <= APPEND_BYTES_MAX);
-const _: () = assert!(BLOCK_BYTES < RECORD_BYTES_MAX as usize);
+const _: () = assert!(READ_BLOCK_BYTES < RECORD_BYTES_MAX as usize);
 const _: () = assert!(CHUNK_BYTES_MAX <= RECORD_BYTES_MAX);
 const _: () = assert!(META_BYTES_MAX + CHUNKS_MAX * 40 < MANIFEST_BYTES_MAX);
 const _: () = assert!(CHECKPOINTS_RETAINED >= 2);

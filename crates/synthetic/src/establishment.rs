@@ -44,7 +44,7 @@ pub struct Pattern {
 }
 
 /// 2022-11-01T00:00:00Z: the start of the transfer of state health services to IMSS-Bienestar.
-const HANDOVER_BEGAN: u64 = 1_667_260_800;
+const HANDOVER_START_SECONDS: u64 = 1_667_260_800;
 
 /// Duration of the transfer of state health services to IMSS-Bienestar, in days.
 const HANDOVER_DAYS: u32 = 600;
@@ -95,7 +95,7 @@ fn former_clues(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng
     if institution != "IMB" || !rng.percent_chance(99) {
         return Vec::new();
     }
-    let since = Moment::from_seconds(HANDOVER_BEGAN + day * 86_400);
+    let since = Moment::from_seconds(HANDOVER_START_SECONDS + day * 86_400);
     vec![Alias { clues: build_clues(site, "SSA", serial), since }]
 }
 

@@ -2,7 +2,7 @@
 
 use super::rng::SeededRng;
 
-const WOMEN: [&str; 12] = [
+const FEMALE_NAMES: [&str; 12] = [
     "María",
     "Guadalupe",
     "Rosa",
@@ -16,7 +16,7 @@ const WOMEN: [&str; 12] = [
     "Fernanda",
     "Itzel",
 ];
-const MEN: [&str; 12] = [
+const MALE_NAMES: [&str; 12] = [
     "José", "Raúl", "Miguel", "Jesús", "Arturo", "Ramón", "Emiliano", "Gerardo", "Héctor",
     "Salvador", "Mateo", "Ignacio",
 ];
@@ -38,7 +38,7 @@ pub struct SamplePerson {
 /// Generates a sample person.
 pub fn sample_person(rng: &mut SeededRng) -> SamplePerson {
     let is_female = rng.percent_chance(50);
-    let given = rng.pick(if is_female { &WOMEN } else { &MEN });
+    let given = rng.pick(if is_female { &FEMALE_NAMES } else { &MALE_NAMES });
     let name = format!("{given} {} {}", rng.pick(&SAMPLE_SURNAMES), rng.pick(&SURNAMES));
     SamplePerson { name, is_female }
 }

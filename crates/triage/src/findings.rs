@@ -1,6 +1,6 @@
 //! Clinical findings for a patient: coded answers and integer measurements, all optional.
 
-use crate::limits::ADULT_MONTHS;
+use crate::limits::ADULT_AGE_MONTHS;
 
 /// A numeric measurement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -218,7 +218,7 @@ impl Findings {
     #[must_use]
     pub fn is_adult(&self) -> bool {
         let is_pregnant = self.pregnancy == Some(Pregnancy::Pregnant);
-        self.age_months.is_some_and(|months| months >= ADULT_MONTHS) && !is_pregnant
+        self.age_months.is_some_and(|months| months >= ADULT_AGE_MONTHS) && !is_pregnant
     }
 }
 
@@ -237,4 +237,4 @@ pub const fn bounds(measure: Measure) -> (i16, i16) {
     }
 }
 
-const _: () = assert!(ADULT_MONTHS < bounds(Measure::AgeMonths).1);
+const _: () = assert!(ADULT_AGE_MONTHS < bounds(Measure::AgeMonths).1);

@@ -9,4 +9,4 @@ pub const SIGNS_MAX: usize = 16;
 pub const RULES_MAX: usize = 64;
 
 /// The minimum age for the early warning score, in months (NEWS2: 16 years).
-pub const ADULT_MONTHS: i16 = 16 * 12;
+pub const ADULT_AGE_MONTHS: i16 = 16 * 12;

@@ -28,7 +28,9 @@ pub async fn page(context: &RequestContext<'_>, token: &str) -> PageResult {
     let token = token.to_owned();
     let linked = match rpc!(context, Messages.get_linked_booking(GetLinkedBookingRequest { token }))
     {
-        Err(error) if error.reason() == Some(ErrorReason::UnknownLink) => return expired(context),
+        Err(error) if error.reason() == Some(ErrorReason::UnknownLink) => {
+            return expired_page(context);
+        }
         linked => linked?,
     };
     let booking = linked.commitment.unwrap_or_default();
@@ -153,7 +155,7 @@ fn portal_link(context: &RequestContext<'_>) -> Markup {
     html! { a.button.main href=(Portal::Citizen.path()) { (t!(context, "web-message-portal")) } }
 }
 
-fn expired(context: &RequestContext<'_>) -> PageResult {
+fn expired_page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         div.answers { p { (t!(context, "web-message-expired")) } (portal_link(context)) }
     };

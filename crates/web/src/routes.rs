@@ -85,7 +85,7 @@ impl WebUi {
         }
         let is_allowed = match portal {
             _ if context.subject_key.is_empty() => true,
-            Portal::Citizen => Box::pin(citizen::act_for(context)).await?,
+            Portal::Citizen => Box::pin(citizen::act_as_representative(context)).await?,
             Portal::Desk => desk::enter_case(context),
             _ => return Err(PageError::NotFound),
         };

@@ -1,6 +1,6 @@
 //! Request validation errors, each with the field, the limit and the fix.
 
-use crate::limits::ECHO_BYTES_MAX;
+use crate::limits::ECHOED_INPUT_BYTES_MAX;
 use i18n::{Texts, t};
 use ledger::Rejection;
 use ledger::model::{CluesError, TextError};
@@ -210,7 +210,7 @@ impl InputError {
 
 /// Makes untrusted text safe to echo in an error: truncates it and removes control characters.
 fn sanitize(text: &str) -> String {
-    let mut end = text.len().min(ECHO_BYTES_MAX);
+    let mut end = text.len().min(ECHOED_INPUT_BYTES_MAX);
     while !text.is_char_boundary(end) {
         end -= 1;
     }

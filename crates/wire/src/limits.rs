@@ -14,10 +14,10 @@ pub const DURATION_SECONDS_MAX: i64 = 315_576_000_000;
 
 /// Maximum bytes of input echoed in an error. Longer text is truncated, so that a large input does
 /// not produce a large error.
-pub const ECHO_BYTES_MAX: usize = 80;
+pub const ECHOED_INPUT_BYTES_MAX: usize = 80;
 
 /// Bytes of a person ID.
-pub const PERSON_BYTES: usize = 16;
+pub const PERSON_ID_BYTES: usize = 16;
 
 /// Maximum bytes of a person's full name: several given names and two long surnames.
 pub const FULL_NAME_BYTES_MAX: usize = 120;

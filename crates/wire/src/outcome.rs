@@ -64,7 +64,7 @@ pub fn rejected(sequence: u64, revision: Revision, rejection: &Rejection) -> v1:
 
 /// Builds the outcome of a command that was rejected before it reached the ledger.
 #[must_use]
-pub fn rejected_early(sequence: u64, reason: ErrorReason) -> v1::Outcome {
+pub fn rejected_before_ledger(sequence: u64, reason: ErrorReason) -> v1::Outcome {
     v1::Outcome { sequence, reason: reason.into(), ..Default::default() }
 }
 
@@ -81,7 +81,7 @@ pub fn invalid_input(sequence: u64, error: &InputError) -> v1::Outcome {
     };
     let metadata = [("field", field), ("problem", problem)];
     let metadata = metadata.map(|(key, value)| (key.to_owned(), value)).into();
-    v1::Outcome { metadata, ..rejected_early(sequence, reason) }
+    v1::Outcome { metadata, ..rejected_before_ledger(sequence, reason) }
 }
 
 /// Returns the index of the chosen candidate for each item, or an empty list if the first was

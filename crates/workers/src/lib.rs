@@ -28,7 +28,7 @@ pub use supervisor::{report_proposal, restart_on_panic};
 pub async fn run(node: Node) {
     let failures = || node.replica.failures().clone();
     tokio::join!(
-        restart_on_panic(failures(), referrals::TASK, || referrals::run(&node)),
+        restart_on_panic(failures(), referrals::TASK_NAME, || referrals::run(&node)),
         restart_on_panic(failures(), "clinics", || schedules::CLINIC_WORKER.run("clinics", &node)),
         restart_on_panic(failures(), "review", || coverage::REVIEW_WORKER.run("review", &node)),
     );

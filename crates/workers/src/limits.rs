@@ -30,7 +30,7 @@ pub(crate) const REVIEW_PROPOSALS_MAX: usize = 256;
 
 /// The delay after the clinic worker (which extends schedules and serves waiting lists) finds
 /// nothing to do.
-pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
+pub(crate) const CLINIC_IDLE_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The number of services that the clinic worker scans per step. The country's 310,000 services
 /// take ten steps.
@@ -48,7 +48,7 @@ pub(crate) const CLINIC_PROPOSALS_MAX: usize = 64;
 
 /// The number of free slots tried for a waiting patient. More than one is tried, because the
 /// patient may have another appointment at the time of the first.
-pub(crate) const WAITING_SLOTS_TRIED: usize = 4;
+pub(crate) const SLOTS_PER_WAITER_MAX: usize = 4;
 
 /// When offering a slot to a waiting patient, prefer one that is at least this many seconds from
 /// the patient's other appointments and from the slots offered before, so that it falls in another

@@ -17,7 +17,7 @@ use router::{DispatchQueue, PlannedOffers};
 use std::time::Duration;
 
 /// The name of this worker in logs and status.
-pub(crate) const TASK: &str = "dispatch";
+pub(crate) const TASK_NAME: &str = "dispatch";
 
 /// The result of one pass over the referrals that are searching for a place.
 struct PlanningPass {
@@ -41,7 +41,7 @@ pub(crate) async fn run(node: &Node) {
     let started = Instant::now();
     let mut closing = node.closing.clone();
     let mut queue = DispatchQueue::default();
-    let mut quarantine = Quarantine::new(TASK, node.replica.failures().clone());
+    let mut quarantine = Quarantine::new(TASK_NAME, node.replica.failures().clone());
     let mut ready = Vec::new();
     let mut pause = DISPATCH_INTERVAL;
     loop {
@@ -110,7 +110,7 @@ async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
     let commands = proposals
         .into_iter()
         .map(|offers| Command::without_request_id(Operation::MakeOffers(offers)));
-    match node.propose(TASK, commands.collect()).await {
+    match node.propose(TASK_NAME, commands.collect()).await {
         Some(applied) => {
             let outcomes = proposed.iter().zip(&applied);
             // A proposal is rejected if another command changed the referral or took the place

@@ -5,8 +5,8 @@
 //! change is harmless, and missed days are opened together.
 
 use crate::limits::{
-    CLINIC_ATTEMPTS_PER_STEP, CLINIC_PROPOSALS_MAX, CLINICS_INTERVAL, CLINICS_PER_STEP,
-    OFFER_SPACING_SECONDS, WAITING_SLOTS_TRIED, WAKING_HOURS,
+    CLINIC_ATTEMPTS_PER_STEP, CLINIC_IDLE_INTERVAL, CLINIC_PROPOSALS_MAX, CLINICS_PER_STEP,
+    OFFER_SPACING_SECONDS, SLOTS_PER_WAITER_MAX, WAKING_HOURS,
 };
 use crate::quarantine::Quarantine;
 use crate::scanner::ScanWorker;
@@ -25,7 +25,7 @@ use wire::names;
 pub(crate) const CLINIC_WORKER: ScanWorker<ServiceId> = ScanWorker {
     initial_cursor: ServiceId(0),
     scan_fn: scan,
-    idle_delay: CLINICS_INTERVAL,
+    idle_delay: CLINIC_IDLE_INTERVAL,
     busy_delay: Duration::ZERO,
 };
 
@@ -157,7 +157,7 @@ fn candidate_slots(
     let new = free_slots[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
     let [apart, close] =
         [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
-    apart.chain(close).take(WAITING_SLOTS_TRIED).map(|(_, place)| *place).collect()
+    apart.chain(close).take(SLOTS_PER_WAITER_MAX).map(|(_, place)| *place).collect()
 }
 
 /// Returns a service's slots with capacity for `booker`, sorted by time.

@@ -51,7 +51,7 @@ impl SearchIndex {
             return index;
         }
         let (snapshot, travel_times) = (Arc::clone(view), Arc::clone(&self.travel_times));
-        let build = move || ServiceIndex::build(&snapshot).with_measured(travel_times);
+        let build = move || ServiceIndex::build(&snapshot).with_travel_times(travel_times);
         let built = self.failures.catch_panic_async("search-index", self.executor.run(build)).await;
         let mut slot = self.cached_index.write().unwrap_or_else(PoisonError::into_inner);
         let previous = || slot.as_ref().map(|(_, index)| Arc::clone(index));

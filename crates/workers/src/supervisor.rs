@@ -14,7 +14,7 @@ const RESTART_PAUSE: Duration = Duration::from_millis(500);
 /// The number of consecutive panics after which a worker is reported as stalled.
 const STALLED_AFTER_PANICS: u32 = 3;
 /// How long a restarted worker must run without a panic to count as recovered.
-const RECOVERED_AFTER: Duration = Duration::from_secs(60);
+const RECOVERY_PERIOD: Duration = Duration::from_secs(60);
 
 /// Runs a worker until it returns, and restarts it after each panic.
 pub async fn restart_on_panic<F: Future<Output = ()>>(
@@ -25,7 +25,7 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
     let mut panics = 0;
     loop {
         let mut run = pin!(failures.catch_panic_async(task, worker()));
-        let returned = match tokio::time::timeout(RECOVERED_AFTER, &mut run).await {
+        let returned = match tokio::time::timeout(RECOVERY_PERIOD, &mut run).await {
             Ok(returned) => returned,
             Err(_) => {
                 panics = 0;
@@ -69,7 +69,7 @@ mod tests {
     use tokio::time::sleep;
 
     /// Supervises a worker that panics in its first `panics` runs and then keeps running.
-    fn flaky(panics: u32) -> TaskFailures {
+    fn run_flaky_worker(panics: u32) -> TaskFailures {
         let (failures, runs) = (fake_failures(), AtomicU32::new(0));
         let worker = move || {
             let run = runs.fetch_add(1, Ordering::Relaxed);
@@ -84,17 +84,17 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn occasional_panic_restarts_the_worker_without_stalling() {
-        let failures = flaky(STALLED_AFTER_PANICS - 1);
-        sleep(RECOVERED_AFTER / 2).await;
+        let failures = run_flaky_worker(STALLED_AFTER_PANICS - 1);
+        sleep(RECOVERY_PERIOD / 2).await;
         assert_eq!((failures.total(), failures.is_stalled()), (2, false));
     }
 
     #[tokio::test(start_paused = true)]
     async fn repeated_panics_stall_the_worker_until_it_recovers() {
-        let failures = flaky(STALLED_AFTER_PANICS + 2);
-        sleep(RECOVERED_AFTER / 2).await;
+        let failures = run_flaky_worker(STALLED_AFTER_PANICS + 2);
+        sleep(RECOVERY_PERIOD / 2).await;
         assert_eq!((failures.total(), failures.is_stalled()), (5, true));
-        sleep(RECOVERED_AFTER).await;
+        sleep(RECOVERY_PERIOD).await;
         assert_eq!((failures.recent().len(), failures.is_stalled()), (1, false));
         sleep(replica::limits::TASK_FAILURE_RETENTION).await;
         assert_eq!((failures.recent(), failures.total()), (Vec::new(), 5));

@@ -13,9 +13,9 @@ pub const MIN_PUBLISHED_COUNT: u64 = 5;
 /// The number of treated patients, keyed by the institution that covers them, the institution that
 /// treated them, and the state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Balance(BTreeMap<(InstitutionCode, InstitutionCode, u8), u64>);
+pub struct TreatmentBalance(BTreeMap<(InstitutionCode, InstitutionCode, u8), u64>);
 
-impl Balance {
+impl TreatmentBalance {
     /// Counts one patient of `home` who was treated by `treated_by` in a state.
     pub fn add(&mut self, home: InstitutionCode, treated_by: InstitutionCode, state: u8) {
         *self.0.entry((home, treated_by, state)).or_default() += 1;
@@ -40,10 +40,10 @@ impl Balance {
         states: &[u8],
     ) -> PublishedTables {
         let size = [states.len(), institutions.len(), institutions.len()];
-        let counts = CountCube::of(size, |[state, home, treated_by]| {
+        let counts = CountCube::from_counts(size, |[state, home, treated_by]| {
             self.count(institutions[home], institutions[treated_by], states[state])
         });
-        PublishedTables::of(&counts)
+        PublishedTables::from_counts(&counts)
     }
 }
 
@@ -68,7 +68,7 @@ struct CountCube {
 }
 
 impl CountCube {
-    fn of(inner: CellIndex, count: impl Fn(CellIndex) -> u64) -> Self {
+    fn from_counts(inner: CellIndex, count: impl Fn(CellIndex) -> u64) -> Self {
         let size = inner.map(|length| length + 1);
         let mut counts: BTreeMap<CellIndex, u64> = BTreeMap::new();
         for at in all_indices(inner) {
@@ -119,7 +119,7 @@ pub struct PublishedTables {
 impl PublishedTables {
     /// Suppresses small counts. Then suppresses further cells until a reader who knows this rule
     /// cannot derive the small counts from the published values.
-    fn of(cube: &CountCube) -> Self {
+    fn from_counts(cube: &CountCube) -> Self {
         let first = cube.counts.iter().map(|(at, count)| match count {
             1..MIN_PUBLISHED_COUNT => (*at, Cell::Suppressed),
             _ => (*at, Cell::Count(*count)),
@@ -232,7 +232,7 @@ mod tests {
 
     #[test]
     fn totals_match_the_added_counts() {
-        let (mut balance, all) = (Balance::default(), [code("IMS"), code("IST")]);
+        let (mut balance, all) = (TreatmentBalance::default(), [code("IMS"), code("IST")]);
         for (home, treated_by, state, times) in
             [(0, 0, 9, 40), (0, 1, 9, 12), (1, 0, 9, 30), (1, 1, 1, 7)]
         {
@@ -258,7 +258,7 @@ mod tests {
             let numbers = [0; 4].map(|_| u64::from(rng.below(10)));
             let cube = table(numbers);
             let possible: BTreeMap<CellIndex, BTreeSet<u64>> = BTreeMap::new();
-            samples.push((numbers, PublishedTables::of(&cube), cube, possible));
+            samples.push((numbers, PublishedTables::from_counts(&cube), cube, possible));
         }
         for [a, b, c] in all_indices([16, 16, 16]) {
             for d in 0..16 {
@@ -293,7 +293,7 @@ mod tests {
     }
 
     fn table(numbers: [u64; 4]) -> CountCube {
-        CountCube::of([1, 2, 2], |[_, row, column]| numbers[2 * row + column])
+        CountCube::from_counts([1, 2, 2], |[_, row, column]| numbers[2 * row + column])
     }
 
     fn cell_allows_count(cell: Cell, count: u64) -> bool {
@@ -306,8 +306,8 @@ mod tests {
         let mut rng = SeededRng::new(2, 2);
         let samples: BTreeMap<CellIndex, u64> =
             all_indices([32, 3, 3]).into_iter().map(|at| (at, rng.below(60).into())).collect();
-        let cube = CountCube::of([32, 3, 3], |at| samples[&at]);
-        let published = PublishedTables::of(&cube);
+        let cube = CountCube::from_counts([32, 3, 3], |at| samples[&at]);
+        let published = PublishedTables::from_counts(&cube);
         assert_eq!(published.revealed_cell(&cube, &cube.lines()), None);
         let cell = published.cells.values().filter(|cell| matches!(cell, Cell::Count(_)));
         assert!(cell.count() > 300, "most cells are published");

@@ -1,6 +1,6 @@
 //! Counts patient outcomes, using only the journal's events and the catalogue.
 
-use super::balance::Balance;
+use super::balance::TreatmentBalance;
 use super::histogram::Histogram;
 use super::patient::{Category, VISIT_LATEST_SECONDS};
 use super::scenario::Scenario;
@@ -17,7 +17,7 @@ pub const NEARBY_SECONDS: u32 = 2 * 3_600;
 
 /// The key by which patients' outcomes are grouped: category, covering institution and state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Group {
+pub struct GroupKey {
     /// The patient category.
     pub category: Category,
     /// The institution that covers the patients.
@@ -89,16 +89,16 @@ pub struct Counters {
     counted_from: Moment,
     days: u32,
     home_institutions: BTreeMap<PersonId, InstitutionCode>,
-    open: BTreeMap<ReferralId, Case>,
+    open: BTreeMap<ReferralId, OpenCase>,
     booked: BTreeMap<CommitmentId, ReferralId>,
-    groups: BTreeMap<Group, Counts>,
+    groups: BTreeMap<GroupKey, Counts>,
     daily: BTreeMap<(Category, u32), [u64; 2]>,
-    balance: Balance,
+    balance: TreatmentBalance,
 }
 
 /// A patient whose referral is still open.
 #[derive(Clone, Debug)]
-struct Case {
+struct OpenCase {
     requested_at: Moment,
     kind: NeedKind,
     state: Option<u8>,
@@ -160,7 +160,8 @@ impl Counters {
             let from = origin.and_then(|origin| view.facility(origin));
             let state = from.and_then(|from| state_of_municipality(from.profile.municipality));
             let (kind, triage, decision, place) = (need.kind, None, None, None);
-            let case = Case { requested_at: moment, kind, state, home, triage, decision, place };
+            let case =
+                OpenCase { requested_at: moment, kind, state, home, triage, decision, place };
             self.open.insert(id, case);
             return;
         }
@@ -198,7 +199,7 @@ impl Counters {
         }
     }
 
-    fn count(&mut self, case: &Case) {
+    fn count(&mut self, case: &OpenCase) {
         let (Some(home), Some(state), Some(triage)) = (case.home, case.state, case.triage) else {
             return;
         };
@@ -207,10 +208,10 @@ impl Counters {
         if case.requested_at < self.counted_from || day >= self.days {
             return;
         }
-        let category = Category::of(case.kind, triage);
-        let counts = self.groups.entry(Group { category, home, state }).or_default();
+        let category = Category::from_need(case.kind, triage);
+        let counts = self.groups.entry(GroupKey { category, home, state }).or_default();
         counts.requests += 1;
-        let near = case.classify(triage, counts);
+        let near = case.count_outcome(triage, counts);
         let [requests, unmet] = self.daily.entry((category, day)).or_default();
         *requests += 1;
         *unmet += u64::from(!near);
@@ -229,13 +230,13 @@ impl Counters {
 
     /// Returns the outcomes of each group.
     #[must_use]
-    pub const fn groups(&self) -> &BTreeMap<Group, Counts> {
+    pub const fn groups(&self) -> &BTreeMap<GroupKey, Counts> {
         &self.groups
     }
 
     /// Returns the summed outcomes of a category's groups that match `filter`.
     #[must_use]
-    pub fn sum(&self, category: Category, filter: impl Fn(&Group) -> bool) -> Counts {
+    pub fn sum(&self, category: Category, filter: impl Fn(&GroupKey) -> bool) -> Counts {
         let mut sum = Counts::default();
         let chosen =
             self.groups.iter().filter(|(group, _)| group.category == category && filter(group));
@@ -253,12 +254,12 @@ impl Counters {
     /// Returns the exchange balance: how many patients of each institution were treated by each
     /// other one.
     #[must_use]
-    pub const fn balance(&self) -> &Balance {
+    pub const fn balance(&self) -> &TreatmentBalance {
         &self.balance
     }
 }
 
-impl Case {
+impl OpenCase {
     /// Returns the accepted place, with the distance and times from the routing decision.
     fn placement(&self, at: Moment, service: ServiceId) -> Option<Placement> {
         let decision = self.decision.as_ref()?;
@@ -274,7 +275,7 @@ impl Case {
     }
 
     /// Adds the case's outcome to `counts`. Returns whether the place was timely and nearby.
-    fn classify(&self, triage: Triage, counts: &mut Counts) -> bool {
+    fn count_outcome(&self, triage: Triage, counts: &mut Counts) -> bool {
         let Some(placement) = self.place else {
             counts.unplaced += 1;
             return false;

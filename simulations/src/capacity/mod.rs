@@ -25,8 +25,8 @@ pub mod report;
 mod scenario;
 mod world;
 
-pub use balance::{Balance, Cell, MIN_PUBLISHED_COUNT, PublishedTables};
-pub use counters::{Counters, Counts, Group};
+pub use balance::{Cell, MIN_PUBLISHED_COUNT, PublishedTables, TreatmentBalance};
+pub use counters::{Counters, Counts, GroupKey};
 pub use exchange::{EXCHANGE_MODES, ExchangeMode};
 pub use histogram::Histogram;
 pub use patient::{Category, Patient, PatientNeed};

@@ -77,7 +77,7 @@ impl Category {
 
     /// Returns the category for a need and a triage level.
     #[must_use]
-    pub fn of(kind: NeedKind, triage: Triage) -> Self {
+    pub fn from_need(kind: NeedKind, triage: Triage) -> Self {
         match kind {
             _ if triage <= Triage::Orange => Self::Emergency,
             NeedKind::Bed { .. } => Self::Bed,

@@ -31,7 +31,7 @@ pub fn link(number: u32) -> Link {
 
 fn curp_link(keys: &Keys, number: u32) -> Link {
     let curp = Curp::parse(&curp(number)).expect("one check digit is valid");
-    let token = keys.current(&Identifier::Curp(curp));
+    let token = keys.current_token(&Identifier::Curp(curp));
     let version = NonZeroU8::new(token.version).expect("key versions start at 1");
     Link { version, token: token.bytes }
 }

@@ -22,7 +22,7 @@ const MAX_STALENESS: Duration = Duration::from_secs(1);
 const TRANSFER_TIMEOUT: Duration = Duration::from_millis(650);
 
 /// Time for a node to notice that its disk has free space again. It checks twice a second.
-const FREE_SPACE_DELAY: Duration = Duration::from_secs(1);
+const DISK_RECOVERY_DELAY: Duration = Duration::from_secs(1);
 
 /// Sends every kind of request to every node, before and after a leadership transfer. Returns a
 /// violation for each failure.
@@ -31,7 +31,7 @@ pub async fn check_liveness(
     context: ClientContext,
     rng: ChaCha8Rng,
 ) -> Vec<Violation> {
-    tokio::time::sleep(FREE_SPACE_DELAY).await;
+    tokio::time::sleep(DISK_RECOVERY_DELAY).await;
     let task = tokio::spawn(probe_all(world.replicas(), context, rng));
     while !task.is_finished() {
         tokio::time::sleep(Duration::from_millis(50)).await;

@@ -62,7 +62,7 @@ pub struct DiskLatency {
 }
 
 /// Runs a node's blocking jobs as tasks of its task group, delayed by the disk's latency.
-struct Workers {
+struct SimExecutor {
     task_group: TaskGroup,
     latency: Arc<DiskLatency>,
     disk: MemoryDisk,
@@ -116,7 +116,7 @@ impl DiskLatency {
     }
 }
 
-impl BackgroundExecutor for Workers {
+impl BackgroundExecutor for SimExecutor {
     fn start(&self, _name: &'static str, mut job: Box<dyn Job>) {
         let (latency, disk) = (self.latency.clone(), self.disk.clone());
         self.task_group.spawn(async move {
@@ -249,7 +249,7 @@ impl Machine {
             index: Box::new(MemoryStorage),
             network: Arc::new(Link { mesh: mesh.clone(), from: id }),
             clock: self.clock.clone(),
-            background: Arc::new(Workers {
+            background: Arc::new(SimExecutor {
                 task_group: task_group.clone(),
                 latency: self.latency.clone(),
                 disk: self.disk.clone(),

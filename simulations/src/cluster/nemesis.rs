@@ -130,11 +130,11 @@ pub struct Nemesis {
     /// The counts of each fault.
     pub counts: BTreeMap<Fault, FaultCounts>,
     /// Faults whose effect is known only at the end of the run.
-    pending: Vec<(Fault, Effect)>,
+    pending: Vec<(Fault, FaultEffect)>,
 }
 
 /// Whether a fault had an effect.
-enum Effect {
+enum FaultEffect {
     /// It had an effect.
     Hit,
     /// It had no effect.
@@ -150,7 +150,7 @@ enum Effect {
 /// The operator who raises the feature level.
 const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
 /// Timeout for raising the feature level.
-const RAISE_TIMEOUT: Duration = Duration::from_secs(3);
+const RAISE_LEVEL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time for all healthy nodes to learn the leader and each other's progress.
 const GOSSIP_SETTLE_TIME: Duration = Duration::from_millis(1_500);
 /// Time for a node with a rolled-back disk to be detected and replaced.
@@ -158,7 +158,7 @@ const DETECTION_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a graceful stop may take before the node is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(2);
 
-impl From<bool> for Effect {
+impl From<bool> for FaultEffect {
     fn from(hit: bool) -> Self {
         if hit { Self::Hit } else { Self::Missed }
     }
@@ -191,25 +191,25 @@ impl Nemesis {
             let (fault, _) = *chosen.expect("weights are above zero");
             self.counts.entry(fault).or_default().planned += 1;
             match self.inject(fault, world).await {
-                Effect::Hit => self.counts.entry(fault).or_default().effective += 1,
-                Effect::Missed => {}
+                FaultEffect::Hit => self.counts.entry(fault).or_default().effective += 1,
+                FaultEffect::Missed => {}
                 later => self.pending.push((fault, later)),
             }
         }
         for (fault, effect) in std::mem::take(&mut self.pending) {
             let effective = match effect {
-                Effect::Cut(number) => world.mesh.was_triggered(number),
-                Effect::Disk(id, before) => {
+                FaultEffect::Cut(number) => world.mesh.was_triggered(number),
+                FaultEffect::Disk(id, before) => {
                     world.machines.get(&id).is_some_and(|m| m.disk.fault_counters() != before)
                 }
-                Effect::Hit => true,
-                Effect::Missed => false,
+                FaultEffect::Hit => true,
+                FaultEffect::Missed => false,
             };
             self.counts.entry(fault).or_default().effective += u64::from(effective);
         }
     }
 
-    async fn inject(&mut self, fault: Fault, world: &mut World) -> Effect {
+    async fn inject(&mut self, fault: Fault, world: &mut World) -> FaultEffect {
         let ids = world.ids();
         let any = *ids.choose(&mut self.rng).expect("there are nodes");
         let leader = world.leader().unwrap_or(any);
@@ -253,12 +253,12 @@ impl Nemesis {
                 let others = ids.into_iter().filter(|id| *id != any);
                 let directions =
                     others.map(|other| if block_outbound { (any, other) } else { (other, any) });
-                Effect::Cut(world.mesh.cut(directions))
+                FaultEffect::Cut(world.mesh.cut(directions))
             }
             Fault::CutRandomLinks => {
                 let mut links = directed_pairs(&ids);
                 links.retain(|_| self.rng.random_ratio(1, 3));
-                Effect::Cut(world.mesh.cut(links))
+                FaultEffect::Cut(world.mesh.cut(links))
             }
             Fault::HealLinks => world.mesh.heal().into(),
             Fault::UnreliableNetwork => {
@@ -271,9 +271,9 @@ impl Nemesis {
     }
 
     /// Injects a clock or disk fault.
-    fn inject_hardware_fault(&mut self, fault: Fault, world: &mut World, id: u64) -> Effect {
+    fn inject_hardware_fault(&mut self, fault: Fault, world: &mut World, id: u64) -> FaultEffect {
         let machine = world.machine(id);
-        let disk_effect = Effect::Disk(id, machine.disk.fault_counters());
+        let disk_effect = FaultEffect::Disk(id, machine.disk.fault_counters());
         match fault {
             Fault::ClockJump => {
                 let far = [0, FAR_AHEAD_SECONDS.cast_signed(), 3_600, 31_536_000]
@@ -325,10 +325,10 @@ impl Nemesis {
     }
 
     /// Makes the next node that installs a checkpoint lose power during the installation.
-    fn set_install_trap(&mut self, world: &World) -> Effect {
+    fn set_install_trap(&mut self, world: &World) -> FaultEffect {
         let delay = Duration::from_millis(self.rng.random_range(0..=4));
         let disks = world.machines.iter().map(|(id, machine)| (*id, machine.disk.clone()));
-        Effect::Cut(world.mesh.set_install_trap(delay, disks.collect()))
+        FaultEffect::Cut(world.mesh.set_install_trap(delay, disks.collect()))
     }
 
     /// Cuts a node's power and schedules its restart. Returns whether it was running.
@@ -417,7 +417,7 @@ impl Nemesis {
     async fn raise_level(&mut self, world: &mut World) -> bool {
         let Some((_, replica)) = world.mesh.random_node(&mut self.rng) else { return false };
         let before = std::mem::replace(&mut world.level_raised, true);
-        let until = Instant::now() + RAISE_TIMEOUT;
+        let until = Instant::now() + RAISE_LEVEL_TIMEOUT;
         let raising = tokio::spawn(async move {
             let raised = replica.raise_level(Some(OPERATOR), until);
             tokio::time::timeout_at(until, raised).await
@@ -437,9 +437,9 @@ impl Nemesis {
         true
     }
 
-    fn isolate(&self, world: &World, id: u64) -> Effect {
+    fn isolate(&self, world: &World, id: u64) -> FaultEffect {
         let others = world.ids().into_iter().filter(|other| *other != id);
-        Effect::Cut(world.mesh.cut(others.flat_map(|other| [(id, other), (other, id)])))
+        FaultEffect::Cut(world.mesh.cut(others.flat_map(|other| [(id, other), (other, id)])))
     }
 
     fn unreliable_conditions(&mut self) -> NetworkConditions {

@@ -6,24 +6,24 @@ use std::panic;
 use std::sync::Once;
 
 thread_local! {
-    static COUNT: Cell<u64> = const { Cell::new(0) };
+    static PANIC_COUNT: Cell<u64> = const { Cell::new(0) };
 }
 
-static HOOK: Once = Once::new();
+static INSTALL_HOOK: Once = Once::new();
 
 /// Installs the panic hook and resets the count.
 pub fn start_counting() {
-    HOOK.call_once(|| {
+    INSTALL_HOOK.call_once(|| {
         let former = panic::take_hook();
         panic::set_hook(Box::new(move |panic| {
-            COUNT.set(COUNT.get() + 1);
+            PANIC_COUNT.set(PANIC_COUNT.get() + 1);
             former(panic);
         }));
     });
-    COUNT.set(0);
+    PANIC_COUNT.set(0);
 }
 
 /// Returns the number of panics since the last reset.
 pub fn count() -> u64 {
-    COUNT.get()
+    PANIC_COUNT.get()
 }

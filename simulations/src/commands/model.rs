@@ -45,7 +45,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     });
     let (commands, coverage, failure) = totals.into_inner().unwrap_or_else(PoisonError::into_inner);
     if let Some(failure) = failure {
-        explain(&failure);
+        print_failure(&failure);
         return exit_code(false);
     }
     outln!("{}", coverage.to_string().trim_end());
@@ -74,10 +74,10 @@ fn is_covered(coverage: &Coverage, partial: bool) -> bool {
 }
 
 /// Prints the mismatch, the commands before it, how to reproduce it, and a shrunk scenario.
-fn explain(failure: &Failure) {
+fn print_failure(failure: &Failure) {
     let Failure { seed, commands, mismatch, scenario } = failure;
     eprintln!("seed {seed}, {mismatch}");
-    show("last commands of the scenario", scenario);
+    print_scenario("last commands of the scenario", scenario);
     eprintln!(
         "to reproduce: cargo run -p simulations -- model --partial --seeds 1 --from {seed} \
          --commands {commands}"
@@ -90,10 +90,10 @@ fn explain(failure: &Failure) {
     if let Some(mismatch) = replay(&shorter, None) {
         eprintln!("shrunk to {} commands; {mismatch}", significant_commands(&shorter));
     }
-    show("last commands of the shrunk scenario", &shorter);
+    print_scenario("last commands of the shrunk scenario", &shorter);
 }
 
-fn show(title: &str, scenario: &[crate::generate::Entry]) {
+fn print_scenario(title: &str, scenario: &[crate::generate::Entry]) {
     eprintln!("{title}:");
     let commands: Vec<_> = scenario
         .iter()

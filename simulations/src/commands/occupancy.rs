@@ -2,7 +2,7 @@
 //! every exchange mode.
 
 use super::{compare_and_report, parse_seed};
-use crate::capacity::occupancy::{Beds, Options, scenario};
+use crate::capacity::occupancy::{BedCategory, Options, scenario};
 use calendar::LocalDate;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -22,7 +22,7 @@ pub struct Arguments {
     until: LocalDate,
     /// The kind of beds
     #[arg(long, value_enum, default_value = "ventilator")]
-    beds: Beds,
+    beds: BedCategory,
     /// Emergencies per thousand patients
     #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(0..=1_000))]
     emergencies: u16,

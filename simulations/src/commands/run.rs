@@ -70,7 +70,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         let result = live(config);
         let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
         totals.add(&result);
-        explain(&config, &result);
+        print_failure(&config, &result);
         true
     });
     let totals = totals.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -88,7 +88,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 }
 
 /// Prints a run's violations and the command that reproduces them.
-fn explain(config: &RunConfig, result: &RunResult) {
+fn print_failure(config: &RunConfig, result: &RunResult) {
     let RunConfig { seed, nodes, seconds, .. } = config;
     if result.violations.is_empty() {
         return;

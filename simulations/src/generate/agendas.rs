@@ -1,6 +1,6 @@
 //! Generates agenda operations.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use crate::model::Agenda;
 use ledger::Operation;
 use ledger::limits::{
@@ -16,7 +16,7 @@ impl Agenda {
     }
 }
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn publish_agenda(&mut self) -> Operation {
         let service = self.pick_service(|service| !service.profile.kind.is_bed());
         let mut shape = self.random_shape();

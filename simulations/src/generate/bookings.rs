@@ -1,6 +1,6 @@
 //! Generates holds, bookings and the operations on them.
 
-use super::draft::{Draft, has_arrived, is_booked, is_held};
+use super::draft::{CommandDraft, has_arrived, is_booked, is_held};
 use crate::model::Commitment;
 use ledger::Operation;
 use ledger::limits::{
@@ -14,7 +14,7 @@ use ledger::operations::{
     NoShow, RaiseLevel, RecordDeath, Release, Terms, Transfer,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn hold(&mut self) -> Operation {
         let items = match self.rng.below(50) {
             0 => 0,

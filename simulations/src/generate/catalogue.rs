@@ -1,6 +1,6 @@
 //! Generates catalogue operations.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, SERVICES_PER_FACILITY_MAX};
 use ledger::model::{
     Alias, BedArea, BedType, Clues, FacilityProfile, Institution, InstitutionCode, ServiceKind,
@@ -27,7 +27,7 @@ const SERVICES: [(&str, ServiceKind); 5] = [
     ("er", BED),
 ];
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates the initial data: the catalogue in the first entry, and reports and agendas in the
     /// second.
     pub fn bootstrap_commands(&mut self, first: bool) -> Vec<Command> {

@@ -1,6 +1,6 @@
 //! Generates consents, judicial orders and the operations on them.
 
-use super::draft::{Draft, is_booked};
+use super::draft::{CommandDraft, is_booked};
 use ledger::Operation;
 use ledger::limits::SCOPE_INSTITUTIONS_MAX;
 use ledger::model::{
@@ -13,7 +13,7 @@ use ledger::operations::{
     RevokeConsent,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     fn scope(&mut self) -> Scope {
         let purposes = match self.rng.below(40) {
             0 => Purposes(0),

@@ -1,6 +1,6 @@
 //! Generates operations on patient details and case summaries.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{Case, Detail, DetailField, Encrypted, PersonId};
@@ -8,7 +8,7 @@ use ledger::operations::{
     Disclosure, PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Picks one of only three encrypted values for a patient detail, so that an update often
     /// equals the value already stored.
     fn random_encrypted_value(&mut self) -> Encrypted {

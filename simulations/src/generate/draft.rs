@@ -9,13 +9,13 @@ use ledger::model::{
 };
 
 /// The context for generating one command.
-pub(super) struct Draft<'a> {
+pub(super) struct CommandDraft<'a> {
     pub rng: &'a mut SeededRng,
     pub model: &'a Model,
     pub now: Moment,
 }
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Returns the cluster's incarnation, or occasionally a wrong one.
     pub fn incarnation(&mut self) -> u64 {
         INCARNATION + u64::from(self.rng.once_in(25))

@@ -1,14 +1,14 @@
 //! Generates envelope and disclosure operations.
 
 use super::catalogue::clues;
-use super::draft::{Draft, is_booked};
+use super::draft::{CommandDraft, is_booked};
 use ledger::Operation;
 use ledger::model::{AddedField, CommitmentId, Fingerprint, Purpose, Sealed};
 use ledger::operations::{
     AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn attach_envelope(&mut self) -> Operation {
         let allow_anonymous = self.rng.once_in(6);
         let commitment =

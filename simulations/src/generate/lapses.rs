@@ -4,7 +4,7 @@
 
 use super::Entry;
 use super::catalogue::{facility_profile, put_institution};
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use super::people::person_number;
 use super::policies::permissive_rule;
 use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, build_hold, facility, one_slot};
@@ -24,7 +24,7 @@ const VISITS: u64 = 3;
 /// The patient's time to decide, in seconds.
 const DECIDE_SECONDS: u32 = 60;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Returns the log entries of a scripted sequence in which a patient's coverage ends before
     /// their booked visits. If `renewed` is set, the coverage is renewed before the patient's
     /// deadline to decide about those bookings.

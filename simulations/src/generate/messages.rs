@@ -1,14 +1,14 @@
 //! Generates operations on messages to patients, the web links in those messages, and one-time
 //! codes.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::model::{Medium, PatientMessage, Place, Topic};
 use ledger::operations::{
     AnswerLink, EnterCode, IssueCode, QueueMessage, RecordCall, RecordDelivery,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates a random operation on patient messages, their links or one-time codes. Sequence
     /// numbers and hashes come from small ranges, so that they often match those of an earlier
     /// operation.

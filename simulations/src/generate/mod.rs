@@ -31,11 +31,11 @@ pub use rng::SeededRng;
 pub use stress::STRESS_KINDS;
 
 use crate::model::Model;
-use draft::Draft;
+use draft::CommandDraft;
 use ledger::limits::SILENT_AFTER_SECONDS;
 use ledger::model::{Feature, Moment};
 use ledger::{Command, Operation};
-use requests::Sender;
+use requests::RequestHistory;
 use std::collections::VecDeque;
 
 /// The start time of every scenario, in seconds since 1970.
@@ -50,8 +50,8 @@ const SCENE_EVERY: u32 = 16;
 const REFERRAL_STEP_EVERY: u32 = 4;
 
 /// Mean number of entries between two commands at a clinic with practitioners (see
-/// `Draft::practitioner_entry`).
-const PRACTITIONER_EVERY: u32 = 5;
+/// `CommandDraft::practitioner_entry`).
+const PRACTITIONER_STEP_EVERY: u32 = 5;
 
 /// One entry of the log.
 #[derive(Clone, Debug)]
@@ -68,14 +68,14 @@ pub struct Generator {
     rng: SeededRng,
     seed: u64,
     entries: u64,
-    sender: Sender,
+    sender: RequestHistory,
     queue: VecDeque<Entry>,
     stress_done: bool,
     stress_commands: u64,
 }
 
 /// A function that generates an operation.
-type GenerateFn = fn(&mut Draft<'_>) -> Operation;
+type GenerateFn = fn(&mut CommandDraft<'_>) -> Operation;
 
 /// The function that generates each kind of operation, with its relative probability.
 const OPERATIONS: &[(u32, GenerateFn)] = &[
@@ -98,21 +98,21 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (45, |draft| draft.publish_agenda()),
     (24, |draft| draft.block_slots()),
     (12, |draft| draft.withdraw_agenda()),
-    (30, |draft| draft.scheduling_operation(Draft::put_schedule)),
-    (16, |draft| draft.scheduling_operation(Draft::roll_schedule)),
-    (24, |draft| draft.scheduling_operation(Draft::attend)),
-    (60, |draft| draft.scheduling_operation(Draft::message_operation)),
-    (30, |draft| draft.scheduling_operation(Draft::join_waiting)),
-    (12, |draft| draft.scheduling_operation(Draft::leave_waiting)),
-    (24, |draft| draft.scheduling_operation(Draft::offer_place)),
-    (24, |draft| draft.scheduling_operation(Draft::book_series)),
-    (16, |draft| draft.scheduling_operation(Draft::set_modality)),
-    (16, |draft| draft.scheduling_operation(Draft::exchange_appointments)),
-    (24, |draft| draft.scheduling_operation(Draft::book_in_session)),
-    (24, |draft| draft.scheduling_operation(Draft::book_teleconsultation)),
-    (24, |draft| draft.scheduling_operation(Draft::transfer_group)),
-    (10, |draft| draft.scheduling_operation(Draft::cancel_series)),
-    (16, |draft| draft.scheduling_operation(Draft::transfer_series)),
+    (30, |draft| draft.scheduling_operation(CommandDraft::put_schedule)),
+    (16, |draft| draft.scheduling_operation(CommandDraft::roll_schedule)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::attend)),
+    (60, |draft| draft.scheduling_operation(CommandDraft::message_operation)),
+    (30, |draft| draft.scheduling_operation(CommandDraft::join_waiting)),
+    (12, |draft| draft.scheduling_operation(CommandDraft::leave_waiting)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::offer_place)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::book_series)),
+    (16, |draft| draft.scheduling_operation(CommandDraft::set_modality)),
+    (16, |draft| draft.scheduling_operation(CommandDraft::exchange_appointments)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::book_in_session)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::book_teleconsultation)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::transfer_group)),
+    (10, |draft| draft.scheduling_operation(CommandDraft::cancel_series)),
+    (16, |draft| draft.scheduling_operation(CommandDraft::transfer_series)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),
@@ -180,7 +180,7 @@ impl Generator {
             rng: SeededRng::new(seed),
             seed,
             entries: 0,
-            sender: Sender::default(),
+            sender: RequestHistory::default(),
             queue: VecDeque::new(),
             stress_done: false,
             stress_commands: 0,
@@ -201,7 +201,7 @@ impl Generator {
             return entry;
         }
         let moment = self.next_moment(model);
-        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
+        let mut draft = CommandDraft { rng: &mut self.rng, model, now: moment };
         if self.entries <= 2 {
             return Entry { moment, commands: draft.bootstrap_commands(self.entries == 1) };
         }
@@ -214,7 +214,7 @@ impl Generator {
                 return entry;
             }
         }
-        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
+        let mut draft = CommandDraft { rng: &mut self.rng, model, now: moment };
         // Start scripted scenes more often while there is no policy, so that a scene soon installs
         // a policy.
         let no_policy = model.policies.is_empty();
@@ -224,9 +224,9 @@ impl Generator {
                 return entry;
             }
         }
-        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
+        let mut draft = CommandDraft { rng: &mut self.rng, model, now: moment };
         if model.level.supports(Feature::PractitionerResources)
-            && draft.rng.once_in(PRACTITIONER_EVERY)
+            && draft.rng.once_in(PRACTITIONER_STEP_EVERY)
         {
             return draft.practitioner_entry();
         }
@@ -239,7 +239,7 @@ impl Generator {
     }
 
     fn next_command(&mut self, model: &Model, now: Moment) -> Command {
-        let mut draft = Draft { rng: &mut self.rng, model, now };
+        let mut draft = CommandDraft { rng: &mut self.rng, model, now };
         if let Some(retry) = self.sender.retry(&mut draft) {
             return retry;
         }

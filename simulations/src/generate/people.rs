@@ -2,7 +2,7 @@
 //! credentials.
 
 use super::catalogue::institution_code;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
 use ledger::model::{
@@ -22,7 +22,7 @@ const RECENT_PEOPLE: usize = 6;
 /// people.
 const IDENTIFIERS: u32 = 40;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Picks a person, usually one of the newest, and occasionally a merged, erased or unknown one.
     pub fn random_person(&mut self) -> PersonId {
         let existing = |only_active: bool| -> Vec<PersonId> {

@@ -1,10 +1,10 @@
 //! Generates policy versions: typical ones, ones whose rules start or end soon, and invalid ones.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::{
-    COHORTS_MAX, DETAILS_DAYS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX,
-    RULES_MAX,
+    COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, POLICY_TIMEOUT_SECONDS_MAX,
+    POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX, RULES_MAX,
 };
 use ledger::model::{
     Action, Actions, AddedField, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
@@ -21,7 +21,7 @@ const WIDENING_RADIUS: SearchRadius = SearchRadius {
     growth: 4,
 };
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn put_policy(&mut self) -> Operation {
         let current = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let replaces = if self.rng.once_in(10) { current + 1 } else { current };
@@ -47,13 +47,14 @@ impl Draft<'_> {
             6 => policy.rules.push(Rule { purposes: Purposes(0), ..consent_request_rule() }),
             7 => policy.cohorts = vec![cohort(1900, 1950, Moment::ZERO); COHORTS_MAX + 1],
             8 => policy.cohorts.push(cohort(1951, 1950, Moment::ZERO)),
-            9 => policy.answer_seconds = POLICY_SECONDS_MIN - 1,
-            10 => policy.decide_seconds = POLICY_SECONDS_MAX + 1,
+            9 => policy.answer_seconds = POLICY_TIMEOUT_SECONDS_MIN - 1,
+            10 => policy.decide_seconds = POLICY_TIMEOUT_SECONDS_MAX + 1,
             11 => policy.justify_seconds = 0,
             12 | 13 => policy.credential_days = 0,
-            17 => policy.overdue_seconds = AddedField(Some(POLICY_SECONDS_MAX + 1)),
+            17 => policy.overdue_seconds = AddedField(Some(POLICY_TIMEOUT_SECONDS_MAX + 1)),
             18..21 if self.model.level.supports(Feature::PatientDetails) => {
-                policy.details_days = AddedField(Some(self.rng.one_of([0, DETAILS_DAYS_MAX + 1])));
+                policy.details_days =
+                    AddedField(Some(self.rng.one_of([0, DETAILS_RETENTION_DAYS_MAX + 1])));
             }
             14..17 => policy.referral = self.invalid_referral_times().into(),
             _ => {}
@@ -162,11 +163,11 @@ impl Draft<'_> {
         let own = InstitutionTimes { institution: self.institution(), within: usual.within };
         match self.rng.below(12) {
             0 => ReferralTimes { within: ByTriage([9, 8, 10, 11, 12]), ..usual },
-            1 => ReferralTimes { within: ByTriage([POLICY_SECONDS_MAX + 1; 5]), ..usual },
+            1 => ReferralTimes { within: ByTriage([POLICY_TIMEOUT_SECONDS_MAX + 1; 5]), ..usual },
             2 => ReferralTimes { answer: ByTriage([0; 5]), ..usual },
             3 => ReferralTimes { invitations: 0, ..usual },
-            4 => ReferralTimes { expire_seconds: POLICY_SECONDS_MIN - 1, ..usual },
-            5 => ReferralTimes { return_seconds: POLICY_SECONDS_MAX + 1, ..usual },
+            4 => ReferralTimes { expire_seconds: POLICY_TIMEOUT_SECONDS_MIN - 1, ..usual },
+            5 => ReferralTimes { return_seconds: POLICY_TIMEOUT_SECONDS_MAX + 1, ..usual },
             6 => ReferralTimes {
                 search_radius: AddedField(Some(SearchRadius { growth: 1, ..WIDENING_RADIUS })),
                 ..usual

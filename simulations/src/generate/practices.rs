@@ -2,7 +2,7 @@
 //! independent random commands rarely reach.
 
 use super::Entry;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::model::{
     AddedField, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset,
     PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status,
@@ -16,7 +16,7 @@ use ledger::{Command, Operation};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates a log entry with one random scheduling command, sent by an operator, usually for a
     /// service whose slots have practitioners.
     pub fn practitioner_entry(&mut self) -> Entry {
@@ -29,7 +29,7 @@ impl Draft<'_> {
             2..6 => self.book_visit(service, 1),
             19..23 => self.same_day_visit(),
             6 => self.book_visit(service, 2),
-            7 => self.regular_series(service),
+            7 => self.two_day_series(service),
             8 => self.cancel_series(),
             9 => self.transfer_series(),
             10 => self.transfer_group(),
@@ -209,7 +209,7 @@ impl Draft<'_> {
     }
 
     /// Generates a series at the same time on two consecutive days.
-    fn regular_series(&mut self, service: ServiceId) -> Operation {
+    fn two_day_series(&mut self, service: ServiceId) -> Operation {
         let first = self.rng.pick(&self.model.slots_of(service));
         let first = first.map_or(self.now, |(_, time)| time.start);
         Operation::BookSeries(BookSeries {

@@ -3,9 +3,9 @@
 
 use super::Entry;
 use super::catalogue::facility_profile;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::limits::{
-    ARRIVAL_SECONDS_MAX, BEDS_PER_SERVICE_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,
+    ARRIVAL_SECONDS_MAX, BEDS_PER_SERVICE_MAX, DECISION_CANDIDATES_MAX, HOLD_SECONDS_MAX,
     OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
@@ -21,14 +21,14 @@ use ledger::operations::{
 use ledger::{Command, Operation};
 use std::sync::Arc;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn set_intake(&mut self) -> Operation {
         let beds = BEDS_PER_SERVICE_MAX as u16;
         let service = self.pick_service(|service| service.profile.kind.is_bed());
         let intake = Intake {
             sex: self.rng.one_of([Sex::Any, Sex::Any, Sex::Any, Sex::Female]),
             reserved: self.rng.one_of([0, 0, 0, 1, 2, beds, beds + 1]),
-            accepts: self.rng.one_of([Acceptance::Manual, Acceptance::Manual, AUTOMATIC]),
+            accepts: self.rng.one_of([Acceptance::Manual, Acceptance::Manual, AUTO_ACCEPT]),
         };
         Operation::SetIntake(SetIntake { service, intake })
     }
@@ -147,7 +147,8 @@ impl Draft<'_> {
         let beyond = u32::from(self.rng.once_in(30)) * (HOLD_SECONDS_MAX + 1);
         let waits = self.rng.one_of([0, 0, 60, 3_600]);
         let too_long = u32::from(self.rng.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1);
-        let rows = if self.rng.once_in(30) { DECISION_ROWS_MAX + 1 } else { candidates.len() };
+        let rows =
+            if self.rng.once_in(30) { DECISION_CANDIDATES_MAX + 1 } else { candidates.len() };
         Offering {
             mode,
             candidates,
@@ -155,7 +156,7 @@ impl Draft<'_> {
             arrival_seconds: waits + too_long,
             widened: self.rng.once_in(6),
             overcapacity: self.rng.once_in(3).then(|| self.reason()),
-            decision: Arc::new(routing_decision(rows.min(DECISION_ROWS_MAX + 1))),
+            decision: Arc::new(routing_decision(rows.min(DECISION_CANDIDATES_MAX + 1))),
         }
     }
 
@@ -258,9 +259,9 @@ impl Draft<'_> {
 }
 
 /// The setting of a service that accepts offers automatically.
-const AUTOMATIC: Acceptance = Acceptance::Automatic;
+const AUTO_ACCEPT: Acceptance = Acceptance::Automatic;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates a log entry that takes an open referral to its next stage, or requests a new
     /// referral, with an author whose role permits that. The entry is timestamped now or near the
     /// referral's deadline.

@@ -1,29 +1,29 @@
 //! Generates request IDs and retries of earlier commands.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, STREAM_SEQUENCE_MAX, STREAM_WINDOW,
+    REQUEST_RETENTION_SECONDS, REQUEST_SKEW_SECONDS_MAX, STREAM_SEQUENCE_MAX, STREAM_WINDOW,
     STREAMS_MAX,
 };
 use ledger::model::RequestId;
 use ledger::{Command, Operation};
 
 /// Maximum number of commands stored for retries.
-const SENT_MAX: usize = 96;
+const RETRY_HISTORY_MAX: usize = 96;
 /// Maximum number of streams in use.
 const ACTIVE_STREAMS_MAX: usize = 4;
 
 /// The commands and streams that a scenario's clients remember.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Sender {
+pub(super) struct RequestHistory {
     sent_commands: Vec<Command>,
     streams: Vec<(u128, u64)>,
 }
 
-impl Sender {
+impl RequestHistory {
     /// Sometimes returns a retry of an earlier command, either unchanged or with a different body
     /// under the same ID.
-    pub fn retry(&mut self, draft: &mut Draft<'_>) -> Option<Command> {
+    pub fn retry(&mut self, draft: &mut CommandDraft<'_>) -> Option<Command> {
         if self.sent_commands.is_empty() || !draft.rng.once_in(9) {
             return None;
         }
@@ -50,16 +50,16 @@ impl Sender {
         if command.request == RequestId::Natural {
             return;
         }
-        if self.sent_commands.len() == SENT_MAX {
+        if self.sent_commands.len() == RETRY_HISTORY_MAX {
             // Evict the command just after the oldest eighth of the list, so that those oldest
             // commands stay and their expired IDs are retried too.
-            self.sent_commands.remove(SENT_MAX / 8);
+            self.sent_commands.remove(RETRY_HISTORY_MAX / 8);
         }
         self.sent_commands.push(command.clone());
     }
 
     /// Generates the ID of a new command.
-    pub fn next_request_id(&mut self, draft: &mut Draft<'_>) -> RequestId {
+    pub fn next_request_id(&mut self, draft: &mut CommandDraft<'_>) -> RequestId {
         let at_stream_limit = draft.model.requests.streams.len() >= STREAMS_MAX;
         if at_stream_limit && draft.rng.once_in(2) {
             return RequestId::Stream { stream: uuid(draft), sequence: 1 };
@@ -71,7 +71,7 @@ impl Sender {
         }
     }
 
-    fn stream_request_id(&mut self, draft: &mut Draft<'_>) -> RequestId {
+    fn stream_request_id(&mut self, draft: &mut CommandDraft<'_>) -> RequestId {
         if self.streams.len() < ACTIVE_STREAMS_MAX || draft.rng.once_in(6) {
             if self.streams.len() == ACTIVE_STREAMS_MAX {
                 self.streams.remove(draft.rng.below(ACTIVE_STREAMS_MAX as u32) as usize);
@@ -97,10 +97,10 @@ impl Sender {
 
 /// Generates a UUIDv7 whose timestamp is about now. Occasionally the timestamp is too old, too far
 /// ahead, or exactly at one of these limits, or the UUID is not version 7.
-fn uuid(draft: &mut Draft<'_>) -> u128 {
+fn uuid(draft: &mut CommandDraft<'_>) -> u128 {
     let now = draft.now.micros() / 1_000;
     let day = REQUEST_RETENTION_SECONDS * 1_000;
-    let ahead = REQUEST_AHEAD_SECONDS * 1_000;
+    let ahead = REQUEST_SKEW_SECONDS_MAX * 1_000;
     let millis = match draft.rng.below(60) {
         0 => now - day,
         1 => now - day - 1,

@@ -3,7 +3,7 @@
 //! rarely combine these steps.
 
 use super::Entry;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use super::people::person_number;
 use super::policies::{consent_request_rule, permissive_rule};
 use ledger::model::{
@@ -40,7 +40,7 @@ struct Scene {
     entries: Vec<Entry>,
 }
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates the log entries of a scene: a scripted sequence in which a patient gets a place at
     /// another institution, its legal basis changes, and someone then acts on the booking.
     pub fn scene(&mut self) -> Vec<Entry> {

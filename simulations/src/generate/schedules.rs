@@ -1,6 +1,6 @@
 //! Generates scheduling operations.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
@@ -14,7 +14,7 @@ use ledger::operations::{
 };
 use std::sync::Arc;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Generates a scheduling operation with `generate`, or occasionally raises the feature level
     /// to one that supports schedules.
     pub fn scheduling_operation(&mut self, generate: fn(&mut Self) -> Operation) -> Operation {
@@ -268,7 +268,9 @@ impl Draft<'_> {
         let mut rows = Vec::new();
         for shape in previous.chain([self.random_shape()]) {
             let weeks = shape.rows.min(3) + self.rng.below(3) as u16;
-            rows.extend(AgendaShape { row_seconds: WEEK_SECONDS, rows: weeks, ..shape }.each_row());
+            rows.extend(
+                AgendaShape { row_seconds: WEEK_SECONDS, rows: weeks, ..shape }.split_into_rows(),
+            );
         }
         rows.retain(|row| row.end() > self.now && !self.rng.once_in(6));
         rows.sort_by_key(|row| row.start);

@@ -1,12 +1,12 @@
 //! Generates the operations that set a staff member's display name, add a service to a facility,
 //! and review an audit finding.
 
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::model::{Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember};
 use ledger::operations::{AddService, PutDisplayName, ReviewFinding};
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn put_display_name(&mut self) -> Operation {
         let member = if self.rng.once_in(2) {
             StaffMember::Login { author: self.random_login() }

@@ -4,10 +4,10 @@
 
 use super::Entry;
 use super::catalogue::{clues, facility_profile, put_institution};
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use super::people::person_number;
 use ledger::limits::{
-    AGENDAS_PER_SERVICE_MAX, ENDED_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
+    AGENDAS_PER_SERVICE_MAX, COMMITMENT_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
     HOLD_SECONDS_MAX, INSTITUTIONS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
 use ledger::model::{
@@ -25,7 +25,7 @@ use ledger::{Command, Operation};
 pub const STRESS_KINDS: u64 = 10;
 /// The kind of stress sequence (`seed % STRESS_KINDS`) that must run before any policy is
 /// installed.
-const PRE_POLICY_KIND: u64 = 9;
+const PRE_POLICY_STRESS_KIND: u64 = 9;
 
 pub(super) const TELECONSULTATION: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
@@ -39,10 +39,10 @@ pub(super) const PATIENT: u64 = 2_000_000;
 
 /// Returns the entry number at which a seed's stress sequence starts.
 pub(super) const fn stress_start(seed: u64) -> u64 {
-    if seed % STRESS_KINDS == PRE_POLICY_KIND { 3 } else { 40 }
+    if seed % STRESS_KINDS == PRE_POLICY_STRESS_KIND { 3 } else { 40 }
 }
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Returns the entries of a seed's stress sequence.
     pub fn stress_sequence(&mut self, seed: u64) -> Vec<Entry> {
         match seed % STRESS_KINDS {
@@ -54,7 +54,7 @@ impl Draft<'_> {
             6 => vec![self.single_entry(self.overbook_slot())],
             7 => self.extend_to_limit(),
             8 => self.stress_people(),
-            PRE_POLICY_KIND => self.stress_referrals(),
+            PRE_POLICY_STRESS_KIND => self.stress_referrals(),
             _ if (seed / STRESS_KINDS).is_multiple_of(2) => self.orphaned_envelope(),
             _ => self.coverage_lapse((seed / STRESS_KINDS / 2).is_multiple_of(2)),
         }
@@ -250,7 +250,7 @@ impl Draft<'_> {
         let commands = operations
             .map(|operation| Command { author, ..Command::without_request_id(operation) })
             .into();
-        let later = self.now.plus_seconds(ENDED_RETENTION_SECONDS + 1);
+        let later = self.now.plus_seconds(COMMITMENT_RETENTION_SECONDS + 1);
         vec![
             self.single_entry(commands),
             Entry { moment: later, commands: vec![Command::without_request_id(Operation::Tick)] },

@@ -3,12 +3,12 @@
 
 use super::Entry;
 use super::catalogue::put_institution;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use super::people::{link, person_number};
 use super::policies::{consent_request_rule, permissive_rule};
 use ledger::limits::{
     COMMITMENTS_PER_BASIS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX,
-    LINKS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
+    DUPLICATES_PER_PERSON_MAX, LINKS_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
 };
 use ledger::model::{
     AddedField, Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId,
@@ -32,7 +32,7 @@ const BEDS: u32 = 1_000;
 /// Number of affiliations of each of the two people merged in `many_institutions`.
 const AFFILIATION_COUNTS: (usize, usize) = (9, 8);
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Returns one log entry with all the commands that exceed the per-person limits. They run
     /// under a policy that allows consents, judicial orders and consent requests.
     pub fn stress_people(&self) -> Vec<Entry> {
@@ -198,7 +198,7 @@ impl Draft<'_> {
     }
 }
 
-/// Returns the services of [`Draft::add_bed_services`], whose IDs follow the ward's.
+/// Returns the services of [`CommandDraft::add_bed_services`], whose IDs follow the ward's.
 fn extra_bed_services(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
     (1..=CONSENT_REQUESTS_PER_PERSON_MAX as u32 + 1).map(move |more| ServiceId(ward.0 + more))
 }
@@ -216,7 +216,7 @@ fn many_links() -> Vec<Command> {
 
 fn many_merges() -> Vec<Command> {
     let mut commands = vec![register(6, PersonStatus::Registered)];
-    let newborns = 100..=100 + MERGED_PER_PERSON_MAX as u64;
+    let newborns = 100..=100 + DUPLICATES_PER_PERSON_MAX as u64;
     commands.extend(
         newborns.flat_map(|index| [register(index, PersonStatus::Newborn), merge(index, 6)]),
     );

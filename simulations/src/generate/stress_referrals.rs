@@ -3,7 +3,7 @@
 //! before the patient is referred back to it.
 
 use super::Entry;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use super::referrals::routing_decision;
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
@@ -23,7 +23,7 @@ const ERASED_PERSON: u64 = 2_000_000;
 /// The number of a person who is referred repeatedly.
 const FREQUENT_PATIENT: u64 = 2_000_001;
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     /// Returns the log entries of the referral stress sequence. A policy is installed only partway
     /// through, so that the first entries run without one.
     pub fn stress_referrals(&self) -> Vec<Entry> {

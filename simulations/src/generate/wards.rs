@@ -1,14 +1,14 @@
 //! Generates ward reports: correct, early, late, duplicate, regressing and invalid ones.
 
 use super::INCARNATION;
-use super::draft::Draft;
+use super::draft::CommandDraft;
 use crate::model::Ward;
 use ledger::Operation;
 use ledger::limits::{BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};
 use ledger::model::{AddedField, BedCount, Moment, Registered, ServiceId};
 use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
-impl Draft<'_> {
+impl CommandDraft<'_> {
     pub fn heartbeat(&mut self) -> Operation {
         Operation::Heartbeat(Heartbeat {
             facility: self.pick_facility(),
@@ -127,7 +127,7 @@ impl Draft<'_> {
         let behind = if self.rng.once_in(3) { self.rng.below(4) } else { 0 };
         let accounted_through = ward.last_number.saturating_sub(behind.into()).max(before);
         let sequence = ward.last_report.as_ref().map_or(0, |previous| previous.sequence) + 1;
-        let exceptions = self.exceptions(accounted_through);
+        let exceptions = self.pick_exceptions(accounted_through);
         Report {
             service,
             sequence: sequence + u64::from(self.rng.once_in(6)),
@@ -142,7 +142,7 @@ impl Draft<'_> {
 
     /// Picks a report's `exceptions`: some of the five newest commitment numbers up to
     /// `accounted_through`, which the report then does not account for.
-    fn exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
+    fn pick_exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
         if !self.rng.once_in(2) {
             return Vec::new();
         }

@@ -21,10 +21,10 @@ mod wards;
 pub use ledger::Applied;
 pub use mutant::ModelMutant;
 pub use people::Person;
-pub use people::affiliations::Feed;
+pub use people::affiliations::AffiliationFeed;
 pub use places::FreePlaces;
 pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
-pub use requests::{CachedRequest, Requests, Stream};
+pub use requests::{CachedRequest, RequestCache, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
 use ledger::model::{
@@ -85,7 +85,7 @@ pub struct Model {
     /// The recorded representations: who may act for which person.
     pub representations: Vec<Representation>,
     /// The progress of each institution's affiliation feed.
-    pub feeds: BTreeMap<InstitutionCode, Feed>,
+    pub feeds: BTreeMap<InstitutionCode, AffiliationFeed>,
     /// Revoked or suspended credentials (health cards), each as its original expiry day, its holder
     /// and its generation number.
     pub revoked_credentials: BTreeSet<(Day, PersonId, u16)>,
@@ -120,7 +120,7 @@ pub struct Model {
     /// The shared calendar feeds, by owner.
     pub calendars: BTreeMap<CalendarOwner, Calendar>,
     /// The deduplication state of earlier requests.
-    pub requests: Requests,
+    pub requests: RequestCache,
     /// The author of the command being applied.
     author: Option<Author>,
     /// The caller context of the command being applied: the author's facility and the person they

@@ -2,7 +2,7 @@
 
 use super::{Agenda, Commitment, Model, ModelMutant, Ward};
 use ledger::Rejection;
-use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, LIVE_PER_WARD_MAX, SILENT_AFTER_SECONDS};
+use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, COMMITMENTS_PER_WARD_MAX, SILENT_AFTER_SECONDS};
 use ledger::model::{
     AgendaId, Basis, Booker, Case, CommitmentId, Ending, Moment, Place, Registered, ServiceId,
     SlotId, Status,
@@ -153,7 +153,7 @@ impl Model {
         if self.moment.seconds_since(ward.reported_at) > max_report_age {
             return Err(Rejection::StaleFacility);
         }
-        let at_limit = self.live_count_at(Place::Bed(id)) + in_command >= LIVE_PER_WARD_MAX;
+        let at_limit = self.live_count_at(Place::Bed(id)) + in_command >= COMMITMENTS_PER_WARD_MAX;
         let (free, _) = self.free_beds_and_excess(id);
         let has_capacity = overcapacity || free as usize > in_command;
         if has_capacity && !at_limit { Ok(()) } else { Err(Rejection::Taken) }

@@ -2,7 +2,7 @@
 
 use super::{Applied, Model, ModelMutant};
 use ledger::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
+    REQUEST_RETENTION_SECONDS, REQUEST_SKEW_SECONDS_MAX, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
 use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
@@ -42,7 +42,7 @@ pub struct Stream {
 
 /// All deduplication state.
 #[derive(Clone, Debug, Default)]
-pub struct Requests {
+pub struct RequestCache {
     /// Individual requests, by ID.
     pub by_id: BTreeMap<u128, CachedRequest>,
     /// IDs created before this time are rejected, in milliseconds since 1970.
@@ -94,7 +94,9 @@ impl Model {
             RequestId::Stream { stream, sequence } => match self.requests.streams.get(&stream) {
                 Some(cached) if sequence < cached.first_sequence => Err(Rejection::RequestTooOld),
                 Some(_) => Ok(()),
-                None if self.requests.is_full() && !self.has_idle_stream(REQUEST_AHEAD_SECONDS) => {
+                None if self.requests.is_full()
+                    && !self.has_idle_stream(REQUEST_SKEW_SECONDS_MAX) =>
+                {
                     Err(Rejection::TooManyStreams)
                 }
                 None => self.check_id_age(stream, self.requests.stream_floor_millis),
@@ -108,7 +110,7 @@ impl Model {
             Err(Rejection::RequestMalformed)
         } else if uuid_millis(uuid) < floor_millis {
             Err(Rejection::RequestTooOld)
-        } else if uuid_millis(uuid) > now_millis + REQUEST_AHEAD_SECONDS * 1_000 {
+        } else if uuid_millis(uuid) > now_millis + REQUEST_SKEW_SECONDS_MAX * 1_000 {
             Err(Rejection::RequestFromFuture)
         } else {
             Ok(())
@@ -187,7 +189,7 @@ impl Model {
     }
 }
 
-impl Requests {
+impl RequestCache {
     fn is_full(&self) -> bool {
         self.streams.len() >= STREAMS_MAX
     }

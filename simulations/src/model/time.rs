@@ -2,7 +2,7 @@
 
 use super::{Model, ModelMutant};
 use ledger::limits::{
-    CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
+    COMMITMENT_RETENTION_SECONDS, CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX,
     EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use ledger::model::{
@@ -64,7 +64,7 @@ impl Model {
     /// Returns how long ended commitments are retained, in seconds. From feature level 3 they are
     /// kept longer, so that a mistaken ending can be corrected.
     fn retention_seconds(&self) -> u64 {
-        if self.level.0 < 3 { ENDED_RETENTION_SECONDS } else { CORRECTION_WINDOW_SECONDS }
+        if self.level.0 < 3 { COMMITMENT_RETENTION_SECONDS } else { CORRECTION_WINDOW_SECONDS }
     }
 
     fn is_due(&self, moment: Moment) -> bool {

@@ -37,17 +37,17 @@ impl Clinic {
         Self { cluster, receivers, country, clues }
     }
 
-    async fn attempt(&self, line: &str) -> CommandOutput {
+    async fn try_run(&self, line: &str) -> CommandOutput {
         let line = format!("{line} --author operator:1 -o json");
         self.cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
     }
 
     async fn run(&self, line: &str) -> Value {
-        serde_json::from_str(&self.attempt(line).await.expect_success()).unwrap_or_default()
+        serde_json::from_str(&self.try_run(line).await.expect_success()).unwrap_or_default()
     }
 
     async fn expect_error(&self, line: &str, reason: &str) {
-        let output = self.attempt(line).await;
+        let output = self.try_run(line).await;
         let printed = format!("{}{}", output.out, output.err);
         assert!(output.code != Some(0) && printed.contains(reason), "{line}: {printed}");
     }
@@ -57,7 +57,7 @@ impl Clinic {
     async fn register_patient(&self, label: &str, [phone, email, language]: [&str; 3]) -> String {
         let register = format!("person register --temporary foreigner:{}:{label}", self.clues);
         let person = text(&self.run(&register).await["number"]);
-        self.run(&format!("{} --witness 7", consent(&person))).await;
+        self.run(&format!("{} --witness 7", consent_command(&person))).await;
         let number = Uuid::parse_str(&person).expect("a UUID").as_bytes().to_vec().into();
         let request = v1::PutPersonDetailsRequest {
             person: Some(v1::PersonReference {
@@ -94,7 +94,7 @@ impl Clinic {
 
     /// Waits until `cupo message list` shows exactly the `expected` rows, each written as a
     /// message's kind and delivery status.
-    async fn expect_list(&self, options: &str, expected: &[&str]) {
+    async fn wait_for_messages(&self, options: &str, expected: &[&str]) {
         eventually(&format!("the deliveries {expected:?}"), async || {
             let rows = self.run(&format!("message list {}{options}", self.clues)).await;
             let row = |row: &Value| format!("{} {}", text(&row["kind"]), text(&row["status"]));
@@ -107,7 +107,7 @@ impl Clinic {
     async fn send_code(&self, person: &str, options: &str) -> String {
         let sent = self.run(&format!("message send-code --number {person}{options}")).await;
         assert_eq!(sent["last_digits"], "78");
-        self.receivers.sms(ANA, "código").await[..6].to_owned()
+        self.receivers.wait_for_sms(ANA, "código").await[..6].to_owned()
     }
 }
 
@@ -120,7 +120,7 @@ fn find_link(message: &str) -> &str {
     words.find(|word| word.starts_with("https://citas.example/web/m/")).expect(message)
 }
 
-fn consent(person: &str) -> String {
+fn consent_command(person: &str) -> String {
     let until = Timestamp::from(SystemTime::now() + Duration::from_secs(60 * 86_400));
     let scope = format!("--purpose availability,booking --until {until}");
     format!("consent grant --number {person} {scope} --channel counter")
@@ -132,10 +132,10 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
     let (receivers, clues) = (&clinic.receivers, &clinic.clues);
     let ana = clinic.register_patient("Ana", [ANA, "ana@people.example", ""]).await;
     let booking = clinic.book(&ana, 100).await;
-    let sms = receivers.sms(ANA, "Tienes una cita nueva").await;
-    receivers.mail(&["To: ana@people.example", "Message-ID: <cupo-", &sms]).await;
+    let sms = receivers.wait_for_sms(ANA, "Tienes una cita nueva").await;
+    receivers.wait_for_mail(&["To: ana@people.example", "Message-ID: <cupo-", &sms]).await;
     assert!(!sms.contains("general") && !sms.contains(&ana), "{sms}");
-    clinic.expect_list("", &["confirmation delivered"]).await;
+    clinic.wait_for_messages("", &["confirmation delivered"]).await;
 
     let first = find_link(&sms);
     let mistyped = format!("{}{}", &first[..first.len() - 1], u8::from(first.ends_with('0')));
@@ -145,27 +145,27 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
 
     let day = &text(&confirmed["slot_start_time"])[..10];
     clinic.run(&format!("schedule close {clues} general-practice --day {day}")).await;
-    receivers.sms(ANA, "debe reprogramarse").await;
+    receivers.wait_for_sms(ANA, "debe reprogramarse").await;
     clinic.run(&format!("booking stranded {clues} --move")).await;
-    let moved = receivers.sms(ANA, "Tu cita cambió").await;
+    let moved = receivers.wait_for_sms(ANA, "Tu cita cambió").await;
     clinic.expect_error(&format!("message cancel {first}"), "ALREADY_ENDED").await;
     assert_eq!(
         clinic.run(&format!("message cancel {}", find_link(&moved))).await["status"],
         "cancelled"
     );
-    receivers.mail(&["To: ana@people.example", "se canceló"]).await;
+    receivers.wait_for_mail(&["To: ana@people.example", "se canceló"]).await;
     let events = clinic.run(&format!("booking history {booking}")).await.to_string();
     assert!(events.contains("link_answered"), "{events}");
 
     let luis = clinic.register_patient("Luis", [LUIS, "", "en"]).await;
     let service = format!("facilities/{clues}/services/general-practice");
     clinic.run(&format!("booking wait {service} --person {luis}")).await;
-    let offer = receivers.sms(LUIS, "A slot is available").await;
+    let offer = receivers.wait_for_sms(LUIS, "A slot is available").await;
     assert_eq!(
         clinic.run(&format!("message confirm {}", find_link(&offer))).await["status"],
         "booked"
     );
-    receivers.sms(LUIS, "You have a new appointment").await;
+    receivers.wait_for_sms(LUIS, "You have a new appointment").await;
 
     let mut requests = receivers.requests();
     requests.dedup();
@@ -187,21 +187,21 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
         bookings.push(clinic.book(&person, 100 + bookings.len() as u32).await);
     }
     let (failed, no_contact) = ("confirmation failed", "none no_contact");
-    clinic.expect_list("", &["confirmation delivered", failed, no_contact]).await;
-    clinic.expect_list(" --unreached", &[failed, no_contact]).await;
+    clinic.wait_for_messages("", &["confirmation delivered", failed, no_contact]).await;
+    clinic.wait_for_messages(" --unreached", &[failed, no_contact]).await;
     for booking in &bookings[1..] {
         clinic.run(&format!("message called {booking}")).await;
     }
-    clinic.expect_list(" --unreached", &[]).await;
+    clinic.wait_for_messages(" --unreached", &[]).await;
     clinic.run(&format!("message called {} --no-answer", bookings[1])).await;
-    clinic.expect_list(" --unreached", &[failed]).await;
+    clinic.wait_for_messages(" --unreached", &[failed]).await;
 
     // Closing the day changes the bookings, so both patients are listed as unreached again, even
     // the one whom staff already phoned.
     let booking = clinic.run(&format!("booking get {}", bookings[2])).await;
     let day = &text(&booking["slot_start_time"])[..10];
     clinic.run(&format!("schedule close {} general-practice --day {day}", clinic.clues)).await;
-    clinic.expect_list(" --unreached", &["change failed", "change no_contact"]).await;
+    clinic.wait_for_messages(" --unreached", &["change failed", "change no_contact"]).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -213,9 +213,9 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
         let booking = clinic.book(&ana, index).await;
         // The e-mail must arrive even though the SMS gateway is not responding.
         let number = format!("(folio {})", booking.trim_start_matches("bookings/"));
-        clinic.receivers.mail(&[&number]).await;
+        clinic.receivers.wait_for_mail(&[&number]).await;
     }
-    clinic.receivers.sms(ANA, "cita nueva").await;
+    clinic.receivers.wait_for_sms(ANA, "cita nueva").await;
     let leader = clinic.cluster.leader().await;
     clinic.cluster.nodes[leader].kill();
     let unanswered = clinic.receivers.requests().len();
@@ -238,17 +238,17 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
         node.start();
     }
     clinic.cluster.wait_until_ready().await;
-    clinic.expect_list("", &["reminder delivered"; 3]).await;
-    clinic.receivers.sms(ANA, "Tienes cita el").await;
+    clinic.wait_for_messages("", &["reminder delivered"; 3]).await;
+    clinic.receivers.wait_for_sms(ANA, "Tienes cita el").await;
     clinic.cluster.wait_until_converged().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_time_code_verifies_a_phone_and_backs_one_consent() {
+async fn one_time_code_verifies_a_phone_and_authorises_one_consent() {
     let clinic = Clinic::start().await;
     let ana = clinic.register_patient("Ana", [ANA, "", ""]).await;
     let confirm = |code: &str| format!("message confirm-phone --number {ana} --code {code}");
-    let grant = |code: &str| format!("{} --code {code}", consent(&ana));
+    let grant = |code: &str| format!("{} --code {code}", consent_command(&ana));
     let send = format!("message send-code --number {ana} --for-consent");
     clinic.expect_error(&send, "PHONE_UNVERIFIED").await;
 

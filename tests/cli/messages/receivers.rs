@@ -80,7 +80,7 @@ impl Receivers {
 
     /// Waits until an SMS that contains `words` is sent to the phone number `to`, and returns its
     /// text.
-    pub async fn sms(&self, to: &str, words: &str) -> String {
+    pub async fn wait_for_sms(&self, to: &str, words: &str) -> String {
         let text = |body: &Value| body["text"].as_str().map(str::to_owned);
         eventually(words, async || {
             let requests = self.requests();
@@ -92,7 +92,7 @@ impl Receivers {
 
     /// Waits for an e-mail that contains all the `parts`, and returns its headers followed by its
     /// decoded body.
-    pub async fn mail(&self, parts: &[&str]) -> String {
+    pub async fn wait_for_mail(&self, parts: &[&str]) -> String {
         let read = |file: fs::DirEntry| {
             let mail = fs::read_to_string(file.path()).ok()?;
             let (head, body) = mail.split_once("\n\n")?;

@@ -67,7 +67,7 @@ pub async fn run_in_namespaces(test: &'static str, scenario: impl Future<Output 
 /// Writes the configuration of three servers at the given addresses, each set to run in its own
 /// namespace.
 pub async fn namespaced_cluster(host: fn(usize) -> Ipv4Addr) -> Cluster {
-    let mut cluster = Cluster::configure_on(host).await;
+    let mut cluster = Cluster::configure_on_hosts(host).await;
     for (nth, node) in cluster.nodes.iter_mut().enumerate() {
         let name = format!("node{}", nth + 1);
         node.wrapper = ["ip", "netns", "exec", &name].map(str::to_owned).into();

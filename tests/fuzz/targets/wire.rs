@@ -44,8 +44,8 @@ fuzz_target!(|input: &[u8]| {
         9 => with_decoded(bytes, |m| check_error(agenda::block("block", Some(m)))),
         10 => with_decoded(bytes, |m| check_error(service::kind("kind", Some(m)))),
         11 => with_decoded(bytes, |m| check_error(request::author(Some(m)))),
-        12 => with_decoded(bytes, |m| check_error(person::scope(Some(m)))),
+        12 => with_decoded(bytes, |m| check_error(person::parse_required_scope(Some(m)))),
         13 => check_error(names::place(view, "place", &String::from_utf8_lossy(bytes))),
-        _ => check_error(request::uuid("request_id", &String::from_utf8_lossy(bytes))),
+        _ => check_error(request::parse_uuid("request_id", &String::from_utf8_lossy(bytes))),
     }
 });

@@ -8,7 +8,7 @@ use tokio::sync::watch;
 
 /// The faults applied to one directed link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Condition {
+pub struct LinkFaults {
     /// Maximum delay of a chunk. Each chunk gets its own random delay.
     pub delay_max: Duration,
     /// Rate limit in bytes per second, if any.
@@ -24,7 +24,7 @@ pub struct Condition {
 #[derive(Clone)]
 pub struct Links {
     nodes: usize,
-    conditions: Arc<watch::Sender<Vec<Condition>>>,
+    conditions: Arc<watch::Sender<Vec<LinkFaults>>>,
     rng: Arc<Mutex<StdRng>>,
 }
 
@@ -32,7 +32,7 @@ pub struct Links {
 #[derive(Clone)]
 pub(super) struct Link {
     index: usize,
-    conditions: watch::Receiver<Vec<Condition>>,
+    conditions: watch::Receiver<Vec<LinkFaults>>,
     rng: Arc<Mutex<StdRng>>,
     resets_at_open: u32,
 }
@@ -40,12 +40,12 @@ pub(super) struct Link {
 impl Links {
     /// Creates healthy links between `nodes` nodes.
     pub(super) fn new(nodes: usize, seed: u64) -> Self {
-        let conditions = Arc::new(watch::Sender::new(vec![Condition::default(); nodes * nodes]));
+        let conditions = Arc::new(watch::Sender::new(vec![LinkFaults::default(); nodes * nodes]));
         Self { nodes, conditions, rng: Arc::new(Mutex::new(StdRng::seed_from_u64(seed))) }
     }
 
     /// Changes the condition of one directed link.
-    pub fn change(&self, from: usize, to: usize, change: impl FnOnce(&mut Condition)) {
+    pub fn change(&self, from: usize, to: usize, change: impl FnOnce(&mut LinkFaults)) {
         let index = from * self.nodes + to;
         self.conditions.send_modify(|conditions| change(&mut conditions[index]));
     }
@@ -54,7 +54,7 @@ impl Links {
     pub fn heal(&self) {
         self.conditions.send_modify(|conditions| {
             for condition in conditions {
-                *condition = Condition { resets: condition.resets, ..Condition::default() };
+                *condition = LinkFaults { resets: condition.resets, ..LinkFaults::default() };
             }
         });
     }
@@ -79,7 +79,7 @@ impl Links {
 
 impl Link {
     /// Returns the faults that currently apply to the link.
-    pub fn condition(&self) -> Condition {
+    pub fn condition(&self) -> LinkFaults {
         self.conditions.borrow()[self.index]
     }
 

@@ -10,7 +10,7 @@ mod pump;
 pub use link::Links;
 
 use super::Cluster;
-use pump::End;
+use pump::PumpExit;
 use std::net::{Ipv4Addr, SocketAddr};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
@@ -73,8 +73,8 @@ async fn relay(inbound: TcpStream, outbound: TcpStream, from: usize, to: usize, 
         tokio::pin!(up, down);
         // After a clean close of one direction, the other continues. A reset ends both.
         tokio::select! {
-            end = &mut up => end == End::Reset || down.await == End::Reset,
-            end = &mut down => end == End::Reset || up.await == End::Reset,
+            end = &mut up => end == PumpExit::Reset || down.await == PumpExit::Reset,
+            end = &mut down => end == PumpExit::Reset || up.await == PumpExit::Reset,
         }
     };
     if was_reset {

@@ -15,7 +15,7 @@ const CHUNKS_MAX: usize = 64;
 
 /// How one direction of a proxied connection ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum PumpExit {
     /// The sender closed it cleanly.
     Closed,
     /// The connection was reset or broke.
@@ -29,7 +29,7 @@ struct Chunk {
 }
 
 /// Copies all bytes from `from` to `to`.
-pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link: Link) -> End {
+pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link: Link) -> PumpExit {
     let (send, receive) = mpsc::channel(CHUNKS_MAX);
     let reading = read(from, send, link.clone());
     let writing = write(receive, to, link);
@@ -52,25 +52,29 @@ async fn read(from: &mut OwnedReadHalf, send: mpsc::Sender<Chunk>, link: Link) {
 }
 
 /// Writes chunks in order, each once it is due and the link is unblocked.
-async fn write(mut receive: mpsc::Receiver<Chunk>, to: &mut OwnedWriteHalf, mut link: Link) -> End {
+async fn write(
+    mut receive: mpsc::Receiver<Chunk>,
+    to: &mut OwnedWriteHalf,
+    mut link: Link,
+) -> PumpExit {
     loop {
         let chunk = tokio::select! {
-            () = link.wait_for_reset() => return End::Reset,
+            () = link.wait_for_reset() => return PumpExit::Reset,
             chunk = receive.recv() => chunk,
         };
         link.wait_until_unblocked().await;
         let Some(Chunk { bytes, due }) = chunk else {
             drop(to.shutdown().await);
-            return End::Closed;
+            return PumpExit::Closed;
         };
         tokio::time::sleep_until(due).await;
         if link.is_reset() {
             // Deliver half of the chunk before the reset.
             drop(to.write_all(&bytes[..bytes.len() / 2]).await);
-            return End::Reset;
+            return PumpExit::Reset;
         }
         if to.write_all(&bytes).await.is_err() {
-            return End::Reset;
+            return PumpExit::Reset;
         }
         if let Some(rate) = link.condition().bytes_per_second {
             tokio::time::sleep(

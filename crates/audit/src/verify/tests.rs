@@ -7,13 +7,13 @@ use crate::head::{Head, Signer};
 use crate::tree::Frontier;
 use proptest::prelude::*;
 
-const PER_BATCH: u64 = 3;
+const EVENTS_PER_BATCH: u64 = 3;
 
 /// Returns a batch of three revisions with one event each.
 fn payload(first: u64) -> Vec<u8> {
     let mut bytes = vec![8, 1, 16, u8::try_from(first).expect("small"), 25];
     bytes.extend((1_000 + first).to_le_bytes());
-    for delta in 0..PER_BATCH {
+    for delta in 0..EVENTS_PER_BATCH {
         let delta = u8::try_from(delta).expect("small");
         bytes.extend([34, 6, 0x0a, 2, b'h', b'i', 80, delta]);
     }
@@ -27,10 +27,10 @@ fn signer() -> Signer {
 /// Builds an export of `count` batches that follow `before` earlier batches, with a signed head
 /// after every `per_head` batches. Also returns the file offset of each batch.
 fn export(before: u64, count: u64, per_head: u64) -> (Vec<u8>, Vec<usize>) {
-    export_of(before, count, per_head, &payload)
+    export_with_payload(before, count, per_head, &payload)
 }
 
-fn export_of(
+fn export_with_payload(
     before: u64,
     count: u64,
     per_head: u64,
@@ -38,18 +38,18 @@ fn export_of(
 ) -> (Vec<u8>, Vec<usize>) {
     let mut at = BaseState::genesis();
     let step = |at: &mut BaseState| {
-        let (first, last) = (at.revision + 1, at.revision + PER_BATCH);
+        let (first, last) = (at.revision + 1, at.revision + EVENTS_PER_BATCH);
         let payload = payload(first);
         at.chain_head = next_chain_head(&at.chain_head, first, last, &payload);
         at.tree.push(leaf_hash(first, last, &at.chain_head), |_| {});
         (at.revision, at.event_count, at.moment) =
-            (last, at.event_count + PER_BATCH, 1_000 + first);
+            (last, at.event_count + EVENTS_PER_BATCH, 1_000 + first);
         (first, last, payload)
     };
     for _ in 0..before {
         step(&mut at);
     }
-    let last_revision = (before + count) * PER_BATCH;
+    let last_revision = (before + count) * EVENTS_PER_BATCH;
     let home = Jurisdiction::MEXICO;
     let header = Header {
         cluster: "three".to_owned(),
@@ -110,8 +110,8 @@ fn unmodified_export_verifies() {
         let (bytes, _) = export(before, count, per_head);
         let report =
             verify(&bytes[..], &[signer().public_key()]).expect("an unmodified export verifies");
-        assert_eq!((report.batches, report.events), (count, count * PER_BATCH));
-        assert_eq!(report.head.head.revision, (before + count) * PER_BATCH);
+        assert_eq!((report.batches, report.events), (count, count * EVENTS_PER_BATCH));
+        assert_eq!(report.head.head.revision, (before + count) * EVENTS_PER_BATCH);
         assert_eq!(report.head_count, count.div_ceil(per_head));
     }
 }
@@ -145,7 +145,7 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
             let reported = finding(&bytes);
             assert_eq!((reported.problem, reported.offset), (expected, *start as u64));
             assert_eq!(reported.batch, Some(batch + 1));
-            assert_eq!(reported.first_revision, (5 + batch) * PER_BATCH + 1);
+            assert_eq!(reported.first_revision, (5 + batch) * EVENTS_PER_BATCH + 1);
         }
     }
 }
@@ -161,7 +161,7 @@ fn tampering_with_fixed_hashes_fails_the_next_signature() {
         bytes
     };
     let (honest, _) = export(0, 9, 3);
-    let (forgery, _) = export_of(0, 9, 3, &forged);
+    let (forgery, _) = export_with_payload(0, 9, 3, &forged);
     // Combine the forged batches with the signed heads of the genuine export.
     let (mut bytes, mut at) = (forgery.clone(), MAGIC.len());
     while at < bytes.len() {
@@ -188,7 +188,7 @@ fn decreasing_timestamps_are_detected() {
         }
         bytes
     };
-    let (bytes, _) = export_of(0, 4, 9, &late);
+    let (bytes, _) = export_with_payload(0, 4, 9, &late);
     let reported = finding(&bytes);
     assert_eq!(
         (reported.problem, reported.batch),
@@ -249,7 +249,7 @@ proptest! {
             prop_assert!(reported.offset >= starts[batch] as u64 && reported.offset < next as u64);
             if reported.offset == starts[batch] as u64 {
                 prop_assert_eq!(reported.batch, Some(batch as u64 + 1));
-                prop_assert_eq!(reported.first_revision, (before + batch as u64) * PER_BATCH + 1);
+                prop_assert_eq!(reported.first_revision, (before + batch as u64) * EVENTS_PER_BATCH + 1);
             }
         }
     }

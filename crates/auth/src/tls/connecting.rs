@@ -2,7 +2,7 @@
 
 use crate::tls::files::{self, FileError, FileProblem};
 use crate::tls::stream::{Stream, TlsError, clarify_tls_error};
-use crate::tls::trust::{Usage, parse_authorities};
+use crate::tls::trust::{CertificateUsage, parse_authorities};
 use crate::tls::{HTTP_2, Tls, crypto_provider};
 use crate::{CertificateRejection, PublicCertificate, Subject};
 use http::Uri;
@@ -76,7 +76,8 @@ impl Tls {
         match connector.connect(peer_address.ip().into(), stream).await {
             Ok(mut stream) => {
                 await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
-                let stream = Stream::with_validity_watch(stream.into(), self, Usage::ServerAuth)?;
+                let stream =
+                    Stream::with_validity_watch(stream.into(), self, CertificateUsage::ServerAuth)?;
                 let subject = stream.certificate().map(|certificate| &certificate.subject);
                 match subject {
                     Some(Subject::Node { node, .. }) if *node == number => Ok(stream),
@@ -105,7 +106,7 @@ impl Acceptor {
     /// Makes the acceptor also present `public_certificate`, if given, to clients that request one
     /// of its host names.
     #[must_use]
-    pub fn with_public(self, public_certificate: Option<PublicCertificate>) -> Self {
+    pub fn with_public_certificate(self, public_certificate: Option<PublicCertificate>) -> Self {
         Self { public_certificate, ..self }
     }
 
@@ -131,7 +132,7 @@ impl Acceptor {
             None => Arc::clone(config),
         };
         let stream = TlsAcceptor::from(config).accept(stream).await.map_err(clarify_tls_error)?;
-        Stream::with_validity_watch(stream.into(), &self.tls, Usage::ClientAuth)
+        Stream::with_validity_watch(stream.into(), &self.tls, CertificateUsage::ClientAuth)
     }
 }
 

@@ -10,7 +10,7 @@ pub(crate) mod subject;
 pub(crate) mod trust;
 
 use crate::tls::files::FileProblem;
-use crate::tls::trust::{TrustStore, Usage, Verifier};
+use crate::tls::trust::{CertificateUsage, TrustStore, Verifier};
 use crate::{Certificate, CertificateRejection, FileError, Subject, TlsFiles};
 use i18n::t;
 use rustls::crypto::{CryptoProvider, ring};
@@ -84,7 +84,7 @@ impl Tls {
         let (contents, file) = (TlsFileContents::read(files)?, &files.certificate);
         let LoadedTls { own_certificate, trust, .. } = LoadedTls::new(files, &contents, node)?;
         let chain: Vec<CertificateDer<'static>> = files::pem_items(file, &contents.certificate)?;
-        if trust.verify(&chain, Usage::ClientAuth, UnixTime::now()).is_err() {
+        if trust.verify(&chain, CertificateUsage::ClientAuth, UnixTime::now()).is_err() {
             let texts = t!("auth-cannot-connect-other-nodes");
             return Err(FileProblem::InvalidRequest(texts.into()).in_file(file));
         }
@@ -120,7 +120,7 @@ impl Tls {
     pub(crate) fn wait_until_invalid(
         &self,
         chain: Vec<CertificateDer<'static>>,
-        usage: Usage,
+        usage: CertificateUsage,
         expires_at: u64,
     ) -> impl Future<Output = CertificateRejection> + Send + use<> {
         let mut updates = self.0.subscribe();
@@ -172,7 +172,7 @@ impl LoadedTls {
         let keys: Vec<PrivateKeyDer<'static>> = files::pem_items(&files.key, key)?;
         let key =
             keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(&files.key))?;
-        let own = trust.verify(&chain, Usage::ServerAuth, UnixTime::now());
+        let own = trust.verify(&chain, CertificateUsage::ServerAuth, UnixTime::now());
         let own_certificate = own.map_err(|reason| {
             FileProblem::InvalidCertificate(reason).in_file(&files.certificate)
         })?;

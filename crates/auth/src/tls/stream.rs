@@ -2,7 +2,7 @@
 //! certificate expires or is revoked.
 
 use crate::tls::Tls;
-use crate::tls::trust::Usage;
+use crate::tls::trust::CertificateUsage;
 use crate::{Certificate, CertificateRejection};
 use i18n::{Texts, t};
 use rustls::pki_types::CertificateDer;
@@ -131,7 +131,7 @@ impl Stream {
     pub(crate) fn with_validity_watch(
         stream: TlsStream<TcpStream>,
         tls: &Tls,
-        usage: Usage,
+        usage: CertificateUsage,
     ) -> io::Result<Self> {
         let chain = stream.get_ref().1.peer_certificates().unwrap_or_default();
         let chain: Vec<CertificateDer<'static>> =

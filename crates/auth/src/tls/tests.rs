@@ -256,7 +256,8 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
     let three = authority(&folder, "three");
     let (certificate, key) = self_signed(&folder, "public", |_| {});
     let public = PublicCertificate::open(&certificate, &key).expect("valid files");
-    let by_address = listen(open(&three, 1).caller_acceptor().with_public(Some(public))).await;
+    let by_address =
+        listen(open(&three, 1).caller_acceptor().with_public_certificate(Some(public))).await;
     let by_name = by_address.replace("127.0.0.1", "localhost");
     let trusting = |file: &Path| ClientTls::new(Some(file), None).expect("a valid file");
     let (browser, command_line) = (trusting(&certificate), trusting(&three.certificate_file()));

@@ -33,7 +33,7 @@ const LOGGED_REJECTIONS_MAX: usize = 1_024;
 
 /// The purpose for which a certificate is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Usage {
+pub(crate) enum CertificateUsage {
     /// Client authentication.
     ClientAuth,
     /// Server authentication.
@@ -83,7 +83,7 @@ impl TrustStore {
     pub fn verify(
         &self,
         chain: &[CertificateDer<'_>],
-        usage: Usage,
+        usage: CertificateUsage,
         now: UnixTime,
     ) -> Result<Certificate, CertificateRejection> {
         let [leaf, intermediates @ ..] = chain else {
@@ -100,8 +100,8 @@ impl TrustStore {
                 .build()
         });
         let usage = match usage {
-            Usage::ClientAuth => KeyUsage::client_auth(),
-            Usage::ServerAuth => KeyUsage::server_auth(),
+            CertificateUsage::ClientAuth => KeyUsage::client_auth(),
+            CertificateUsage::ServerAuth => KeyUsage::server_auth(),
         };
         let (algorithms, authorities) = (self.algorithms.all, &self.authorities.roots);
         end_entity.verify_for_usage(
@@ -136,7 +136,7 @@ impl Verifier {
         &self,
         leaf: &CertificateDer<'_>,
         intermediates: &[CertificateDer<'_>],
-        usage: Usage,
+        usage: CertificateUsage,
         now: UnixTime,
     ) -> Result<(), Error> {
         let chain: Vec<CertificateDer<'_>> = std::iter::once(leaf)
@@ -202,7 +202,7 @@ impl ClientCertVerifier for Verifier {
         intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        self.verify(leaf, intermediates, Usage::ClientAuth, now)
+        self.verify(leaf, intermediates, CertificateUsage::ClientAuth, now)
             .map(|()| ClientCertVerified::assertion())
     }
 
@@ -220,7 +220,7 @@ impl ServerCertVerifier for Verifier {
         _ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.verify(leaf, intermediates, Usage::ServerAuth, now)
+        self.verify(leaf, intermediates, CertificateUsage::ServerAuth, now)
             .map(|()| ServerCertVerified::assertion())
     }
 

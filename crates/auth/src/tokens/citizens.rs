@@ -3,7 +3,7 @@
 use crate::Binding;
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::http_client::HttpClient;
-use crate::limits::SIGN_INS_MAX;
+use crate::limits::CONCURRENT_SIGN_INS_MAX;
 use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMx};
 use crate::tls::files::secret_text;
 use crate::tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
@@ -21,7 +21,7 @@ const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 
 /// How many leading bits of a person ID are used as the citizen's numeric user ID
 /// (`Author::principal`).
-const AUTHOR_BITS: u32 = 52;
+const PRINCIPAL_BITS: u32 = 52;
 
 /// The `[citizens]` section of the `callers` file, which configures citizen sign-in.
 #[derive(Debug, Deserialize)]
@@ -82,7 +82,7 @@ impl CitizenSignIn {
             Ok::<_, Texts<String>>(Arc::new((llave_mx, web)))
         });
         let lifetime = Duration::from_secs(settings.hours * 60 * 60);
-        let sign_in_permits = Semaphore::new(SIGN_INS_MAX);
+        let sign_in_permits = Semaphore::new(CONCURRENT_SIGN_INS_MAX);
         Ok(Self { issuer, lifetime, llave_mx: llave_mx.transpose()?, sign_in_permits })
     }
 
@@ -170,7 +170,7 @@ impl CitizenSignIn {
     /// leading bits of their random person ID.
     #[must_use]
     pub const fn citizen_author(person: PersonId) -> Author {
-        let principal = (person.0.get() >> (u128::BITS - AUTHOR_BITS)) as u64;
+        let principal = (person.0.get() >> (u128::BITS - PRINCIPAL_BITS)) as u64;
         Author { principal, role: Role::Citizen }
     }
 }

@@ -1,7 +1,7 @@
 //! Maps the claims of a valid token to a caller.
 
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
-use crate::limits::{BACKDATED_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
+use crate::limits::{ISSUE_TIME_BACKDATE_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
 use crate::tokens::callers::TrustedIssuer;
 use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
 use crate::tokens::token_cache::VerifiedToken;
@@ -114,7 +114,8 @@ fn validity_period(claims: &Claims, now: u64) -> Result<(u64, u64), AuthError> {
     match expires_at.checked_sub(issued_at) {
         Some(0..=TOKEN_SECONDS_MAX) => Ok((issued_at, expires_at)),
         Some(lifetime)
-            if lifetime <= TOKEN_SECONDS_MAX + BACKDATED_SECONDS && is_app_only(claims) =>
+            if lifetime <= TOKEN_SECONDS_MAX + ISSUE_TIME_BACKDATE_SECONDS
+                && is_app_only(claims) =>
         {
             Ok((issued_at, expires_at))
         }
@@ -131,7 +132,7 @@ fn parse_binding(claims: &Claims) -> Result<Option<Binding>, AuthError> {
             let bytes = URL_SAFE_NO_PAD.decode(hash).ok().and_then(|bytes| bytes.try_into().ok());
             bytes.map(Binding::Certificate).ok_or(AuthError::CertificateMismatch)
         }
-        [None, Some(key)] => Binding::of_thumbprint(key).ok_or(AuthError::KeyMismatch),
+        [None, Some(key)] => Binding::from_thumbprint(key).ok_or(AuthError::KeyMismatch),
         _ => Err(AuthError::WrongTokenType),
     };
     binding.map(Some)

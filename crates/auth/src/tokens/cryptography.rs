@@ -23,7 +23,7 @@ static PROVIDER: CryptoProvider = CryptoProvider {
     signer_factory: |_, key| Ok(Box::new(RingSigner::new(key)?)),
     verifier_factory: |algorithm, key| {
         Ok(Box::new(RingVerifier {
-            scheme: Scheme::of(*algorithm)?,
+            scheme: Scheme::from_algorithm(*algorithm)?,
             algorithm: *algorithm,
             key: key.clone(),
         }))
@@ -53,7 +53,7 @@ enum Scheme {
 }
 
 impl Scheme {
-    fn of(algorithm: Algorithm) -> Result<Self> {
+    fn from_algorithm(algorithm: Algorithm) -> Result<Self> {
         Ok(match algorithm {
             Algorithm::RS256 => Self::Rsa(&RSA_PKCS1_2048_8192_SHA256),
             Algorithm::PS256 => Self::Rsa(&RSA_PSS_2048_8192_SHA256),

@@ -27,13 +27,13 @@ pub enum Binding {
 impl Binding {
     /// Creates a binding to the key with this base64url thumbprint.
     #[must_use]
-    pub fn of_thumbprint(text: &str) -> Option<Self> {
+    pub fn from_thumbprint(text: &str) -> Option<Self> {
         URL_SAFE_NO_PAD.decode(text).ok()?.try_into().ok().map(Self::Key)
     }
 
-    pub(crate) fn of_key(key: &Jwk) -> Option<Self> {
+    pub(crate) fn from_key(key: &Jwk) -> Option<Self> {
         crate::tokens::cryptography::install_provider();
-        Self::of_thumbprint(&key.thumbprint(ThumbprintHash::SHA256).ok()?)
+        Self::from_thumbprint(&key.thumbprint(ThumbprintHash::SHA256).ok()?)
     }
 }
 
@@ -95,7 +95,7 @@ impl DpopProof {
             && ALGORITHMS.contains(&alg)
             && key.family() == alg.family()
             && jsonwebtoken::crypto::verify(signature, message.as_bytes(), &key, alg).ok()?;
-        Some(Self { key: is_valid.then(|| Binding::of_key(&jwk))??, claims })
+        Some(Self { key: is_valid.then(|| Binding::from_key(&jwk))??, claims })
     }
 
     pub fn is_for(&self, token: &str, target: &RequestTarget) -> bool {

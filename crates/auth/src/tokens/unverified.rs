@@ -41,6 +41,6 @@ impl UnverifiedClaims {
 pub fn parse_binding(file: &[u8]) -> Option<Binding> {
     match CertificateDer::from_pem_slice(file) {
         Ok(first) => digest(&SHA256, &first).as_ref().try_into().ok().map(Binding::Certificate),
-        Err(_) => Binding::of_key(&serde_json::from_slice(file).ok()?),
+        Err(_) => Binding::from_key(&serde_json::from_slice(file).ok()?),
     }
 }

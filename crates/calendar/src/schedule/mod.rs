@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 /// The bit of [`Shift::month_weeks`] that selects the last occurrence of a weekday in the month,
 /// such as the last Monday.
-const LAST_WEEK: u8 = 1 << 4;
+const LAST_WEEK_OF_MONTH_BIT: u8 = 1 << 4;
 
 /// A clinic's time zone and its institution's own holidays.
 #[derive(Clone, Copy, Debug)]
@@ -135,7 +135,7 @@ impl SlotLayout {
         let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
         for lane in ShiftGroup::all(schedule, self.practitioners.is_some()) {
             let span = [from, self.horizon.until];
-            list.extend(lane_sessions(schedule, calendar, lane, span)?);
+            list.extend(shift_group_sessions(schedule, calendar, lane, span)?);
         }
         Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
     }
@@ -179,12 +179,12 @@ pub fn sessions(
     from: Moment,
     until: Moment,
 ) -> Result<Option<Sessions>, PatternError> {
-    let list = lane_sessions(schedule, calendar, ShiftGroup::All, [from, until])?;
+    let list = shift_group_sessions(schedule, calendar, ShiftGroup::All, [from, until])?;
     let overbooking = schedule.overbooking.0.unwrap_or(0);
     Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
 }
 
-fn lane_sessions(
+fn shift_group_sessions(
     schedule: &Schedule,
     calendar: Calendar<'_>,
     lane: ShiftGroup,
@@ -404,7 +404,7 @@ fn starts_on(shift: &Shift, day: Day) -> bool {
     let weeks = || {
         let (_, month, of_month) = date.year_month_day();
         let is_last = date.plus_days(7).is_none_or(|next| next.year_month_day().1 != month);
-        1 << ((of_month - 1) / 7) | if is_last { LAST_WEEK } else { 0 }
+        1 << ((of_month - 1) / 7) | if is_last { LAST_WEEK_OF_MONTH_BIT } else { 0 }
     };
     shift.weekdays & 1 << date.weekday() as u8 != 0
         && ((day.0 - shift.first.0) / 7).is_multiple_of(shift.every_weeks.max(1).into())

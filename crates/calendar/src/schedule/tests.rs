@@ -39,7 +39,7 @@ fn moment(zone: Zone, date: &str, time: &str) -> Moment {
     zone.moment(LocalDate::parse(date).unwrap(), LocalTime::parse(time).unwrap()).unwrap()
 }
 
-fn hours(shift: Shift, horizon_days: u16) -> Schedule {
+fn schedule_with(shift: Shift, horizon_days: u16) -> Schedule {
     Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() }
 }
 
@@ -59,19 +59,22 @@ fn check(schedule: &Schedule, expected: &str) {
 
 #[test]
 fn shifts_occur_on_their_days_in_local_time() {
-    check(&hours(DAILY, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
-    check(&hours(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY }, 3), "03-16 08:00");
-    check(&hours(NIGHT, 1), "03-13 23:00, 03-14 00:00, 03-14 01:00, 03-14 03:00, 03-14 23:00");
+    check(&schedule_with(DAILY, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
+    check(&schedule_with(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY }, 3), "03-16 08:00");
+    check(
+        &schedule_with(NIGHT, 1),
+        "03-13 23:00, 03-14 00:00, 03-14 01:00, 03-14 03:00, 03-14 23:00",
+    );
     let buffered = Shift { slot_minutes: 20, buffer_minutes: 5, ..DAILY };
-    check(&hours(buffered, 0), "03-13 08:00, 03-13 08:25");
+    check(&schedule_with(buffered, 0), "03-13 08:00, 03-13 08:25");
     let (first, last) = (day("2027-03-17"), day("2027-04-06"));
     let tuesdays = Shift { weekdays: 0b10, ..DAILY };
     check(
-        &hours(Shift { every_weeks: 2, first, last, ..tuesdays }, 60),
+        &schedule_with(Shift { every_weeks: 2, first, last, ..tuesdays }, 60),
         "03-23 08:00, 04-06 08:00",
     );
     let first_and_last = Shift { month_weeks: 0b1_0001, ..tuesdays };
-    check(&hours(first_and_last, 48), "03-30 08:00, 04-06 08:00, 04-27 08:00");
+    check(&schedule_with(first_and_last, 48), "03-30 08:00, 04-06 08:00, 04-27 08:00");
 }
 
 #[test]
@@ -85,18 +88,19 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
             until_minute,
             practitioner: AddedField(None),
         }],
-        ..hours(DAILY, 3)
+        ..schedule_with(DAILY, 3)
     };
     check(&closed(0, 0), "03-13 08:00, 03-16 08:00");
     check(&closed(530, 600), "03-13 08:00, 03-16 08:00");
     check(&closed(540, 600), "03-13 08:00, 03-14 08:00, 03-15 08:00, 03-16 08:00");
     let extras = vec![Shift { first, last: first, from_minute: 510, until_minute: 570, ..DAILY }];
-    check(&Schedule { extras, ..hours(DAILY, 2) }, "03-13 08:00, 03-14 08:30, 03-15 08:00");
+    check(&Schedule { extras, ..schedule_with(DAILY, 2) }, "03-13 08:00, 03-14 08:30, 03-15 08:00");
 }
 
 #[test]
 fn daily_roll_releases_each_slot_once_in_every_zone() {
-    let schedule = Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..hours(DAILY, 30) };
+    let schedule =
+        Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..schedule_with(DAILY, 30) };
     for zone in MEXICAN_ZONES {
         // Start in 2022, the year in which daylight saving was abolished, and continue through the
         // next year.
@@ -179,20 +183,21 @@ fn absences_and_holidays_remove_only_affected_shifts() {
         starts.sort_unstable();
         starts
     };
-    assert_eq!(hours(None, &[]), [8, 23, 25, 32]);
-    assert_eq!(hours(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
-    assert_eq!(hours(Some((2, first, [0, 0])), &[]), [8, 32]);
-    assert_eq!(hours(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
-    assert_eq!(hours(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
+    assert_eq!(schedule_with(None, &[]), [8, 23, 25, 32]);
+    assert_eq!(schedule_with(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
+    assert_eq!(schedule_with(Some((2, first, [0, 0])), &[]), [8, 32]);
+    assert_eq!(schedule_with(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
+    assert_eq!(schedule_with(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
     let holidays_list = [Holiday { day: first, name: Text::default(), source: Text::default() }];
-    assert_eq!(hours(None, &holidays_list), [23, 25, 32]);
+    assert_eq!(schedule_with(None, &holidays_list), [23, 25, 32]);
 }
 
 #[test]
 fn extra_session_substitutes_unless_shifts_run_in_parallel() {
     let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY };
     let practitioners = |shifts: &[Shift], extra| {
-        let schedule = Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..hours(DAILY, 0) };
+        let schedule =
+            Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..schedule_with(DAILY, 0) };
         let now = moment(tijuana(), "2027-03-13", "06:00");
         let layout = SlotLayout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
         layout.practitioners.unwrap().numbers

@@ -132,10 +132,10 @@ impl MockServer {
 }
 
 async fn send(servers: &[&MockServer], timeout: Duration) -> (Uuid, ClientError) {
-    send_with_purpose(CallKind::Change, servers, timeout).await
+    send_with_kind(CallKind::Change, servers, timeout).await
 }
 
-async fn send_with_purpose(
+async fn send_with_kind(
     purpose: CallKind,
     servers: &[&MockServer],
     timeout: Duration,
@@ -144,7 +144,7 @@ async fn send_with_purpose(
     let addresses = servers.iter().map(|server| server.address.clone()).collect();
     let session = Session::from_addresses(addresses, timeout, id).expect("valid addresses");
     let response = session
-        .send_as(purpose, |attempt| async move {
+        .send_with_kind(purpose, |attempt| async move {
             let request = attempt.request(GetStatusRequest {});
             ClusterServiceClient::new(attempt.channel).get_status(request).await
         })
@@ -194,7 +194,7 @@ async fn unreachable_server_is_reported_with_address() {
 }
 
 /// A mock server that accepts connections but never responds, like a stopped process.
-async fn unresponsive() -> (tokio::net::TcpListener, MockServer) {
+async fn unresponsive_server() -> (tokio::net::TcpListener, MockServer) {
     let listener =
         tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a local port");
     let address = listener.local_addr().expect("the listener is bound").to_string();
@@ -203,7 +203,7 @@ async fn unresponsive() -> (tokio::net::TcpListener, MockServer) {
 
 #[tokio::test]
 async fn unresponsive_server_times_out_at_deadline() {
-    let (_held, unresponsive) = unresponsive().await;
+    let (_held, unresponsive) = unresponsive_server().await;
     let (id, error) = send(&[&unresponsive], Duration::from_millis(200)).await;
     let explanation = error.explain();
     assert_eq!(explanation.reason, "OUTCOME_UNKNOWN");
@@ -213,7 +213,7 @@ async fn unresponsive_server_times_out_at_deadline() {
     );
 
     let (_, error) =
-        send_with_purpose(CallKind::Read, &[&unresponsive], Duration::from_millis(200)).await;
+        send_with_kind(CallKind::Read, &[&unresponsive], Duration::from_millis(200)).await;
     let explanation = error.explain();
     assert_eq!((explanation.exit, explanation.reason.as_str()), (Exit::NoQuorum, "NO_ANSWER"));
     assert!(!explanation.cause.en.contains("outcome is unknown"), "{}", explanation.cause.en);
@@ -223,7 +223,7 @@ async fn unresponsive_server_times_out_at_deadline() {
 /// before the quorum was lost.
 #[tokio::test]
 async fn lost_quorum_is_reported_with_unknown_outcome() {
-    let (_held, unresponsive) = unresponsive().await;
+    let (_held, unresponsive) = unresponsive_server().await;
     let no_quorum = MockServer::new(|| rejection(Code::Unavailable, "NO_QUORUM")).await;
     let (_, error) = send(&[&unresponsive, &no_quorum], Duration::from_secs(1)).await;
     let explanation = error.explain();
@@ -237,11 +237,11 @@ async fn lost_quorum_is_reported_with_unknown_outcome() {
 #[tokio::test]
 async fn hung_server_uses_only_part_of_the_deadline() {
     for purpose in [CallKind::Read, CallKind::Change] {
-        let (_held, unresponsive) = unresponsive().await;
+        let (_held, unresponsive) = unresponsive_server().await;
         let full = MockServer::new(|| rejection(Code::Aborted, "TAKEN")).await;
         let start = Instant::now();
         let (id, error) =
-            send_with_purpose(purpose, &[&unresponsive, &full], Duration::from_secs(20)).await;
+            send_with_kind(purpose, &[&unresponsive, &full], Duration::from_secs(20)).await;
         assert_eq!(error.explain().reason, "TAKEN", "{purpose:?}");
         assert!(start.elapsed() < Duration::from_secs(10), "{:?}", start.elapsed());
         assert_eq!(full.request_ids(), [id.to_string()]);
@@ -254,14 +254,14 @@ async fn rejected_membership_change_is_not_retried() {
     let (first, second) = (MockServer::new(rejected).await, MockServer::new(rejected).await);
     let start = Instant::now();
     let (_, error) =
-        send_with_purpose(CallKind::Membership, &[&first, &second], Duration::from_secs(20)).await;
+        send_with_kind(CallKind::Membership, &[&first, &second], Duration::from_secs(20)).await;
     assert_eq!(error.explain().reason, "MEMBERSHIP_REFUSED");
     assert!(start.elapsed() < Duration::from_secs(2), "{:?}", start.elapsed());
 }
 
 #[tokio::test]
 async fn timeout_then_unreachable_gives_unknown_outcome() {
-    let (_held, unresponsive) = unresponsive().await;
+    let (_held, unresponsive) = unresponsive_server().await;
     let unreachable = MockServer { address: "127.0.0.1:9".into(), requests: Arc::default() };
     let (_, error) = send(&[&unresponsive, &unreachable], Duration::from_secs(1)).await;
     assert_eq!(error.explain().reason, "OUTCOME_UNKNOWN");

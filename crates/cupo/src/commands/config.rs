@@ -61,7 +61,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
 ///
 /// # Errors
 /// Fails if the configuration or the data directory is invalid.
-pub fn adopt(files: &NodeFiles) -> Result<Exit, CommandError> {
+pub fn adopt_cluster_file(files: &NodeFiles) -> Result<Exit, CommandError> {
     let config = read(files)?;
     let fingerprint = audit::to_hex(&config.cluster.fingerprint());
     let adopted = node::adopt_cluster_config(&config)?;

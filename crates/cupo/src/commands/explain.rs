@@ -43,7 +43,7 @@ pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
 pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, CommandError> {
     let name = match target {
         ExplainTarget::Referral(id) => format!("referrals/{id}"),
-        ExplainTarget::Booking(id) => match referral_of(context, id).await? {
+        ExplainTarget::Booking(id) => match fetch_booking_referral(context, id).await? {
             Some(name) => name,
             None => {
                 Notice::NotReferred.print(context.language);
@@ -122,7 +122,10 @@ async fn fetch_history(
 }
 
 /// Returns the referral that a booking was made for, if any.
-async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, CommandError> {
+async fn fetch_booking_referral(
+    context: &Context,
+    booking: u64,
+) -> Result<Option<String>, CommandError> {
     let request = v1::ListBookingHistoryRequest {
         by: Some(By::Name(format!("bookings/{booking}"))),
         page_size: HISTORY_PAGE_MAX,

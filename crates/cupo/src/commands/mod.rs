@@ -225,7 +225,7 @@ pub fn run(
         }
         Command::Server(ServerCommand::Run(files)) => Ok(node::run(&config::read(&files)?)?),
         Command::Config(Config::Check(files)) => config::run(common, &files),
-        Command::Config(Config::Adopt(files)) => config::adopt(&files),
+        Command::Config(Config::Adopt(files)) => config::adopt_cluster_file(&files),
         Command::Login(args) => login::login(common, &args),
         Command::Logout => login::logout(common),
         Command::Context(subcommand) => login::run_context_command(common, &subcommand),

@@ -16,7 +16,7 @@ pub enum OccupancyCommand {
     #[command(about = localize(t!("occupancy-help-show")))]
     Show {
         #[command(flatten)]
-        wards: Wards,
+        wards: WardFilter,
         #[arg(long, value_enum, value_name = "total|institution|area",
             hide_possible_values = true, help = localize(t!("occupancy-help-by")))]
         by: Option<Grouping>,
@@ -28,7 +28,7 @@ pub enum OccupancyCommand {
     #[command(about = localize(t!("occupancy-help-history")))]
     History {
         #[command(flatten)]
-        wards: Wards,
+        wards: WardFilter,
         #[arg(long, conflicts_with = "hospital", help = localize(t!("occupancy-help-recent")))]
         recent: bool,
     },
@@ -44,7 +44,7 @@ pub enum Grouping {
 
 /// The options that select wards.
 #[derive(Debug, Args)]
-pub struct Wards {
+pub struct WardFilter {
     #[arg(long, value_name = "OC", value_parser = values::parse_state,
         help = localize(t!("help-only-state-first-two")))]
     state: Option<String>,
@@ -58,7 +58,7 @@ pub struct Wards {
     all_areas: bool,
 }
 
-impl Wards {
+impl WardFilter {
     fn region(&self) -> String {
         let hospital = self.hospital.map(|clues| format!("facilities/{clues}"));
         hospital.or_else(|| self.state.clone()).unwrap_or_default()

@@ -2,7 +2,7 @@
 
 use crate::commands::{CommandError, Context};
 use i18n::t;
-use input::files::unreadable;
+use input::files::unreadable_error;
 use input::table;
 use input::table::{TableError, Warnings};
 use std::fs;
@@ -33,7 +33,7 @@ pub(crate) fn open(file: &Path) -> Result<Box<dyn Read>, TableError> {
 /// Converts a table error, adding the file name if the file is unreadable.
 pub(crate) fn with_file_name(file: &Path, error: TableError) -> CommandError {
     match error {
-        TableError::Unreadable(error) => unreadable(file, error).into(),
+        TableError::Unreadable(error) => unreadable_error(file, error).into(),
         error => error.into(),
     }
 }

@@ -6,7 +6,7 @@ mod patients;
 mod referrals;
 
 pub(crate) use clinic::open_clinic;
-pub(crate) use patients::{name_logins, name_patient};
+pub(crate) use patients::{put_sample_details, set_login_names};
 
 use client::Session;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use synthetic::Establishment;
 
 /// Makes the hospital the citizen's own, books its clinic, and keeps referring patients between it
 /// and the other hospitals.
-pub(crate) async fn run_cases(
+pub(crate) async fn run_sample_cases(
     session: Arc<Session>,
     hospital: Establishment,
     others: Vec<Establishment>,

@@ -32,7 +32,10 @@ fn sample_phone(number: u32) -> String {
 }
 
 /// Names the staff who sign in with the demo's tokens, the citizen and the citizen's child.
-pub(crate) async fn name_logins(session: &Session, home_facility: &str) -> Result<(), ClientError> {
+pub(crate) async fn set_login_names(
+    session: &Session,
+    home_facility: &str,
+) -> Result<(), ClientError> {
     for (login, text) in STAFF {
         put_display_name(session, login.to_owned(), text, String::new()).await?;
     }
@@ -106,13 +109,16 @@ pub(super) async fn put_display_name(
 /// Registers an adult patient with consent and sample details.
 pub(super) async fn new_patient(session: &Session) -> Result<Bytes, ClientError> {
     let person = register_with_consent(session).await?;
-    name_patient(session, person).await?;
+    put_sample_details(session, person).await?;
     Ok(Bytes::copy_from_slice(&person))
 }
 
 /// Gives a patient the details of a sample adult. One in six has no phone, and so appears on the
 /// clinic's call list.
-pub(crate) async fn name_patient(session: &Session, person: Person) -> Result<(), ClientError> {
+pub(crate) async fn put_sample_details(
+    session: &Session,
+    person: Person,
+) -> Result<(), ClientError> {
     let mut rng = SeededRng::new(u128::from_be_bytes(person) as u64, 0);
     let sample = sample_person(&mut rng);
     let age_days = rng.between(20 * 365, 85 * 365) as i32;

@@ -13,7 +13,7 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::{self, BedArea, ReferralStage as Stage, Triage};
 
 /// Pause between new referrals elsewhere in the country.
-const INTERVAL: Duration = Duration::from_secs(4);
+const REFERRAL_INTERVAL: Duration = Duration::from_secs(4);
 
 /// The demo's hospital gets a new offer after this many referrals elsewhere: every four minutes.
 const ROUNDS_PER_OFFER: u32 = 60;
@@ -34,7 +34,8 @@ const CONDITIONS: [Condition; 6] = [
 ];
 
 /// No synthetic ward has intensive care with isolation, so this case stays without a place.
-const UNPLACEABLE: Condition = ("Sepsis; requiere aislamiento", BedArea::Intensive, Triage::Red);
+const UNPLACEABLE_CONDITION: Condition =
+    ("Sepsis; requiere aislamiento", BedArea::Intensive, Triage::Red);
 
 /// A referral to create.
 #[derive(Clone, Copy)]
@@ -79,7 +80,9 @@ pub(super) async fn refer_patients(
         outgoing(2, Stage::Departed),
     ];
     let short = others.iter().filter(|other| SHORTAGE_STATES.contains(&other.record.clues.state()));
-    first.extend(short.take(3).map(|origin| case(origin, origin, UNPLACEABLE, Stage::Searching)));
+    first.extend(
+        short.take(3).map(|origin| case(origin, origin, UNPLACEABLE_CONDITION, Stage::Searching)),
+    );
     // Errors are expected: a ward may fill, or the user may have killed the servers.
     futures::future::join_all(first.into_iter().map(|case| refer(session, case))).await;
     let mut rng = SeededRng::new(seed, 1 << 43);
@@ -90,7 +93,7 @@ pub(super) async fn refer_patients(
             _ => case(origin, origin, *rng.pick(&CONDITIONS), Stage::Departed),
         };
         drop(refer(session, next).await);
-        tokio::time::sleep(INTERVAL).await;
+        tokio::time::sleep(REFERRAL_INTERVAL).await;
     }
 }
 
@@ -99,7 +102,7 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
     let bed = v1::BedNeed {
         area: area.into(),
         age_group: v1::AgeGroup::Adult.into(),
-        isolation: case.condition == UNPLACEABLE,
+        isolation: case.condition == UNPLACEABLE_CONDITION,
         ventilator: false,
     };
     let request = v1::CreateReferralRequest {
@@ -125,11 +128,15 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
         ..Default::default()
     };
     session.send(call!(DetailsServiceClient::put_case_summary, request)).await?;
-    advance(session, created.name, case).await
+    advance_to_stage(session, created.name, case).await
 }
 
 /// Accepts one of a referral's open offers and moves the patient, as far as the case's stage.
-async fn advance(session: &Session, name: String, case: Case<'_>) -> Result<(), ClientError> {
+async fn advance_to_stage(
+    session: &Session,
+    name: String,
+    case: Case<'_>,
+) -> Result<(), ClientError> {
     if case.stage < Stage::Departed {
         return Ok(());
     }

@@ -4,7 +4,7 @@ use crate::{Exit, Metadata, Reason, file_problem_message};
 use i18n::Language;
 use std::collections::BTreeSet;
 
-const BOTH: [Language; 2] = [Language::Es, Language::En];
+const LANGUAGES: [Language; 2] = [Language::Es, Language::En];
 
 #[test]
 fn numbers_and_names_are_unique() {
@@ -19,7 +19,7 @@ fn numbers_and_names_are_unique() {
 #[test]
 fn every_reason_has_a_description_and_a_hint() {
     for reason in Reason::all() {
-        let [es, en] = BOTH.map(|language| reason.message(&Metadata::new(), language));
+        let [es, en] = LANGUAGES.map(|language| reason.message(&Metadata::new(), language));
         assert_ne!(es, en);
         for text in [&es, &en] {
             let is_capitalised = text.starts_with(|letter: char| !letter.is_lowercase());

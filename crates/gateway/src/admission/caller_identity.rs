@@ -56,7 +56,7 @@ impl CallerIdentity {
                 Err(Rejection::RoleMissing.into())
             };
         }
-        let caller = claimed.authenticated_by(authentication)?;
+        let caller = claimed.with_authentication(authentication)?;
         rule.authorize(authentication.caller())?;
         Ok(Self {
             own_resources_only: rule.scope(caller.author) == AccessScope::Own,
@@ -85,7 +85,7 @@ impl CallerIdentity {
     /// Checks the identity headers against the credentials. Staff may name the patient in a header.
     /// An operator may also name the facility, in order to act for a facility that has no
     /// credentials and calls by telephone.
-    fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
+    fn with_authentication(self, authentication: Authentication) -> Result<Self, ApiError> {
         let Some(caller) = authentication.caller() else {
             let claims_identity =
                 self.author.is_some() || self.facility.is_some() || self.person.is_some();
@@ -227,7 +227,7 @@ fn parse_author_header(text: &str) -> Result<Author, FieldError> {
 
 /// Parses a person id in its display form, a UUID.
 fn parse_person_header(text: &str) -> Result<PersonId, FieldError> {
-    let number = request::uuid("x-cupo-person", text)?;
+    let number = request::parse_uuid("x-cupo-person", text)?;
     NonZeroU128::new(number)
         .map(PersonId)
         .ok_or_else(|| FieldError::new("x-cupo-person", Problem::Missing))

@@ -65,7 +65,7 @@ impl Admission {
             return Err(ErrorReason::TooManyConnections.into());
         }
         let (settings, headers) = (&self.settings, request.headers());
-        let origin = Origin::of(connection, headers, &settings.proxies);
+        let origin = Origin::from_connection(connection, headers, &settings.proxies);
         let target = request.extensions().get();
         let authentication = Authentication::authenticate(
             settings,
@@ -78,7 +78,7 @@ impl Admission {
         .await;
         // Count a call against the rate limit even if its authentication failed, to slow down token
         // guessing.
-        let key = RateLimitKey::of(
+        let key = RateLimitKey::for_call(
             authentication.as_ref().unwrap_or(&Authentication::Anonymous),
             &origin,
         );
@@ -88,7 +88,7 @@ impl Admission {
             headers.get("grpc-timeout").and_then(|value| parse_grpc_timeout(value.to_str().ok()?));
         // Queue the call for at most half of its timeout, to leave the other half for serving it.
         let max_wait = requested.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
-        let rule = AccessRule::of(request.uri().path());
+        let rule = AccessRule::for_path(request.uri().path());
         if let Some(rule) = rule {
             if authentication != Authentication::TrustedLoopback {
                 rule.authorize(authentication.caller())?;

@@ -21,7 +21,7 @@ const HOPS_MAX: usize = 16;
 impl Origin {
     /// Determines a call's origin. Forwarding headers count only from trusted proxies, because any
     /// client can forge them.
-    pub fn of(
+    pub fn from_connection(
         connection: Option<&ConnectionInfo>,
         headers: &HeaderMap,
         proxies: &[IpAddr],
@@ -107,7 +107,7 @@ mod tests {
             .iter()
             .map(|(key, value)| (HeaderName::from_static(key), HeaderValue::from_static(value)));
         let proxies = ["10.0.0.5", "::1"].map(|proxy| proxy.parse().expect("an address"));
-        Origin::of(Some(&connection), &headers.collect(), &proxies)
+        Origin::from_connection(Some(&connection), &headers.collect(), &proxies)
     }
 
     #[test]

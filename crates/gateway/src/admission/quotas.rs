@@ -5,7 +5,7 @@
 //! quota. The count misses only commands that are still in flight through other nodes.
 
 use crate::errors::ApiError;
-use crate::limits::{CALLERS_EVICTION_INTERVAL, QUOTA_SCAN_STEP};
+use crate::limits::{CALLERS_EVICTION_INTERVAL, QUOTA_SCAN_BATCH};
 use crate::settings::Settings;
 use ledger::model::{Author, Commitment, CommitmentId, RequestId, Role, Status};
 use ledger::operations::Terms;
@@ -135,7 +135,7 @@ impl Usage {
     /// Scans a batch of new commitments, and returns whether it has caught up.
     fn catch_up(&mut self, view: &View) -> bool {
         let mut seen = 0;
-        for (id, commitment) in view.commitments_from(self.next_to_scan).take(QUOTA_SCAN_STEP) {
+        for (id, commitment) in view.commitments_from(self.next_to_scan).take(QUOTA_SCAN_BATCH) {
             (self.next_to_scan, seen) = (CommitmentId(id.0 + 1), seen + 1);
             if let Some(author) = quota_owner(commitment) {
                 self.counted_commitments.insert((author, id));
@@ -145,7 +145,7 @@ impl Usage {
                 self.sweep(view);
             }
         }
-        seen < QUOTA_SCAN_STEP
+        seen < QUOTA_SCAN_BATCH
     }
 
     fn sweep(&mut self, view: &View) {

@@ -34,7 +34,7 @@ pub(super) enum CallerKey {
 
 impl RateLimitKey {
     /// Returns the rate-limit identity of a call.
-    pub fn of(proof: &Authentication, origin: &Origin) -> Self {
+    pub fn for_call(proof: &Authentication, origin: &Origin) -> Self {
         match proof.caller() {
             Some(caller) => {
                 let by_code = || InstitutionCode::parse(caller.facility?.institution());
@@ -54,7 +54,7 @@ impl RateLimitKey {
 
 impl Default for RateLimitKey {
     fn default() -> Self {
-        Self::of(&Authentication::Anonymous, &Origin::default())
+        Self::for_call(&Authentication::Anonymous, &Origin::default())
     }
 }
 
@@ -186,7 +186,7 @@ mod tests {
     use crate::limits::{BATCH_MAX, RATE_BURST_SECONDS, RATE_QUEUE_SECONDS};
     use crate::settings::{RateLimit, RateLimits};
 
-    const ONE: NonZeroU32 = NonZeroU32::MIN;
+    const ONE_PER_SECOND: NonZeroU32 = NonZeroU32::MIN;
     /// The capacity of an idle bucket at one command per second.
     const CAPACITY: u32 = RATE_BURST_SECONDS + RATE_QUEUE_SECONDS;
 
@@ -194,7 +194,7 @@ mod tests {
         NonZeroU32::new(commands).expect("not zero")
     }
 
-    fn limited(rate_limits: RateLimits) -> RateLimiters {
+    fn rate_limiters(rate_limits: RateLimits) -> RateLimiters {
         RateLimiters::new(&Settings { rate_limits, ..Settings::default() })
     }
 
@@ -217,11 +217,15 @@ mod tests {
 
     #[tokio::test]
     async fn loopback_callers_are_rejected_by_their_own_limits_only() {
-        let small = |commands| RateLimit { per_second: ONE, burst: count(commands) };
+        let small = |commands| RateLimit { per_second: ONE_PER_SECOND, burst: count(commands) };
         let limiters = RateLimiters::new(&Settings {
             loopback_limit: small(1_000),
             loopback_limit_per_caller: small(400),
-            rate_limits: RateLimits { total: ONE, anonymous: ONE, ..RateLimits::default() },
+            rate_limits: RateLimits {
+                total: ONE_PER_SECOND,
+                anonymous: ONE_PER_SECOND,
+                ..RateLimits::default()
+            },
             ..Settings::default()
         });
         let throttle = async |last, commands| {
@@ -234,7 +238,7 @@ mod tests {
         assert_eq!(throttle(2, 400).await, Ok(()));
         assert_eq!(throttle(3, 400).await, Err(ErrorReason::RateLimited), "the total is used up");
         assert_eq!(throttle(1, 0).await, Ok(()));
-        let minimum = RateLimit::per_second(ONE);
+        let minimum = RateLimit::per_second(ONE_PER_SECOND);
         let limiters = RateLimiters::new(&Settings {
             loopback_limit_per_caller: minimum,
             ..Settings::default()
@@ -248,7 +252,7 @@ mod tests {
 
     #[test]
     fn authenticated_caller_is_delayed_then_rejected() {
-        let limiters = limited(RateLimits { desk: ONE, ..RateLimits::default() });
+        let limiters = rate_limiters(RateLimits { desk: ONE_PER_SECOND, ..RateLimits::default() });
         let take = |principal, role, commands| {
             limiters.take(authenticated(principal, role, "IMS"), count(commands)).ok()
         };
@@ -260,7 +264,8 @@ mod tests {
 
     #[test]
     fn callers_of_an_institution_share_one_limit() {
-        let limiters = limited(RateLimits { institution: ONE, ..RateLimits::default() });
+        let limiters =
+            rate_limiters(RateLimits { institution: ONE_PER_SECOND, ..RateLimits::default() });
         let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
         assert!(fits(authenticated(1, Role::Desk, "IMS")));
         assert!(!fits(authenticated(2, Role::Facility, "IMS")));
@@ -269,7 +274,7 @@ mod tests {
 
     #[test]
     fn public_callers_cannot_exhaust_the_staff_limit() {
-        let limiters = limited(RateLimits { total: count(2), ..RateLimits::default() });
+        let limiters = rate_limiters(RateLimits { total: count(2), ..RateLimits::default() });
         let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
         assert!(fits(address(1, false)));
         assert!(!fits(address(2, false)) && !fits(authenticated(1, Role::Citizen, "")));

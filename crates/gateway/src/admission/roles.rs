@@ -28,14 +28,14 @@ pub(crate) enum AccessScope {
 
 /// The number of columns in the access table: one for anonymous callers, followed by one for each
 /// `Role` in numeric order.
-const COLUMNS: usize = 6;
+const ROLE_COLUMNS: usize = 6;
 
 /// The access rule of one method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct AccessRule {
     /// The resources that each kind of caller may access. Index 0 is for anonymous callers; the
     /// other indices are the numeric values of `Role`.
-    scope: [AccessScope; COLUMNS],
+    scope: [AccessScope; ROLE_COLUMNS],
     /// The roles that unauthenticated loopback callers may claim.
     claimable_roles: Roles,
     /// Whether a citizen's account must be verified.
@@ -50,20 +50,20 @@ type Row = (AccessRule, &'static [&'static str]);
 
 use AccessScope::{All as A, Never as N, Own as O};
 
-const fn row(scope: [AccessScope; COLUMNS]) -> AccessRule {
+const fn row(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
     AccessRule { scope, claimable_roles: Roles::ANY, needs_verified: false, allows_helpers: true }
 }
 
 /// Returns a rule for methods that change the membership or inspect a server.
-const fn cluster_admin(scope: [AccessScope; COLUMNS]) -> AccessRule {
+const fn cluster_admin(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
     AccessRule {
-        claimable_roles: Roles::of(&[Role::Operator, Role::Auditor]).or_anonymous(),
+        claimable_roles: Roles::from_slice(&[Role::Operator, Role::Auditor]).or_anonymous(),
         ..row(scope)
     }
 }
 
 /// Public information about places and rules; needs no authentication.
-const PUBLIC: AccessRule = row([A; COLUMNS]);
+const PUBLIC: AccessRule = row([A; ROLE_COLUMNS]);
 /// Information for any authenticated caller.
 const AUTHENTICATED: AccessRule = row([N, A, A, A, A, A]);
 /// Administration of the cluster and the catalogue.
@@ -75,26 +75,26 @@ const READ_RECORDS: AccessRule = row([N, O, O, O, A, A]);
 /// Reads of a person's identity.
 const READ_IDENTITY: AccessRule = AccessRule { needs_verified: true, ..READ_RECORDS };
 /// Reads of a person's history.
-const HISTORY: AccessRule = AccessRule { allows_helpers: false, ..READ_IDENTITY };
+const READ_HISTORY: AccessRule = AccessRule { allows_helpers: false, ..READ_IDENTITY };
 /// The rule for methods with which a facility reports its own data, such as capacity and arrivals.
-const FACILITY: AccessRule = row([N, N, O, N, A, N]);
+const FACILITY_REPORTS: AccessRule = row([N, N, O, N, A, N]);
 /// Actions by patients and by the staff who attend them.
-const PATIENTS: AccessRule = row([N, O, O, O, A, N]);
+const PATIENT_ACTIONS: AccessRule = row([N, O, O, O, A, N]);
 /// Actions that legally bind a patient, and so need a verified account.
-const VERIFIED_PATIENTS: AccessRule = AccessRule { needs_verified: true, ..PATIENTS };
+const VERIFIED_ACTIONS: AccessRule = AccessRule { needs_verified: true, ..PATIENT_ACTIONS };
 /// The rule for actions that staff take on behalf of patients, and that patients may not take
 /// themselves.
-const STAFF: AccessRule = row([N, O, O, N, A, N]);
+const STAFF_ACTIONS: AccessRule = row([N, O, O, N, A, N]);
 /// Reads of the work assigned to staff.
 const STAFF_READS: AccessRule = row([N, O, O, N, A, A]);
 
 #[rustfmt::skip]
-const TABLE: &[(&str, &[Row])] = &[
+const ACCESS_TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
         (PUBLIC, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
-        (VERIFIED_PATIENTS, &["ShareCalendar", "EndCalendar"]),
+        (VERIFIED_ACTIONS, &["ShareCalendar", "EndCalendar"]),
         // No authentication is needed, because the request carries the calendar's secret, which
         // grants access.
         (PUBLIC, &["GetCalendar"]),
@@ -105,30 +105,30 @@ const TABLE: &[(&str, &[Row])] = &[
         (BULK_EXPORT, &["Export", "SearchEvents"]),
         (BULK_EXPORT, &["GetAccessSummary", "ListAccesses", "GetFindings"]),
         (row([N, N, N, N, N, A]), &["ReviewFinding"]),
-        (HISTORY, &["TailEvents", "WhoSaw"]),
+        (READ_HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
         (READ_RECORDS, &["LookUpRequest"]),
-        (PATIENTS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
-        (PATIENTS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
-        (PATIENTS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
-        (PATIENTS, &["CancelSeries", "TransferSeries"]),
+        (PATIENT_ACTIONS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
+        (PATIENT_ACTIONS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
+        (PATIENT_ACTIONS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
+        (PATIENT_ACTIONS, &["CancelSeries", "TransferSeries"]),
         (READ_RECORDS, &["GetWaitingList"]),
-        (FACILITY, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
-        (FACILITY, &["DisputeBooking"]),
+        (FACILITY_REPORTS, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
+        (FACILITY_REPORTS, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
-        (STAFF, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
+        (STAFF_ACTIONS, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
         (READ_RECORDS, &["GetBooking", "GetStrandedBookings"]),
-        (HISTORY, &["ListBookingHistory"]),
+        (READ_HISTORY, &["ListBookingHistory"]),
         (STAFF_READS, &["ListBookings", "GetPractitionerDay"]),
     ]),
     ("CapacityService", &[
         (PUBLIC, &["GetCapacity", "ListCapacities", "ListSlots"]),
         (AUTHENTICATED, &["WatchCapacity"]),
-        (FACILITY, &["StreamCapacity", "ReportCapacity"]),
-        (FACILITY, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
-        (FACILITY, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
+        (FACILITY_REPORTS, &["StreamCapacity", "ReportCapacity"]),
+        (FACILITY_REPORTS, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
+        (FACILITY_REPORTS, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
         (PUBLIC, &["GetSchedules"]),
     ]),
     ("CatalogueService", &[
@@ -136,7 +136,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
         (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
         (OPERATORS, &["PutInstitution"]),
-        (FACILITY, &["PublishEnvelopeKey", "AddFacilityService"]),
+        (FACILITY_REPORTS, &["PublishEnvelopeKey", "AddFacilityService"]),
     ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
@@ -150,36 +150,36 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
-        (VERIFIED_PATIENTS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest"]),
-        (VERIFIED_PATIENTS, &["DecideBooking"]),
+        (VERIFIED_ACTIONS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest"]),
+        (VERIFIED_ACTIONS, &["DecideBooking"]),
         (READ_RECORDS, &["GetPermissions"]),
         (READ_IDENTITY, &["GetConsent"]),
-        (STAFF, &["CountersignConsent"]),
-        (VERIFIED_PATIENTS, &["DisputeConsent"]),
+        (STAFF_ACTIONS, &["CountersignConsent"]),
+        (VERIFIED_ACTIONS, &["DisputeConsent"]),
         (BULK_EXPORT, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
     ("DetailsService", &[
-        (VERIFIED_PATIENTS, &["PutPersonDetails"]),
-        (STAFF, &["PutCaseSummary"]),
+        (VERIFIED_ACTIONS, &["PutPersonDetails"]),
+        (STAFF_ACTIONS, &["PutCaseSummary"]),
         // Operators and auditors do not treat patients, so they see no details.
         (AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) }, &["GetPersonDetails"]),
         (row([N, O, O, N, N, N]), &["GetPatients", "SearchPatients"]),
     ]),
     ("MessageService", &[
         (STAFF_READS, &["ListDeliveries"]),
-        (STAFF, &["RecordCall"]),
+        (STAFF_ACTIONS, &["RecordCall"]),
         // No authentication is needed, because the request carries the link's signature.
         (PUBLIC, &["GetLinkedBooking", "AnswerLink"]),
-        (VERIFIED_PATIENTS, &["SendCode", "ConfirmPhone"]),
+        (VERIFIED_ACTIONS, &["SendCode", "ConfirmPhone"]),
     ]),
     ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
     ("PeopleService", &[
         (AUTHENTICATED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
-        (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
-        (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
-        (VERIFIED_PATIENTS, &["RemoveRepresentative"]),
+        (STAFF_ACTIONS, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
+        (STAFF_ACTIONS, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
+        (VERIFIED_ACTIONS, &["RemoveRepresentative"]),
         // Operators get the scope `Own` here instead of `All`: they may upload affiliation records
         // only for their own institution.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
@@ -194,7 +194,7 @@ const TABLE: &[(&str, &[Row])] = &[
         // order, but never enter one.
         (row([N, A, A, N, A, N]), &["EnterOrder"]),
         (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
-        (PATIENTS, &["Justify"]),
+        (PATIENT_ACTIONS, &["Justify"]),
         (BULK_EXPORT, &["ListOrders"]),
         // Any authenticated caller may list justifications, but callers other than operators and
         // auditors see only the justifications that they themselves must provide.
@@ -202,11 +202,11 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("ReferralService", &[
         (PUBLIC, &["SuggestTriage"]),
-        (PATIENTS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
-        (STAFF, &["TriageReferral", "ReturnReferral"]),
-        (FACILITY, &["AnswerOffer", "SetIntake"]),
+        (PATIENT_ACTIONS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
+        (STAFF_ACTIONS, &["TriageReferral", "ReturnReferral"]),
+        (FACILITY_REPORTS, &["AnswerOffer", "SetIntake"]),
         (READ_RECORDS, &["GetReferral", "ListReferrals"]),
-        (HISTORY, &["ListReferralHistory"]),
+        (READ_HISTORY, &["ListReferralHistory"]),
         (STAFF_READS, &["ListOffers", "ListReturns"]),
     ]),
     ("StaffService", &[
@@ -217,9 +217,9 @@ const TABLE: &[(&str, &[Row])] = &[
 
 impl AccessRule {
     /// Returns the rule for a gRPC path such as `/cupo.v1.PeopleService/Verify`.
-    pub fn of(path: &str) -> Option<Self> {
+    pub fn for_path(path: &str) -> Option<Self> {
         let (service, method) = path.strip_prefix("/cupo.v1.")?.split_once('/')?;
-        let (_, rows) = TABLE.iter().find(|(name, _)| *name == service)?;
+        let (_, rows) = ACCESS_TABLE.iter().find(|(name, _)| *name == service)?;
         rows.iter().find(|(_, methods)| methods.contains(&method)).map(|(rule, _)| *rule)
     }
 
@@ -268,11 +268,11 @@ fn served_methods() -> Vec<String> {
     methods.collect()
 }
 
-/// Returns a served gRPC method that is missing from the access table `TABLE`, if there is one.
+/// Returns a served gRPC method that is missing from the access table `ACCESS_TABLE`, if there is one.
 pub(crate) fn method_without_rule() -> Option<String> {
     served_methods()
         .into_iter()
-        .find(|method| AccessRule::of(&format!("/cupo.v1.{method}")).is_none())
+        .find(|method| AccessRule::for_path(&format!("/cupo.v1.{method}")).is_none())
 }
 
 #[cfg(test)]
@@ -283,7 +283,7 @@ mod tests {
     #[test]
     fn every_method_has_one_row() {
         assert_eq!(method_without_rule(), None);
-        let listed = TABLE.iter().flat_map(|(service, rows)| {
+        let listed = ACCESS_TABLE.iter().flat_map(|(service, rows)| {
             let methods = rows.iter().flat_map(|(_, methods)| methods.iter());
             methods.map(move |method| format!("{service}/{method}"))
         });
@@ -291,13 +291,13 @@ mod tests {
         let served_methods: BTreeSet<String> = served_methods().into_iter().collect();
         assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), served_methods);
         assert_eq!(listed.len(), served_methods.len(), "no method has two rows");
-        assert_eq!(AccessRule::of("/cupo.v1.PeopleService/Everything"), None);
+        assert_eq!(AccessRule::for_path("/cupo.v1.PeopleService/Everything"), None);
     }
 
     #[test]
     fn rejection_names_the_caller_and_the_allowed_roles() {
         let desk = Author { principal: 17, role: Role::Desk };
-        let rule = AccessRule::of("/cupo.v1.CapacityService/ReportCapacity")
+        let rule = AccessRule::for_path("/cupo.v1.CapacityService/ReportCapacity")
             .expect("the method has an access rule");
         let caller = Caller {
             author: desk,
@@ -319,7 +319,7 @@ mod tests {
     fn loopback_caller_claiming_a_desk_cannot_remove_nodes() {
         let desk = Author { principal: 1, role: Role::Desk };
         let operator = Author { principal: 1, role: Role::Operator };
-        let rule = AccessRule::of("/cupo.v1.ClusterService/Remove")
+        let rule = AccessRule::for_path("/cupo.v1.ClusterService/Remove")
             .expect("the method has an access rule");
         let covered = [None, Some(desk), Some(operator)].map(|author| rule.may_claim(author));
         assert_eq!(covered, [true, false, true]);

@@ -25,7 +25,7 @@ pub(crate) struct Totals {
 }
 
 impl Totals {
-    fn of(ward: &Ward, freshness: Freshness, has_ventilators: bool) -> Self {
+    fn from_ward(ward: &Ward, freshness: Freshness, has_ventilators: bool) -> Self {
         let beds = match (ward.registered, freshness) {
             (Registered::Confirmed(reporting), Freshness::Fresh | Freshness::Aged) => {
                 Beds { reporting, free: ward.available().min(reporting), stale: 0 }
@@ -100,7 +100,7 @@ impl Snapshot {
                         clues: facility.clues,
                         institution: facility.profile.institution,
                         area: bed.area as u8,
-                        totals: Totals::of(ward, freshness(ward, now), bed.ventilator),
+                        totals: Totals::from_ward(ward, freshness(ward, now), bed.ventilator),
                     });
                 }
             }
@@ -150,7 +150,7 @@ mod tests {
             let (report, last_heard) = (Some(report.clone()), Moment::from_seconds(1));
             let ward = Ward { registered, report, last_heard, ..Ward::default() };
             let totals = Totals { beds, late_wards, free_ventilators: beds.free, overcommitted: 0 };
-            assert_eq!(Totals::of(&ward, freshness, true), totals, "{freshness:?}");
+            assert_eq!(Totals::from_ward(&ward, freshness, true), totals, "{freshness:?}");
         }
     }
 }

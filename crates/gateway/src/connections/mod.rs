@@ -10,7 +10,9 @@ mod linger;
 
 pub use connection::{Connection, ConnectionInfo};
 
-use crate::limits::{ACCEPT_PAUSE, HANDSHAKE_TIMEOUT, OVERFLOW_CONNECTIONS_MAX, OVERFLOW_TIMEOUT};
+use crate::limits::{
+    ACCEPT_PAUSE, HANDSHAKE_TIMEOUT, OVERFLOW_CONNECTION_TIMEOUT, OVERFLOW_CONNECTIONS_MAX,
+};
 use auth::Acceptor;
 use connection::ConnectionClass;
 use futures::{Stream, stream};
@@ -103,7 +105,10 @@ impl LimitedListener {
             tracing::warn!("connection limit reached; rejecting new connections");
         }
         let overflow_permit = Arc::clone(&self.overflow_permits).try_acquire_owned().ok()?;
-        Some((overflow_permit, ConnectionClass::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
+        Some((
+            overflow_permit,
+            ConnectionClass::OverLimit { deadline: now + OVERFLOW_CONNECTION_TIMEOUT },
+        ))
     }
 }
 

@@ -61,7 +61,7 @@ impl ApiError {
     }
 
     /// Wraps a ledger rejection. Any times in it are displayed in this zone.
-    pub fn rejected_at(rejection: Rejection, zone: impl FnOnce() -> Option<Zone>) -> Self {
+    pub fn rejection_in_zone(rejection: Rejection, zone: impl FnOnce() -> Option<Zone>) -> Self {
         let names_time =
             reason::metadata(&rejection).values().any(|value| rfc3339::parse(value).is_ok());
         match names_time.then(zone).flatten() {
@@ -145,18 +145,18 @@ impl ApiError {
                 Metadata::new()
             }
             Self::RejectedInZone(_, zone) => {
-                let mut facts = self.facts(Language::En);
+                let mut facts = self.message_arguments(Language::En);
                 facts.insert("timeZone".to_owned(), zone.to_string());
                 facts
             }
-            _ => self.facts(Language::En),
+            _ => self.message_arguments(Language::En),
         }
     }
 
     /// Converts the error to the outcome of one unapplied command in a batch.
     pub fn outcome(&self, sequence: u64) -> v1::Outcome {
         let metadata = self.metadata();
-        v1::Outcome { metadata, ..outcome::rejected_early(sequence, self.reason()) }
+        v1::Outcome { metadata, ..outcome::rejected_before_ledger(sequence, self.reason()) }
     }
 
     /// Returns the user-facing message.
@@ -165,7 +165,7 @@ impl ApiError {
         if self.missing_resource().is_some() {
             row.description = NOT_FOUND;
         }
-        let mut facts = self.facts(language);
+        let mut facts = self.message_arguments(language);
         let metadata_zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
         let zone =
             if let Self::RejectedInZone(_, zone) = self { Some(*zone) } else { metadata_zone };
@@ -210,7 +210,7 @@ impl ApiError {
     }
 
     /// Returns the values for the message's placeholders, in the given language.
-    fn facts(&self, language: Language) -> Metadata {
+    fn message_arguments(&self, language: Language) -> Metadata {
         let pairs = match self {
             Self::Rejected(rejection) | Self::RejectedInZone(rejection, _) => {
                 return reason::metadata(rejection);

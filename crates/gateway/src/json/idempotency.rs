@@ -19,7 +19,7 @@ use crate::errors::ApiError;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use crate::state::GatewayState;
 use i18n::t;
-use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS};
+use ledger::limits::{REQUEST_RETENTION_SECONDS, REQUEST_SKEW_SECONDS_MAX};
 use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
@@ -31,7 +31,7 @@ use wire::{FieldError, Problem};
 /// The granularity, in seconds, of the timestamps in claims (the log entries that record the use of
 /// an idempotency key). Resolving a key takes one lookup per time slot, so shorter slots would mean
 /// more lookups.
-const SLOT_SECONDS: u64 = 60;
+const CLAIM_TIME_STEP_SECONDS: u64 = 60;
 
 /// Returns the request id for an `Idempotency-Key` header value. A UUIDv7 is its own request id.
 pub(super) async fn request_id(
@@ -99,7 +99,7 @@ impl IdempotencyKeyHash {
         // the key is guessable. This matters because video room names are derived from the request
         // ID.
         let nonce = Author { principal: Uuid::now_v7().as_u64_pair().1, role: Role::Citizen };
-        let request = self.claim_id(now.seconds() / SLOT_SECONDS + 1);
+        let request = self.claim_id(now.seconds() / CLAIM_TIME_STEP_SECONDS + 1);
         Command { request, author: Some(nonce), ..Command::without_request_id(Operation::Tick) }
     }
 
@@ -111,8 +111,8 @@ impl IdempotencyKeyHash {
     /// (the log entry that records its use) that the ledger still retains.
     fn resolve(&self, view: &View) -> Option<Uuid> {
         let now = view.moment().seconds();
-        let oldest = now.saturating_sub(REQUEST_RETENTION_SECONDS) / SLOT_SECONDS + 1;
-        let slots = oldest..=(now + REQUEST_AHEAD_SECONDS) / SLOT_SECONDS + 1;
+        let oldest = now.saturating_sub(REQUEST_RETENTION_SECONDS) / CLAIM_TIME_STEP_SECONDS + 1;
+        let slots = oldest..=(now + REQUEST_SKEW_SECONDS_MAX) / CLAIM_TIME_STEP_SECONDS + 1;
         let claims =
             slots.filter_map(|slot| Some((slot, view.cached_outcome(&self.claim_id(slot))?)));
         let (slot, first) = claims.min_by_key(|(_, receipt)| receipt.revision)?;
@@ -125,7 +125,7 @@ impl IdempotencyKeyHash {
 /// from `hash`.
 fn uuid_at(slot: u64, hash: &[u8; 32]) -> Uuid {
     let random = std::array::from_fn(|index| hash[index]);
-    Builder::from_unix_timestamp_millis(slot * SLOT_SECONDS * 1_000, &random).into_uuid()
+    Builder::from_unix_timestamp_millis(slot * CLAIM_TIME_STEP_SECONDS * 1_000, &random).into_uuid()
 }
 
 #[cfg(test)]
@@ -154,7 +154,7 @@ mod tests {
         for later in [0, 1, 60, 3_600, REQUEST_RETENTION_SECONDS].map(|seconds| START + seconds) {
             assert_eq!(attempt(&mut ledger, &key, later, later), first, "{later}");
         }
-        let expired = START + REQUEST_RETENTION_SECONDS + SLOT_SECONDS;
+        let expired = START + REQUEST_RETENTION_SECONDS + CLAIM_TIME_STEP_SECONDS;
         assert_ne!(attempt(&mut ledger, &key, expired, expired), first);
     }
 

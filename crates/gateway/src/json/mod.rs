@@ -73,7 +73,7 @@ impl ProtocolRouter {
         let routes = routes.prepare();
         let server = HttpServer {
             routes: routes.clone(),
-            bindings: Bindings::of(&DESCRIPTOR_POOL),
+            bindings: Bindings::parse(&DESCRIPTOR_POOL),
             gateway,
             site,
         };

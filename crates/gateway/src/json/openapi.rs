@@ -48,7 +48,7 @@ fn document() -> Value {
     let (mut paths, mut schemas) =
         (Map::new(), Schemas { comments: &comments, generated: Map::new() });
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for binding in &Bindings::of(&DESCRIPTOR_POOL).0 {
+    for binding in &Bindings::parse(&DESCRIPTOR_POOL).0 {
         let count = counts.entry(binding.rpc.full_name().to_owned()).or_default();
         *count += 1;
         let (path, operation) = operation(binding, *count, &mut schemas);

@@ -53,7 +53,7 @@ pub(super) struct Bindings(pub Vec<Binding>);
 
 impl Bindings {
     /// Collects the bindings from the descriptors.
-    pub fn of(pool: &DescriptorPool) -> Self {
+    pub fn parse(pool: &DescriptorPool) -> Self {
         let Some(http) = pool.get_extension_by_name("google.api.http") else {
             return Self(Vec::new());
         };
@@ -68,7 +68,7 @@ impl Bindings {
                 let additional =
                     additional.as_list().unwrap_or_default().iter().filter_map(Value::as_message);
                 let all = std::iter::once(rule).chain(additional);
-                bindings.extend(all.filter_map(|rule| Binding::of(&rpc, rule)));
+                bindings.extend(all.filter_map(|rule| Binding::parse(&rpc, rule)));
             }
         }
         Self(bindings)
@@ -97,7 +97,7 @@ impl Bindings {
 }
 
 impl Binding {
-    fn of(rpc: &MethodDescriptor, rule: &DynamicMessage) -> Option<Self> {
+    fn parse(rpc: &MethodDescriptor, rule: &DynamicMessage) -> Option<Self> {
         let verbs = ["get", "put", "post", "delete"];
         let method = verbs.into_iter().find(|method| rule.has_field_by_name(method))?;
         let text = |field| {
@@ -128,13 +128,13 @@ impl Binding {
             let after = if let Some((inner, after)) = variable {
                 let (field, pattern) = inner.split_once('=').unwrap_or((inner, "*"));
                 let from = self.segments.len();
-                self.segments.extend(pattern.split('/').map(Segment::of));
+                self.segments.extend(pattern.split('/').map(Segment::parse));
                 let segments = from..self.segments.len();
                 self.variables.push(Variable { field: field.to_owned(), segments });
                 after
             } else {
                 let (text, after) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-                self.segments.push(Segment::of(text));
+                self.segments.push(Segment::parse(text));
                 after
             };
             rest = after.strip_prefix('/').unwrap_or(after);
@@ -153,7 +153,7 @@ impl Binding {
 }
 
 impl Segment {
-    fn of(text: &str) -> Self {
+    fn parse(text: &str) -> Self {
         if text == "*" { Self::Wildcard } else { Self::Literal(text.to_owned()) }
     }
 }

@@ -175,7 +175,7 @@ fn queries_and_paths_set_nested_fields() {
 
 #[test]
 fn paths_resolve_to_their_methods() {
-    let paths = Bindings::of(&DESCRIPTOR_POOL);
+    let paths = Bindings::parse(&DESCRIPTOR_POOL);
     let find = |verb: Method, path: &str| match paths.find(&verb, path) {
         Ok(route) => format!("{} {:?}", route.binding.rpc.name(), route.path_variables),
         Err(allowed) => format!("{allowed:?}"),
@@ -204,7 +204,7 @@ fn paths_resolve_to_their_methods() {
 /// No two bindings may match the same request, because it would only ever reach the first.
 #[test]
 fn bindings_are_unambiguous() {
-    let Bindings(all) = Bindings::of(&DESCRIPTOR_POOL);
+    let Bindings(all) = Bindings::parse(&DESCRIPTOR_POOL);
     let shape = |binding: &Binding| {
         let segment = |segment: &Segment| match segment {
             Segment::Literal(text) => text.clone(),
@@ -243,7 +243,7 @@ fn openapi_document_lists_every_method() {
     }
     assert_eq!(
         operation_ids.len(),
-        Bindings::of(&DESCRIPTOR_POOL).0.len(),
+        Bindings::parse(&DESCRIPTOR_POOL).0.len(),
         "each binding has a unique operation id"
     );
     let text = output.to_string();

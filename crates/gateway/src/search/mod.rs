@@ -25,7 +25,7 @@ use wire::{FieldError, Problem, names, time, v1};
 impl GatewayState {
     /// Searches for the caller or the specified patient. A search by staff for a patient is
     /// audited.
-    pub async fn search_for(
+    pub async fn search_for_caller(
         &self,
         call: &CallContext,
         view: &Arc<View>,
@@ -173,14 +173,14 @@ fn build_query(
     let known_at = Some(&input.known_at).filter(|name| !name.is_empty());
     let person = request::parse_person_id("person", &input.person)?;
     // Only an identified author may declare an emergency.
-    let triage = request::triage("triage", input.triage)?.filter(|_| author.is_some());
+    let triage = request::parse_triage("triage", input.triage)?.filter(|_| author.is_some());
     // Give the search a queue priority, unless the caller is a facility or an operator. A search
     // with a priority excludes a service's last free place if another patient has been invited to
     // take it, because the caller could not book that place.
     let waits = author.is_none_or(|item| !matches!(item.role, Role::Facility | Role::Operator));
     Ok(Query {
         requester: Requester { person, triage, request_consent: input.ask },
-        priority: waits.then(|| QueuePriority::of(triage.unwrap_or(Triage::Blue), now)),
+        priority: waits.then(|| QueuePriority::new(triage.unwrap_or(Triage::Blue), now)),
         time_preference: suits.map(|suits| Arc::new(suits) as Arc<dyn TimePreference>),
         extra_visits,
         radius_metres: need_input.radius_metres,
@@ -205,7 +205,8 @@ fn same_day_services(
         let texts = t!("api-applies-only-person").into();
         return Err(invalid(Problem::Inconsistent(texts)));
     }
-    let kind = |count: &i32| service::specialty("same_day", *count).map(ServiceKind::Outpatient);
+    let kind =
+        |count: &i32| service::parse_specialty("same_day", *count).map(ServiceKind::Outpatient);
     input.same_day.iter().map(kind).collect()
 }
 

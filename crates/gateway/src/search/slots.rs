@@ -128,7 +128,9 @@ pub(crate) fn blocked_times(
     let mut spans = Vec::new();
     for agenda in service.agendas.iter().filter_map(|id| view.agenda(*id)) {
         let blocked = agenda.blocked.iter().filter(|index| !agenda.is_dropped(**index));
-        for slot in blocked.chain(agenda.closed()).map(|index| agenda.shape.planned_slot(*index)) {
+        for slot in
+            blocked.chain(agenda.closed_slots()).map(|index| agenda.shape.planned_slot(*index))
+        {
             let next = slot.start.plus_seconds(agenda.shape.step_seconds.into());
             spans.extend((slot.end > now).then_some((slot.start, slot.end, next)));
         }

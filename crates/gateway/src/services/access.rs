@@ -19,7 +19,7 @@ impl AccessService for Access {
     unary! {
         sign_in(&SignInRequest) -> SignInResponse = sign_in::sign_in;
         share_calendar(&ShareCalendarRequest) -> ShareCalendarResponse = calendars::share;
-        end_calendar(&EndCalendarRequest) -> ChangeResponse = calendars::end;
+        end_calendar(&EndCalendarRequest) -> ChangeResponse = calendars::revoke_url;
         get_calendar(&GetCalendarRequest) -> GetCalendarResponse = calendars::read;
         get_calendar_entry(&GetCalendarEntryRequest) -> GetCalendarEntryResponse = calendars::entry;
     }

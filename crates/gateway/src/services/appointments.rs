@@ -18,7 +18,7 @@ use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Records a patient's answer about attendance: confirms that they will attend or, if `attending`
 /// is false, cancels the booking.
-pub(super) async fn attend(
+pub(super) async fn confirm_attendance(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::ConfirmAttendanceRequest,
@@ -62,7 +62,7 @@ pub(super) async fn exchange(
 }
 
 /// Adds a patient to a waiting list.
-pub(super) async fn join(
+pub(super) async fn join_waiting_list(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::JoinWaitingListRequest,
@@ -85,7 +85,7 @@ pub(super) async fn join(
 }
 
 /// Removes a patient from a waiting list.
-pub(super) async fn leave(
+pub(super) async fn leave_waiting_list(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::LeaveWaitingListRequest,

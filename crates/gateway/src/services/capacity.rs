@@ -6,7 +6,7 @@ use super::catalogue::{encode_page_token, read_institution};
 use super::{counts, schedules};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::search::slots::{self, HoursFilter};
 use crate::state::GatewayState;
 use crate::streams::facility::{self, FacilityStream};
@@ -37,7 +37,7 @@ impl CapacityService for Capacity {
         except_schedule(&ExceptScheduleRequest) -> ScheduleResponse = schedules::change_exception;
         recompute_schedule(&RecomputeScheduleRequest) -> ScheduleResponse = schedules::recompute;
         get_schedules(&GetSchedulesRequest) -> GetSchedulesResponse = schedules::facility_schedules;
-        block_slots(&BlockSlotsRequest) -> ChangeResponse = stranded::block;
+        block_slots(&BlockSlotsRequest) -> ChangeResponse = stranded::block_slots;
         list_slots(ListSlotsRequest) -> ListSlotsResponse = list_slots;
     }
 
@@ -133,7 +133,7 @@ async fn list_capacities(
     let from = ServiceId(u32::try_from(from).unwrap_or(u32::MAX));
     let (mut capacities, mut next) = (Vec::new(), None);
     for (scanned, (id, service)) in view.services_from(from).enumerate() {
-        if capacities.len() >= size || scanned >= PAGE_SCANNED_MAX {
+        if capacities.len() >= size || scanned >= SCANNED_PER_PAGE_MAX {
             next = Some(id);
             break;
         }

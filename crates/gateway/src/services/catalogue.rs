@@ -3,7 +3,7 @@
 use super::envelopes;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{IMPORT_ROWS_MAX, PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::limits::{IMPORT_ROWS_MAX, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination::{self, PageCapacity, PageKey, PageToken};
 use crate::state::GatewayState;
 use calendar::Zone;
@@ -155,7 +155,7 @@ async fn import(
     if count > IMPORT_ROWS_MAX {
         return Err(ApiError::batch_too_large(count, IMPORT_ROWS_MAX));
     }
-    let batch = request::uuid("request_id", input.request_id())?;
+    let batch = request::parse_uuid("request_id", input.request_id())?;
     let (author, caller) =
         (call.caller.resolve_author(input.author())?, gateway.caller_context(call)?);
     let policy = request::expected_policy_version(MutatingRequest::policy_version(input));
@@ -234,7 +234,7 @@ async fn list_facilities(
     for (scanned, (id, facility)) in view.facilities_from(from).enumerate() {
         let message = matches_filter(&view, facility, &input, institution)
             .then(|| catalogue::facility_message(&view, id, facility));
-        if scanned >= PAGE_SCANNED_MAX
+        if scanned >= SCANNED_PER_PAGE_MAX
             || message.as_ref().is_some_and(|message| !capacity.try_add(message))
         {
             next = Some(u64::from(id.0));

@@ -19,7 +19,7 @@ pub(super) async fn report(
 ) -> Result<v1::ReportCapacityResponse, ApiError> {
     let batch = match input.request_id.as_str() {
         "" => None,
-        id => Some(request::uuid("request_id", id)?),
+        id => Some(request::parse_uuid("request_id", id)?),
     };
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;

@@ -73,7 +73,7 @@ pub(super) async fn release(
     input: &v1::ReleaseEnvelopeRequest,
 ) -> Result<v1::ReleaseEnvelopeResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
-    request::uuid("request_id", &input.request_id)?;
+    request::parse_uuid("request_id", &input.request_id)?;
     let author = call.caller.resolve_author(input.author.as_ref())?;
     loop {
         let operation = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });

@@ -47,7 +47,7 @@ impl PeopleService for People {
             let identity = self.0.parse_identifier_reference("person", input.person.as_ref())?;
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, input: &v1::RegisterPersonRequest| {
-                let request = request::uuid("request_id", &input.request_id)?;
+                let request = request::parse_uuid("request_id", &input.request_id)?;
                 let (person, link) =
                     (identity.person_id(view, request), Some(identity.token_to_link(view)));
                 Ok(Operation::RegisterPerson(RegisterPerson {
@@ -153,7 +153,7 @@ impl PeopleService for People {
             let subject = self.0.person_ref("person", input.person.as_ref())?;
             let mistake = match &*input.mistake {
                 "" => None,
-                text => Some(wire::convert::booking::reason("mistake", text)?),
+                text => Some(wire::convert::booking::parse_reason("mistake", text)?),
             };
             let operation = |view: &View, _: &v1::RecordDeathRequest| {
                 let (person, mistake) = (subject.find("person", view)?, mistake.clone());
@@ -198,8 +198,10 @@ impl PeopleService for People {
             let subject = self.0.person_ref("person", input.person.as_ref())?;
             let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
             let reader = Reader { author, institution_code };
-            let view =
-                self.0.record_read_and_view(&call, &subject, reader, Purpose::Availability).await?;
+            let view = self
+                .0
+                .view_after_audited_read(&call, &subject, reader, Purpose::Availability)
+                .await?;
             let id = subject.find("person", &view)?;
             let person = person::message(&view, id, self.0.now(&view))?;
             Ok(v1::GetPersonResponse { person: Some(person), revision: view.revision().0 })
@@ -283,7 +285,7 @@ async fn feed(
         return Err(ApiError::batch_too_large(count, FEED_LINES_MAX));
     }
     let institution = person::institution("institution_code", &input.institution_code)?;
-    let request = request::uuid("request_id", &input.request_id)?;
+    let request = request::parse_uuid("request_id", &input.request_id)?;
     let lines = input.lines.iter().enumerate();
     let lines = lines.map(|(index, count)| read_line(gateway, index, count));
     let lines: Vec<FeedLine> = lines.collect::<Result<_, _>>()?;

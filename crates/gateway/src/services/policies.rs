@@ -4,10 +4,10 @@
 use super::catalogue::encode_page_token;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
-use ledger::limits::DETAILS_DAYS_DEFAULT;
+use ledger::limits::DETAILS_RETENTION_DAYS_DEFAULT;
 use ledger::model::{
     Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Role,
 };
@@ -38,7 +38,7 @@ impl PolicyService for Policies {
                     policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
                 }
                 if !view.level().supports(Feature::PatientDetails) {
-                    policy.details_days.0.take_if(|days| *days == DETAILS_DAYS_DEFAULT);
+                    policy.details_days.0.take_if(|days| *days == DETAILS_RETENTION_DAYS_DEFAULT);
                 }
                 let replaces = input.policy_version.map(PolicyVersion);
                 Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
@@ -89,7 +89,7 @@ impl PolicyService for Policies {
             let operation = |view: &View, input: &v1::EnterOrderRequest| {
                 Ok(Operation::EnterOrder(EnterOrder {
                     person: subject.find("person", view)?,
-                    scope: person::scope(input.scope.as_ref())?,
+                    scope: person::parse_required_scope(input.scope.as_ref())?,
                     issuer: free_text::read("issuer", &input.issuer)?,
                     case: free_text::read("case_number", &input.case_number)?,
                 }))
@@ -179,7 +179,7 @@ impl PolicyService for Policies {
                 let mut page = Vec::new();
                 let result = view.justifications_from(JustificationId(from));
                 for (scanned, (id, owed)) in result.enumerate() {
-                    if page.len() >= size || scanned >= PAGE_SCANNED_MAX {
+                    if page.len() >= size || scanned >= SCANNED_PER_PAGE_MAX {
                         return (page, Some(id.0));
                     }
                     if all || owed.author == author {

@@ -53,7 +53,7 @@ pub(super) async fn publish(
         allow_stranding: input.strand,
     };
     let edit = |before: EditContext| {
-        let schedule = schedule::apply_publish(input, before.schedule.clone())?;
+        let schedule = schedule::updated_schedule(input, before.schedule.clone())?;
         if !schedule.shifts.is_empty()
             && schedule.shifts.iter().all(|shift| shift.last < before.today)
         {
@@ -186,7 +186,7 @@ async fn apply_schedule_change(
     gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
     let (zone, now) = (zone_of(&view, service)?, gateway.now(&view));
     let today = zone.to_local(now).date.day_number();
-    let request = request::uuid("request_id", input.request_id()).map(RequestId::Unique);
+    let request = request::parse_uuid("request_id", input.request_id()).map(RequestId::Unique);
     let is_retry = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
     let existing = service.timetable.0.as_ref();
     let supports_practitioners = view.level().supports(Feature::PractitionerResources);
@@ -211,7 +211,7 @@ async fn apply_schedule_change(
     if !options.preview {
         // The ledger knows no time zones, so it detects only bookings that lose their slot. Check
         // here for bookings whose local time would change.
-        operation.check_stranded(
+        operation.check_stranding_allowed(
             shifted_appointments(&view, &view, id, zone, now).into_keys().collect(),
         )?;
         revision = gateway

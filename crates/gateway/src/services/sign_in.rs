@@ -48,7 +48,7 @@ pub(super) async fn sign_in(
     input: &v1::SignInRequest,
 ) -> Result<v1::SignInResponse, ApiError> {
     let citizens = citizen_sign_in(gateway)?;
-    let key = Binding::of_thumbprint(&input.dpop_jkt);
+    let key = Binding::from_thumbprint(&input.dpop_jkt);
     if key.is_none() && !input.dpop_jkt.is_empty() {
         let texts = t!("api-must-key-sha-256").into();
         return Err(FieldError::new("dpop_jkt", Problem::Inconsistent(texts)).into());
@@ -115,7 +115,7 @@ async fn find_or_register(
     if let Some(person) = gateway.replica.with_latest_view(|view| identity.find(view)) {
         return Ok(person);
     }
-    let request = request::uuid("request_id", &input.request_id)?;
+    let request = request::parse_uuid("request_id", &input.request_id)?;
     let person = gateway.replica.with_latest_view(|view| identity.person_id(view, request));
     let call = call.with_caller(citizen_context(person, verified, call.not_after));
     let operation =
@@ -172,7 +172,7 @@ async fn sign_in_at_counter(
             gateway.now(&view),
         )?
     } else {
-        scanned_holder(gateway, &view, &credential_input.code)?
+        scanned_card_holder(gateway, &view, &credential_input.code)?
     };
     gateway.record_disclosure_async(&call, [person], None, Purpose::Booking);
     Ok(person)
@@ -195,7 +195,7 @@ fn credential_holder(
 
 /// Returns the holder of a scanned credential, if it is genuine and has not been replaced or
 /// revoked.
-pub(super) fn scanned_holder(
+pub(super) fn scanned_card_holder(
     gateway: &GatewayState,
     view: &View,
     code: &str,

@@ -135,7 +135,7 @@ impl EligibilityCheck {
         }
         let reader = Reader { author, institution_code: self.institution.as_str() };
         let audited_view =
-            gateway.record_read_and_view(call, &self.subject, reader, self.purpose).await?;
+            gateway.view_after_audited_read(call, &self.subject, reader, self.purpose).await?;
         Ok(self.evaluate(gateway, &audited_view))
     }
 

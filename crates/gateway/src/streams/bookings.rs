@@ -116,7 +116,7 @@ impl BulkStream {
             return Ok(params);
         }
         let params = StreamParams {
-            stream_id: request::uuid("stream_id", &message.stream_id)?,
+            stream_id: request::parse_uuid("stream_id", &message.stream_id)?,
             author: self.call.caller.resolve_author(message.author.as_ref())?,
             caller_context: self.gateway.caller_context(&self.call)?,
             policy: request::expected_policy_version(message.policy_version),

@@ -52,7 +52,7 @@ fn parse_export_destination(
     if requested.is_empty() {
         return Err(FieldError::new("jurisdiction", Problem::Missing).into());
     }
-    let allowed = &gateway.attestation()?.allowed_jurisdictions;
+    let allowed = &gateway.signing_identity()?.allowed_jurisdictions;
     match requested.parse() {
         Ok(jurisdiction) if allowed.contains(&jurisdiction) => Ok(jurisdiction),
         _ => {

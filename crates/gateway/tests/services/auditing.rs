@@ -17,7 +17,7 @@ fn signer() -> Signer {
 }
 
 /// Returns settings with a signing key and Mexico as the only jurisdiction.
-pub fn signing() -> Settings {
+pub fn signing_settings() -> Settings {
     let attestation = SigningIdentity {
         cluster: "three".to_owned(),
         node: 1,
@@ -29,8 +29,8 @@ pub fn signing() -> Settings {
 }
 
 /// Starts a signing node with two hospitals.
-async fn ready() -> (World, AuditServiceClient<Channel>) {
-    let world = World::with_settings(1, signing()).await;
+async fn set_up() -> (World, AuditServiceClient<Channel>) {
+    let world = World::with_settings(1, signing_settings()).await;
     for clues in [HOSPITAL, OTHER] {
         world.hospital(clues, 4).await;
         world.report(clues, 1, 4).await;
@@ -62,7 +62,7 @@ async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::S
 
 #[tokio::test]
 async fn signed_head_and_inclusion_proof_verify() {
-    let (world, mut auditor) = ready().await;
+    let (world, mut auditor) = set_up().await;
     let revision = book_for(&world, HOSPITAL, 7).await;
     let received = head(&mut auditor, revision).await;
     let signed = SignedHead::parse(&received.text).expect("parse the signed head");
@@ -83,7 +83,7 @@ async fn signed_head_and_inclusion_proof_verify() {
 
 #[tokio::test]
 async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
-    let (world, mut auditor) = ready().await;
+    let (world, mut auditor) = set_up().await;
     let revision = book_for(&world, HOSPITAL, 7).await;
     head(&mut auditor, revision).await;
     for first in [0, 2, revision] {
@@ -109,7 +109,7 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
 
 #[tokio::test]
 async fn event_stream_follows_and_filters() {
-    let (world, mut auditor) = ready().await;
+    let (world, mut auditor) = set_up().await;
     let first = book_for(&world, HOSPITAL, 7).await;
     book_for(&world, OTHER, 8).await;
     let follow = |request: v1::TailEventsRequest| v1::TailEventsRequest { follow: true, ..request };
@@ -145,7 +145,7 @@ async fn event_stream_follows_and_filters() {
 
 #[tokio::test]
 async fn access_log_of_a_person_is_paginated() {
-    let (world, mut auditor) = ready().await;
+    let (world, mut auditor) = set_up().await;
     let one = book_for(&world, HOSPITAL, 7).await;
     book_for(&world, HOSPITAL, 8).await;
     let two = book_for(&world, OTHER, 7).await;

@@ -1,6 +1,6 @@
 //! Authorization as callers see it: identity headers, and what is journalled.
 
-use crate::auditing::signing;
+use crate::auditing::signing_settings;
 use crate::world::{World, book, reason, request_id, ward};
 use gateway::Settings;
 use std::time::Duration;
@@ -27,9 +27,9 @@ pub fn with_headers<T>(headers: &[(&'static str, &str)], message: T) -> Request<
 }
 
 /// Starts a node at the newest feature level, with a hospital and one registered person.
-async fn ready() -> (World, Uuid) {
+async fn set_up() -> (World, Uuid) {
     let keys = crate::people::registry::keys(1);
-    let settings = Settings { identity_keys: keys.identity_keys, ..signing() };
+    let settings = Settings { identity_keys: keys.identity_keys, ..signing_settings() };
     let world = World::with_settings(1, settings).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
@@ -69,7 +69,7 @@ pub async fn wait_for_disclosure(world: &World, person: Uuid, role: v1::Role) ->
 
 #[tokio::test]
 async fn patient_sees_reads_and_cancels_a_desks_booking() {
-    let (world, ana) = ready().await;
+    let (world, ana) = set_up().await;
     let number = ana.to_string();
     let person = ana.as_bytes().to_vec().into();
     let request = v1::BookRequest { person, author: Some(DESK), ..book(&ward(HOSPITAL)) };
@@ -109,7 +109,7 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
 
 #[tokio::test]
 async fn export_needs_an_auditor_and_is_journalled() {
-    let (world, _) = ready().await;
+    let (world, _) = set_up().await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let export = || v1::ExportRequest { jurisdiction: "MX".into(), ..Default::default() };
     let mut first_chunk = None;

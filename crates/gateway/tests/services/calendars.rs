@@ -32,7 +32,7 @@ async fn entry_count(served: &AuthenticatedNode, secret: &str) -> Result<usize, 
 
 /// Books a bed, a visit tomorrow, and another visit nine days after that. Returns the common prefix
 /// of the slots' names.
-async fn booked(served: &AuthenticatedNode, caller: &Connection) -> String {
+async fn book_bed_and_visits(served: &AuthenticatedNode, caller: &Connection) -> String {
     let tomorrow = served.world.nodes[0].replica.view().moment().plus_seconds(86_400);
     let shape = Some(v1::AgendaShape {
         start_time: wire::time::timestamp(tomorrow),
@@ -60,7 +60,7 @@ async fn personal_calendar_url_ends_on_replacement_or_erasure() {
     let served = AuthenticatedNode::new().await;
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
-    booked(&served, &hers).await;
+    book_bed_and_visits(&served, &hers).await;
     let desk = served.signed_in(&token_claims(17, Role::Desk));
     for (other, expected) in [(&his, "NOT_YOURSELF"), (&desk, "ROLE_MISSING")] {
         assert_eq!(share(other, share_request("", ana.as_bytes())).await, Err(expected.into()));
@@ -90,7 +90,7 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
         })
     };
     let (own, other) = (index(HOSPITAL), index("OCIMB000020"));
-    booked(&served, &own).await;
+    book_bed_and_visits(&served, &own).await;
     assert_eq!(share(&other, share_request(ROOM, &[])).await, Err("NOT_YOUR_FACILITY".into()));
     assert_eq!(share(&own, share_request("", &[])).await, Err("INVALID_ARGUMENT".into()));
     let secret =
@@ -123,7 +123,7 @@ async fn moved_entry_keeps_its_uid_in_the_feed_and_the_download() {
     let served = AuthenticatedNode::new().await;
     let (_, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
-    let slots = booked(&served, &hers).await;
+    let slots = book_bed_and_visits(&served, &hers).await;
     let secret = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
     let mut before = entries(&served, &secret).await.remove(0);
     let granted = wire::time::moment("", &before.grant_time.expect("a time")).expect("a time");
@@ -160,7 +160,7 @@ async fn fulfilled_visit_stays_in_both_feeds_and_a_cancelled_one_leaves() {
     let clinic =
         TokenClaims { facility: Clues::parse(HOSPITAL).ok(), ..token_claims(4, Role::Facility) };
     let clinic = served.signed_in(&clinic);
-    booked(&served, &hers).await;
+    book_bed_and_visits(&served, &hers).await;
     let personal = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
     let service =
         share(&clinic, share_request(ROOM, &[])).await.expect("the clinic shares its own calendar");

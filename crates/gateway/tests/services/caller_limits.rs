@@ -1,7 +1,7 @@
 //! Quotas and rate limits: one caller cannot take all places.
 
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::tokens::{accepting, token_claims};
+use crate::tokens::{settings_trusting, token_claims};
 use crate::world::{World, book, leg, reason, report, request_id, ward};
 use auth::BuiltInIssuer;
 use futures::future::join_all;
@@ -12,17 +12,17 @@ use tonic::Request;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-const LARGE: &str = "OCIMB000030";
+const LARGE_HOSPITAL: &str = "OCIMB000030";
 
 async fn with_beds(beds: u32) -> AuthenticatedNode {
     let node = AuthenticatedNode::new().await;
-    node.world.hospital(LARGE, beds).await;
-    node.world.report(LARGE, 1, beds).await;
+    node.world.hospital(LARGE_HOSPITAL, beds).await;
+    node.world.report(LARGE_HOSPITAL, 1, beds).await;
     node
 }
 
 /// Books, and returns the booking's name or the error reason.
-async fn booked(caller: &Connection, request: v1::BookRequest) -> Result<String, String> {
+async fn try_book(caller: &Connection, request: v1::BookRequest) -> Result<String, String> {
     let response = BookingServiceClient::new(caller.clone()).book(request).await;
     response
         .map(|granted| granted.into_inner().grants.remove(0).name)
@@ -32,7 +32,7 @@ async fn booked(caller: &Connection, request: v1::BookRequest) -> Result<String,
 #[tokio::test]
 async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     let node = with_beds(100).await;
-    let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE)));
+    let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE_HOSPITAL)));
     let app = node.signed_in(&token_claims(8, Role::Citizen));
     // Make the first booking through another gateway, to check that it still counts against the
     // citizen's quota.
@@ -40,18 +40,18 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     let elsewhere = v1::BookRequest { author, ..bed() };
     node.world.booking().await.book(elsewhere).await.expect("book a bed");
     let first = bed();
-    let name = booked(&app, first.clone()).await.expect("book a bed");
-    booked(&app, bed()).await.expect("book a bed");
+    let name = try_book(&app, first.clone()).await.expect("book a bed");
+    try_book(&app, bed()).await.expect("book a bed");
 
-    let burst = join_all((0..max + 4).map(|_| booked(&app, bed()))).await;
+    let burst = join_all((0..max + 4).map(|_| try_book(&app, bed()))).await;
     let rejected: Vec<_> = burst.into_iter().filter_map(Result::err).collect();
     assert_eq!(rejected, ["TOO_MANY_PLACES"; 7]);
     assert_eq!(
-        booked(&app, first).await.as_ref(),
+        try_book(&app, first).await.as_ref(),
         Ok(&name),
         "a retry returns the original response"
     );
-    booked(&node.signed_in(&token_claims(9, Role::Citizen)), bed())
+    try_book(&node.signed_in(&token_claims(9, Role::Citizen)), bed())
         .await
         .expect("another citizen has a separate quota");
 
@@ -60,18 +60,18 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
         .cancel_booking(cancel)
         .await
         .expect("cancel the booking");
-    let two = v1::BookRequest { legs: vec![leg(&ward(LARGE)); 2], ..bed() };
-    assert_eq!(booked(&app, two).await, Err("TOO_MANY_PLACES".into()));
-    booked(&app, bed()).await.expect("the cancellation freed one place");
+    let two = v1::BookRequest { legs: vec![leg(&ward(LARGE_HOSPITAL)); 2], ..bed() };
+    assert_eq!(try_book(&app, two).await, Err("TOO_MANY_PLACES".into()));
+    try_book(&app, bed()).await.expect("the cancellation freed one place");
 }
 
 #[tokio::test]
 async fn rejected_booking_uses_no_quota() {
     let node = with_beds(1).await;
     let app = node.signed_in(&token_claims(8, Role::Citizen));
-    booked(&app, book(&ward(LARGE))).await.expect("book the only bed");
+    try_book(&app, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
     for _ in 0..=Settings::default().citizen_places_max {
-        assert_eq!(booked(&app, book(&ward(LARGE))).await, Err("TAKEN".into()));
+        assert_eq!(try_book(&app, book(&ward(LARGE_HOSPITAL))).await, Err("TAKEN".into()));
     }
 }
 
@@ -81,7 +81,7 @@ async fn desk_at_its_hold_quota_can_still_book() {
     let connection = node.signed_in(&token_claims(17, Role::Desk));
     let mut desk = BookingServiceClient::new(connection.clone());
     let hold = |places| v1::CreateHoldRequest {
-        legs: vec![leg(&ward(LARGE)); places],
+        legs: vec![leg(&ward(LARGE_HOSPITAL)); places],
         hold_seconds: 3_600,
         request_id: request_id(),
         ..Default::default()
@@ -96,7 +96,7 @@ async fn desk_at_its_hold_quota_can_still_book() {
         rejected.message().contains("desk:17 you may have at most 1000 places"),
         "{rejected:?}"
     );
-    booked(&connection, book(&ward(LARGE))).await.expect("bookings are not limited");
+    try_book(&connection, book(&ward(LARGE_HOSPITAL))).await.expect("bookings are not limited");
     let confirm = v1::ConfirmHoldRequest {
         name: last.grants.remove(0).name,
         fencing: last.fencing,
@@ -112,11 +112,11 @@ async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
     let node = with_beds(1).await;
     let [app, desk] =
         [Role::Citizen, Role::Desk].map(|role| node.signed_in(&token_claims(8, role)));
-    booked(&desk, book(&ward(LARGE))).await.expect("book the only bed");
+    try_book(&desk, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
     let over_capacity =
-        || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE)) };
-    assert_eq!(booked(&app, over_capacity()).await, Err("OTHER_ROLE".into()));
-    booked(&desk, over_capacity()).await.expect("a desk may book over capacity");
+        || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE_HOSPITAL)) };
+    assert_eq!(try_book(&app, over_capacity()).await, Err("OTHER_ROLE".into()));
+    try_book(&desk, over_capacity()).await.expect("a desk may book over capacity");
 }
 
 #[tokio::test]
@@ -125,7 +125,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
     let now = node.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
     let shape = AgendaShape::from_planned_slots([PlannedSlot { start, end, capacity: 1 }])[0];
-    let room = format!("facilities/{LARGE}/services/room");
+    let room = format!("facilities/{LARGE_HOSPITAL}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,
         shape: Some(wire::convert::agenda::shape_message(&shape)),
@@ -133,12 +133,12 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
         ..Default::default()
     };
     node.world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
-    for (clues, expected_error) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
+    for (clues, expected_error) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE_HOSPITAL, None)] {
         let facility = Clues::parse(clues).ok();
         let desk = node.signed_in(&auth::TokenClaims { facility, ..token_claims(8, Role::Desk) });
-        let slot = book(&format!("facilities/{LARGE}/slots/0-0"));
+        let slot = book(&format!("facilities/{LARGE_HOSPITAL}/slots/0-0"));
         let over_capacity = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
-        assert_eq!(booked(&desk, over_capacity).await.err().as_deref(), expected_error);
+        assert_eq!(try_book(&desk, over_capacity).await.err().as_deref(), expected_error);
     }
 }
 
@@ -146,9 +146,10 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
 async fn with_low_rates(issuer: &BuiltInIssuer) -> World {
     let [anonymous, desk, facility] = [NonZeroU32::MIN; 3];
     let rate_limits = RateLimits { anonymous, desk, facility, ..RateLimits::default() };
-    let world = World::with_settings(1, Settings { rate_limits, ..accepting(issuer) }).await;
-    world.hospital(LARGE, 100).await;
-    world.report(LARGE, 1, 100).await;
+    let world =
+        World::with_settings(1, Settings { rate_limits, ..settings_trusting(issuer) }).await;
+    world.hospital(LARGE_HOSPITAL, 100).await;
+    world.report(LARGE_HOSPITAL, 1, 100).await;
     world
 }
 
@@ -187,12 +188,15 @@ async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
     let issuer = BuiltInIssuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = |role| {
-        let login =
-            auth::TokenClaims { facility: Clues::parse(LARGE).ok(), ..token_claims(1, role) };
+        let login = auth::TokenClaims {
+            facility: Clues::parse(LARGE_HOSPITAL).ok(),
+            ..token_claims(1, role)
+        };
         format!("Bearer {}", issuer.issue(&login).expect("a token"))
     };
     let reports = async {
-        let items = (2..).take(ITEMS).map(|sequence| report(LARGE, sequence, 100)).collect();
+        let items =
+            (2..).take(ITEMS).map(|sequence| report(LARGE_HOSPITAL, sequence, 100)).collect();
         let message =
             v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
         let outgoing =

@@ -49,13 +49,13 @@ pub struct AuthenticatedNode {
 
 impl AuthenticatedNode {
     pub async fn new() -> Self {
-        Self::with("").await
+        Self::with_llave_mx("").await
     }
 
     /// Like `new`, with these Llave MX settings for citizen sign-in.
-    pub async fn with(llave_mx: &str) -> Self {
+    pub async fn with_llave_mx(llave_mx: &str) -> Self {
         let world = World::new(1).await;
-        world.newest_level().await;
+        world.upgrade_to_newest().await;
         for clues in [HOSPITAL, NEIGHBOUR] {
             world.hospital(clues, 4).await;
             world.report(clues, 1, 4).await;

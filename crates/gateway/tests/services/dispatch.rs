@@ -12,7 +12,7 @@ type Client = ReferralServiceClient<Channel>;
 const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 };
 const FACILITY: v1::Author = v1::Author { principal: 6, role: v1::Role::Facility as i32 };
 
-async fn ready(free: u32) -> (World, Client) {
+async fn set_up(free: u32) -> (World, Client) {
     let world = World::with_settings(1, Settings::default()).await;
     world.hospital("OCIMB000022", 4).await;
     world.report("OCIMB000022", 1, free).await;
@@ -81,7 +81,7 @@ async fn wait_for_stage(client: &mut Client, name: &str, stage: v1::ReferralStag
 
 #[tokio::test]
 async fn referral_gets_an_offer_with_an_explained_decision() {
-    let (_world, mut client) = ready(2).await;
+    let (_world, mut client) = set_up(2).await;
     let name = refer(&mut client, v1::Triage::Green).await;
     let offered = wait_for_stage(&mut client, &name, v1::ReferralStage::Offered).await;
     assert_eq!(offered.offers.len(), 1, "one offer at a time");
@@ -113,7 +113,7 @@ async fn referral_gets_an_offer_with_an_explained_decision() {
 
 #[tokio::test]
 async fn emergency_gets_a_bed_at_once_and_others_wait() {
-    let (world, mut client) = ready(1).await;
+    let (world, mut client) = set_up(1).await;
     let red = refer(&mut client, v1::Triage::Red).await;
     wait_for_stage(&mut client, &red, v1::ReferralStage::Accepted).await;
     let green = refer(&mut client, v1::Triage::Green).await;

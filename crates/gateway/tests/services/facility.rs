@@ -76,7 +76,7 @@ impl Facility {
     }
 }
 
-async fn ready() -> World {
+async fn set_up() -> World {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
     world.hospital(OTHER, 4).await;
@@ -85,7 +85,7 @@ async fn ready() -> World {
 
 #[tokio::test]
 async fn stream_accepts_reports_and_delivers_commitments() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut facility = Facility::open(&world, None).await;
     let Down::Opened(opened) = facility.receive().await else {
         panic!("expected the opening message")
@@ -127,7 +127,7 @@ async fn stream_accepts_reports_and_delivers_commitments() {
 
 #[tokio::test]
 async fn disconnected_stream_resumes_at_its_revision() {
-    let world = ready().await;
+    let world = set_up().await;
     world.report(HOSPITAL, 1, 3).await;
     let mut desk = world.booking().await;
     let mut facility = Facility::open(&world, None).await;
@@ -150,7 +150,7 @@ async fn disconnected_stream_resumes_at_its_revision() {
 
 #[tokio::test]
 async fn items_about_another_facility_are_rejected() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut facility = Facility::open(&world, None).await;
     let heartbeat = v1::Heartbeat { facility: format!("facilities/{OTHER}"), incarnation: 1 };
     let heartbeat = v1::CapacityItem { sequence: 3, item: Some(Item::Heartbeat(heartbeat)) };
@@ -171,7 +171,7 @@ async fn items_about_another_facility_are_rejected() {
 
 #[tokio::test]
 async fn multi_facility_stream_gets_no_commitments() {
-    let world = ready().await;
+    let world = set_up().await;
     let items = vec![report(HOSPITAL, 1, 3), report(OTHER, 2, 3)];
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
@@ -190,7 +190,7 @@ async fn multi_facility_stream_gets_no_commitments() {
 
 #[tokio::test]
 async fn stream_for_an_unknown_facility_is_rejected() {
-    let world = ready().await;
+    let world = set_up().await;
     let message = v1::StreamCapacityRequest {
         facility: "facilities/OCIMB999990".to_owned(),
         stream_id: request_id(),
@@ -205,7 +205,7 @@ async fn stream_for_an_unknown_facility_is_rejected() {
 
 #[tokio::test]
 async fn bed_counts_need_no_sequence_numbers() {
-    let world = ready().await;
+    let world = set_up().await;
     world.report(HOSPITAL, 7, 2).await;
     let mut desk = world.booking().await;
     desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
@@ -221,7 +221,7 @@ async fn bed_counts_need_no_sequence_numbers() {
     };
     let error = count(vec![beds(3, 1)]).await.expect_err("the feature level is too low");
     assert_eq!(reason(&error), "UPGRADE_UNFINISHED");
-    world.newest_level().await;
+    world.upgrade_to_newest().await;
 
     let [nowhere, all] = ["facilities/OCIMB000099/services/ward", HOSPITAL]
         .map(|name| v1::WardCount { name: name.into(), as_before: true, ..Default::default() });

@@ -1,6 +1,6 @@
 //! Clients without gRPC: JSON over HTTP/1.1 and HTTP/2, server-sent events and browsers.
 
-use crate::tokens::{accepting, token_claims};
+use crate::tokens::{settings_trusting, token_claims};
 use crate::world::{World, reason, request_id, ward};
 use auth::BuiltInIssuer;
 use gateway::{RateLimit, Settings};
@@ -314,7 +314,7 @@ async fn any_idempotency_key_books_once_across_nodes() {
 #[tokio::test]
 async fn idempotency_keys_are_scoped_to_their_caller() {
     let issuer = BuiltInIssuer::generate("three").expect("an issuer");
-    let world = with_beds(accepting(&issuer)).await;
+    let world = with_beds(settings_trusting(&issuer)).await;
     let node = world.nodes[0].address;
     let mut names = Vec::new();
     for desk in [1, 2, 1] {

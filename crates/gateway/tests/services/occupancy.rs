@@ -11,8 +11,8 @@ use wire::v1;
 use wire::v1::occupancy_service_client::OccupancyServiceClient;
 
 const OAXACA: &str = "OCIMB000011";
-const SILENT: &str = "OCIMB000023";
-const FULL: &str = "DFIMB000035";
+const SILENT_HOSPITAL: &str = "OCIMB000023";
+const FULL_HOSPITAL: &str = "DFIMB000035";
 const GENERAL: i32 = v1::BedArea::General as i32;
 const LINEARIZABLE: Option<v1::Consistency> =
     Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
@@ -35,7 +35,7 @@ async fn get(
     response.map(tonic::Response::into_inner)
 }
 
-async fn daily(world: &World, region: &str) -> Vec<Option<u32>> {
+async fn daily_occupancy(world: &World, region: &str) -> Vec<Option<u32>> {
     let (region, consistency) = (region.to_owned(), LINEARIZABLE);
     let request =
         v1::GetOccupancyHistoryRequest { area: GENERAL, all_areas: false, region, consistency };
@@ -53,10 +53,10 @@ fn summary(regions: &[v1::RegionOccupancy]) -> Vec<(&str, Option<u32>)> {
 async fn totals_count_neither_reserved_nor_unreported_beds_as_free() {
     let world = World::new(1).await;
     let position = v1::Position { latitude: 19.43, longitude: -99.13 };
-    let full = v1::FacilityRecord { position: Some(position), ..hospital(FULL, 10) };
-    world.import(vec![hospital(OAXACA, 10), hospital(SILENT, 30), full]).await;
+    let full = v1::FacilityRecord { position: Some(position), ..hospital(FULL_HOSPITAL, 10) };
+    world.import(vec![hospital(OAXACA, 10), hospital(SILENT_HOSPITAL, 30), full]).await;
     world.report(OAXACA, 1, 5).await;
-    world.report(FULL, 1, 0).await;
+    world.report(FULL_HOSPITAL, 1, 0).await;
     get(&world, request("")).await.expect("fill the cache");
     world.booking().await.book(book(&ward(OAXACA))).await.expect("book a bed");
 
@@ -66,10 +66,13 @@ async fn totals_count_neither_reserved_nor_unreported_beds_as_free() {
     assert_eq!(summary(&country.states), [("DF", Some(100)), ("OC", Some(60))]);
     assert_eq!(summary(&country.institutions), [("IMB", Some(80))]);
     let state = get(&world, request("oc")).await.expect("read a state");
-    assert_eq!(summary(&state.hospitals), [(OAXACA, Some(60)), (SILENT, None)]);
+    assert_eq!(summary(&state.hospitals), [(OAXACA, Some(60)), (SILENT_HOSPITAL, None)]);
     let near = v1::GetOccupancyRequest { near: Some(position), ..request("") };
     let nearest = get(&world, near).await.expect("read the nearest").hospitals;
-    assert_eq!((summary(&nearest)[0], nearest[0].distance_metres), ((FULL, Some(100)), Some(0)));
+    assert_eq!(
+        (summary(&nearest)[0], nearest[0].distance_metres),
+        ((FULL_HOSPITAL, Some(100)), Some(0))
+    );
     let default = v1::GetOccupancyRequest { area: 0, ..request("") };
     let intensive = get(&world, default).await.expect("read the default area");
     assert_eq!((intensive.states.len(), intensive.areas.len()), (0, 1));
@@ -101,7 +104,7 @@ async fn corrupt_history_is_replaced_and_survives_a_restart() {
 
     // The new node has no wards, so the occupancy can come only from the saved history file.
     let world = start(directory.path()).await;
-    assert_eq!(eventually(async || daily(&world, "OC").await.pop()).await, Some(80));
+    assert_eq!(eventually(async || daily_occupancy(&world, "OC").await.pop()).await, Some(80));
 }
 
 #[tokio::test]
@@ -127,6 +130,6 @@ async fn state_near_its_limit_gets_a_mark_and_a_range() {
         reached_limit_percent: Some(70),
     };
     assert_eq!(outlook.await, expected);
-    let days = daily(&world, &format!("facilities/{OAXACA}")).await;
+    let days = daily_occupancy(&world, &format!("facilities/{OAXACA}")).await;
     assert_eq!((days[0], days.last()), (Some(46), Some(&Some(87))));
 }

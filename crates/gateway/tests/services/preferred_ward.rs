@@ -1,20 +1,20 @@
 //! Emergency referrals to a ward that the desk chose.
 
-use crate::referrals::{Client, create, get, ready};
+use crate::referrals::{Client, create, get, set_up};
 use crate::world::{World, ward};
 use tonic::Code;
 use wire::v1::{self, ReferralStage, Triage};
 
-/// The CLUES codes of the two hospitals that [`ready`] registers.
+/// The CLUES codes of the two hospitals that [`set_up`] registers.
 const HOSPITALS: [&str; 2] = ["OCIMB000010", "OCIMB000022"];
 
 fn request(clues: &str, triage: Triage) -> v1::CreateReferralRequest {
     v1::CreateReferralRequest { preferred_ward: ward(clues), triage: triage.into(), ..create() }
 }
 
-async fn newest() -> (World, Client) {
-    let (world, client) = ready().await;
-    world.newest_level().await;
+async fn set_up_newest_level() -> (World, Client) {
+    let (world, client) = set_up().await;
+    world.upgrade_to_newest().await;
     (world, client)
 }
 
@@ -30,7 +30,7 @@ async fn book(client: &mut Client, request: v1::CreateReferralRequest) -> (Strin
 #[tokio::test]
 async fn chosen_ward_is_booked_once() {
     for clues in HOSPITALS {
-        let (_world, mut client) = newest().await;
+        let (_world, mut client) = set_up_newest_level().await;
         let first = request(clues, Triage::Red);
         let booked = book(&mut client, first.clone()).await;
         assert_eq!(booked.1, ward(clues));
@@ -43,7 +43,7 @@ async fn chosen_ward_is_booked_once() {
 
 #[tokio::test]
 async fn full_ward_falls_back_to_the_nearest_free_bed() {
-    let (world, mut client) = newest().await;
+    let (world, mut client) = set_up_newest_level().await;
     world.report(HOSPITALS[1], 2, 0).await;
     let (_, booked) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
     assert_eq!(booked, ward(HOSPITALS[0]));
@@ -51,7 +51,7 @@ async fn full_ward_falls_back_to_the_nearest_free_bed() {
 
 #[tokio::test]
 async fn unknown_ward_or_no_emergency_is_rejected() {
-    let (_world, mut client) = newest().await;
+    let (_world, mut client) = set_up_newest_level().await;
     for (clues, triage, code) in [
         (HOSPITALS[1], Triage::Green, Code::InvalidArgument),
         (HOSPITALS[1], Triage::Unspecified, Code::InvalidArgument),

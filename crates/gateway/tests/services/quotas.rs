@@ -21,7 +21,7 @@ fn at_counter<T>(service: &str, message: T) -> Request<T> {
 }
 
 /// Returns the slots of `service` that a desk at the service's own facility sees.
-async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
+async fn list_slots(world: &World, service: &str) -> Vec<v1::Slot> {
     let request = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
     world
         .capacity()
@@ -53,7 +53,7 @@ async fn reserved_slots_are_hidden_from_other_callers() {
             booking.search_places(request).await.expect("a search").into_inner().candidates;
         assert_eq!((hour(ZONE, response[0].start_time), response[0].free), expected);
     }
-    let reserved = listed(&world, ROOM).await.remove(0);
+    let reserved = list_slots(&world, ROOM).await.remove(0);
     assert_eq!(reserved.quota(), v1::Quota::Desk);
     assert_eq!(
         reason(
@@ -100,14 +100,14 @@ async fn counter_sees_slots_of_the_current_session() {
     let publish =
         change_request!(PublishAgendaRequest { service: ROOM.into(), shape: Some(shape) });
     world.capacity().await.publish_agenda(publish).await.expect("the agenda has not ended");
-    let own = listed(&world, ROOM).await;
+    let own = list_slots(&world, ROOM).await;
     assert_eq!(own[2..], crate::schedules::slots(&world).await);
     world.booking().await.book(at_counter(ROOM, book(&own[0].name))).await.expect("book the slot");
 }
 
 /// Sets up a clinic and, in another time zone, a specialist whose day-long slots start in ten
 /// minutes.
-async fn remote() -> (World, v1::PublishScheduleRequest) {
+async fn set_up_remote_clinic() -> (World, v1::PublishScheduleRequest) {
     let (world, _) = clinic(ZONE, 8).await;
     let mut record = hospital("OCIMB000010", 1);
     let kind = Some(v1::service_kind::Kind::Teleconsultation(8));
@@ -137,9 +137,9 @@ async fn remote() -> (World, v1::PublishScheduleRequest) {
 
 #[tokio::test]
 async fn video_link_is_unique_and_revealed_only_on_time() {
-    let (world, _) = remote().await;
-    let (mut desk, slots) = (world.booking().await, listed(&world, REMOTE).await);
-    let room = listed(&world, ROOM).await.remove(0);
+    let (world, _) = set_up_remote_clinic().await;
+    let (mut desk, slots) = (world.booking().await, list_slots(&world, REMOTE).await);
+    let room = list_slots(&world, ROOM).await.remove(0);
     let start = |slot: &v1::Slot| slot.start_time.map(|time| time.seconds);
     let then =
         slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has a slot");
@@ -177,7 +177,7 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
 #[tokio::test]
 async fn invalid_contact_or_overbooking_is_rejected_by_field() {
     type Edit = fn(&mut v1::PublishScheduleRequest);
-    let (world, hours) = remote().await;
+    let (world, hours) = set_up_remote_clinic().await;
     let invalid: [(&str, Edit); 5] = [
         ("video_link", |schedule| schedule.video_link = Some("http://video.example/{room}".into())),
         ("video_link", |schedule| schedule.video_link = Some("https://video.example/all".into())),

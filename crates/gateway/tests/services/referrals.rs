@@ -26,7 +26,7 @@ const ANA: [u8; 16] = [7; 16];
 pub(crate) type Client = ReferralServiceClient<Channel>;
 
 /// Sets up a referring hospital and a receiving one, each with three free beds.
-pub(crate) async fn ready() -> (World, Client) {
+pub(crate) async fn set_up() -> (World, Client) {
     let world = World::new(1).await;
     for clues in [ORIGIN, HOSPITAL] {
         world.hospital(clues, 4).await;
@@ -40,7 +40,7 @@ fn facility(clues: &str) -> String {
     format!("facilities/{clues}")
 }
 
-fn later(seconds: i64) -> Option<Timestamp> {
+fn from_now(seconds: i64) -> Option<Timestamp> {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     let now = i64::try_from(now.expect("the clock is after 1970").as_secs())
         .expect("the time fits in i64");
@@ -95,7 +95,7 @@ fn advance(name: &str, stage: v1::ReferralStage) -> v1::AdvanceReferralRequest {
     v1::AdvanceReferralRequest {
         name: name.into(),
         stage: stage.into(),
-        expected_time: if admitted { None } else { later(3_600) },
+        expected_time: if admitted { None } else { from_now(3_600) },
         author: Some(if admitted { FACILITY } else { DESK }),
         request_id: request_id(),
         ..Default::default()
@@ -184,7 +184,7 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
 async fn agenda(world: &World) -> String {
     let service = format!("{}/services/room", facility(ORIGIN));
     let shape = v1::AgendaShape {
-        start_time: later(86_400),
+        start_time: from_now(86_400),
         step_seconds: 1_200,
         length_seconds: 1_200,
         columns: 6,
@@ -206,7 +206,7 @@ async fn agenda(world: &World) -> String {
 
 /// Creates a referral in the `Searching` stage. It is triaged in a second request, because a
 /// referral created with a triage level is offered a place immediately.
-async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
+async fn create_searching(client: &mut Client) -> v1::ReferralChangeResponse {
     let created = client.create_referral(create()).await.expect("create the referral").into_inner();
     let triaged = client.triage_referral(triage(&created.name)).await.expect("triage the referral");
     let triaged = triaged.into_inner();
@@ -217,7 +217,7 @@ async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
 #[tokio::test]
 async fn referral_created_with_triage_gets_a_place_at_once() {
     use v1::{ReferralStage as Stage, Triage};
-    let (world, mut client) = ready().await;
+    let (world, mut client) = set_up().await;
     let request = |triage: Triage| v1::CreateReferralRequest {
         triage: triage.into(),
         person: Vec::new().into(),
@@ -247,7 +247,7 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
 #[tokio::test]
 async fn referral_is_tracked_through_the_counter_referral() {
     use v1::{ReferralOwner as Owner, ReferralStage as Stage};
-    let (world, mut client) = ready().await;
+    let (world, mut client) = set_up().await;
     let created = client.create_referral(create()).await.expect("create the referral").into_inner();
     let name = created.name.clone();
     assert_eq!((created.stage(), created.round), (Stage::Requested, 0));
@@ -427,8 +427,8 @@ async fn check_journal(world: &World, id: u64) {
 
 #[tokio::test]
 async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
-    let (world, mut client) = ready().await;
-    let created = searching(&mut client).await;
+    let (world, mut client) = set_up().await;
+    let created = create_searching(&mut client).await;
     offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
     let second = client.create_referral(second).await.expect("create a referral without a patient");
@@ -478,8 +478,8 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
 
 #[tokio::test]
 async fn merged_facility_keeps_its_outgoing_referrals() {
-    let (world, mut client) = ready().await;
-    let created = searching(&mut client).await;
+    let (world, mut client) = set_up().await;
+    let created = create_searching(&mut client).await;
     let merged = v1::MergeFacilityRequest {
         name: facility(ORIGIN),
         into: facility(HOSPITAL),
@@ -497,7 +497,7 @@ async fn merged_facility_keeps_its_outgoing_referrals() {
 /// the patient.
 #[tokio::test]
 async fn referrals_are_filtered_by_state() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let sent = client.create_referral(create()).await.expect("create the referral").into_inner().id;
     let alone = v1::CreateReferralRequest { origin: String::new(), ..create() };
     let alone =
@@ -509,7 +509,7 @@ async fn referrals_are_filtered_by_state() {
 
 #[tokio::test]
 async fn automatic_intake_accepts_offers_without_an_answer() {
-    let (world, mut client) = ready().await;
+    let (world, mut client) = set_up().await;
     let automatic = v1::Intake { sex: v1::Sex::Female.into(), reserved_beds: 1, automatic: true };
     let set = v1::SetIntakeRequest {
         name: ward(HOSPITAL),
@@ -530,7 +530,7 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
     let services = fetched.facility.expect("the response has the facility").services;
     assert!(services.iter().any(|service| service.intake == Some(automatic)), "{services:?}");
 
-    let created = searching(&mut client).await;
+    let created = create_searching(&mut client).await;
     offer(&world, created.id, created.round, OfferMode::Held, HOSPITAL).await;
     let fetched = get(&mut client, &created.name).await;
     assert_eq!(fetched.stage(), v1::ReferralStage::Accepted);
@@ -539,7 +539,7 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
 
 #[tokio::test]
 async fn position_defaults_to_origin_and_homes_are_rounded() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let request = |origin: &str, near| v1::CreateReferralRequest {
         origin: origin.into(),
         need: Some(v1::Need { near, ..need() }),
@@ -575,7 +575,7 @@ pub(crate) fn field<T>(result: Result<T, Status>) -> String {
 
 #[tokio::test]
 async fn invalid_new_referral_is_rejected_by_field() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let mut check = async |change: fn(&mut v1::CreateReferralRequest), expected: &str| {
         let mut request = create();
         change(&mut request);
@@ -609,7 +609,7 @@ async fn invalid_new_referral_is_rejected_by_field() {
 
 #[tokio::test]
 async fn invalid_referral_change_is_rejected_by_field() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let nothing = v1::TriageReferralRequest { triage: 0, ..triage("referrals/1") };
     assert_eq!(field(client.triage_referral(nothing).await), "triage");
     assert_eq!(field(client.triage_referral(triage("bookings/1")).await), "name");
@@ -653,7 +653,7 @@ async fn invalid_referral_change_is_rejected_by_field() {
 
 #[tokio::test]
 async fn missing_resource_is_distinct_from_invalid_input() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let request = v1::GetReferralRequest { name: "referrals/99".into(), consistency: None };
     let missing = client.get_referral(request).await.expect_err("the referral does not exist");
     assert_eq!((missing.code(), reason(&missing).as_str()), (Code::NotFound, "UNKNOWN_REFERRAL"));
@@ -668,7 +668,7 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     let nowhere = v1::CreateReferralRequest { origin: facility("OCIMB999990"), ..create() };
     let missing = client.create_referral(nowhere).await.expect_err("the facility does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_FACILITY");
-    let created = searching(&mut client).await;
+    let created = create_searching(&mut client).await;
     let yes = answer(&created.name, 3, v1::OfferRefusal::Unspecified);
     let missing = client.answer_offer(yes).await.expect_err("the offer does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_OFFER");
@@ -683,8 +683,8 @@ async fn missing_resource_is_distinct_from_invalid_input() {
 /// even if the bed had already been taken by then.
 #[tokio::test]
 async fn accepted_offer_is_no_longer_listed() {
-    let (world, mut client) = ready().await;
-    world.newest_level().await;
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
     world.report(HOSPITAL, 2, 1).await;
     let yellow = v1::CreateReferralRequest { triage: v1::Triage::Yellow.into(), ..create() };
     let created = client.create_referral(yellow).await.expect("create the referral").into_inner();
@@ -706,8 +706,8 @@ async fn accepted_offer_is_no_longer_listed() {
 
 #[tokio::test]
 async fn emergency_referral_reports_a_conflicting_booking() {
-    let (world, mut client) = ready().await;
-    world.newest_level().await;
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
     let direct = v1::BookRequest { person: ANA.to_vec().into(), ..book(&ward(HOSPITAL)) };
     let booked = world.booking().await.book(direct).await.expect("book a bed").into_inner();
     let red = v1::CreateReferralRequest { triage: v1::Triage::Red.into(), ..create() };

@@ -127,7 +127,7 @@ async fn pruned_node() -> (World, u64) {
         signer: Signer::new(&[4; 32]),
     };
     let settings = Settings { attestation: Some(attestation), ..Settings::default() };
-    (World::of(serve(replica, settings).await), first_retained)
+    (World::from_node(serve(replica, settings).await), first_retained)
 }
 
 #[tokio::test]

@@ -112,7 +112,7 @@ async fn cluster_reports_status_and_verifies_its_data() {
 #[tokio::test]
 async fn snapshot_backup_is_complete() {
     use v1::copy_snapshot_response::Part;
-    let world = World::with_settings(1, crate::auditing::signing()).await;
+    let world = World::with_settings(1, crate::auditing::signing_settings()).await;
     let mut cluster = world.cluster().await;
     let to = |jurisdiction: &str| v1::CopySnapshotRequest { jurisdiction: jurisdiction.to_owned() };
     for (jurisdiction, code) in [("US", Code::FailedPrecondition), ("", Code::InvalidArgument)] {

@@ -32,7 +32,7 @@ pub const fn token_claims(principal: u64, role: Role) -> TokenClaims {
 
 /// Returns settings that accept tokens signed by `issuer`, and that trust loopback callers who
 /// present no token.
-pub fn accepting(issuer: &BuiltInIssuer) -> Settings {
+pub fn settings_trusting(issuer: &BuiltInIssuer) -> Settings {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
     std::fs::write(&keys, issuer.public_keys()).expect("a writable directory");

@@ -1,6 +1,6 @@
 //! Triage findings and the level suggested for them.
 
-use crate::referrals::{Client, create, field, get, ready, triage};
+use crate::referrals::{Client, create, field, get, set_up, triage};
 use crate::world::request_id;
 use v1::Triage::{Blue, Green, Orange, Red, Yellow};
 use wire::v1;
@@ -15,7 +15,7 @@ fn sample_findings() -> v1::Findings {
     }
 }
 
-fn sign(sign: v1::Sign) -> v1::Findings {
+fn findings_with(sign: v1::Sign) -> v1::Findings {
     v1::Findings { signs: vec![sign.into()], ..Default::default() }
 }
 
@@ -28,7 +28,7 @@ async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Sugg
 
 #[tokio::test]
 async fn suggestion_has_reasons_and_writes_nothing() {
-    let (world, mut client) = ready().await;
+    let (world, mut client) = set_up().await;
     let before = world.nodes[0].replica.view().revision();
     let suggestion =
         suggest(&mut client, sample_findings()).await.expect("the findings match a rule");
@@ -45,7 +45,7 @@ async fn suggestion_has_reasons_and_writes_nothing() {
 
 #[tokio::test]
 async fn suggestion_raises_urgency_until_new_findings_replace_it() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let request = v1::CreateReferralRequest {
         triage: Green.into(),
         findings: Some(sample_findings()),
@@ -82,14 +82,14 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
     let silent = v1::Findings { pain: Some(1), ..Default::default() };
     check(again(Green, Some(silent)), [Green, Orange, Orange]).await;
     // New findings replace the previous ones, whether more or less urgent.
-    check(again(Green, Some(sign(v1::Sign::Fracture))), [Green, Yellow, Yellow]).await;
+    check(again(Green, Some(findings_with(v1::Sign::Fracture))), [Green, Yellow, Yellow]).await;
     let unspecified = v1::Triage::Unspecified;
-    check(again(unspecified, Some(sign(v1::Sign::Shock))), [Green, Red, Red]).await;
+    check(again(unspecified, Some(findings_with(v1::Sign::Shock))), [Green, Red, Red]).await;
 }
 
 #[tokio::test]
 async fn suggestion_alone_does_not_start_the_search() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let request = v1::CreateReferralRequest { findings: Some(sample_findings()), ..create() };
     let created = client.create_referral(request).await.expect("create the referral").into_inner();
     assert_eq!(created.stage(), v1::ReferralStage::Requested);
@@ -105,7 +105,7 @@ async fn suggestion_alone_does_not_start_the_search() {
 
 #[tokio::test]
 async fn invalid_findings_are_rejected_by_field() {
-    let (_world, mut client) = ready().await;
+    let (_world, mut client) = set_up().await;
     let invalid = v1::Findings { oxygen_saturation: Some(101), ..sample_findings() };
     let request = v1::SuggestTriageRequest { findings: Some(invalid.clone()) };
     assert_eq!(field(client.suggest_triage(request).await), "findings.oxygen_saturation");

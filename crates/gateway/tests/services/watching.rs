@@ -8,7 +8,7 @@ use wire::v1::watch_response::Message as Anything;
 const HOSPITAL: &str = "OCIMB000010";
 const OTHER: &str = "OCIMB000022";
 
-async fn ready() -> World {
+async fn set_up() -> World {
     let world = World::new(1).await;
     for clues in [HOSPITAL, OTHER] {
         world.hospital(clues, 4).await;
@@ -32,7 +32,7 @@ fn kinds(events: &v1::Events) -> Vec<String> {
 
 #[tokio::test]
 async fn capacity_watch_starts_with_the_current_state() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut capacity = world.capacity().await;
     let request =
         v1::WatchCapacityRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
@@ -63,7 +63,7 @@ async fn capacity_watch_starts_with_the_current_state() {
 
 #[tokio::test]
 async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut cluster = world.cluster().await;
     let mut desk = world.booking().await;
     let first = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();

@@ -54,7 +54,7 @@ impl Issuer {
     /// issuer signs.
     #[must_use]
     pub fn key_id(&self) -> KeyId {
-        KeyId::of(&self.key.verifying_key())
+        KeyId::from_key(&self.key.verifying_key())
     }
 
     /// Signs a credential.

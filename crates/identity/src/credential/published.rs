@@ -48,7 +48,7 @@ impl PublishedKey {
     ///
     /// # Errors
     /// If the three dates are not in that order.
-    pub fn of(
+    pub fn from_issuer(
         issuer: &Issuer,
         from: Day,
         until: Day,
@@ -60,7 +60,7 @@ impl PublishedKey {
     /// Returns the key id.
     #[must_use]
     pub fn id(&self) -> KeyId {
-        KeyId::of(&self.key)
+        KeyId::from_key(&self.key)
     }
 
     /// Returns the first issue date for which the key may sign.
@@ -92,7 +92,7 @@ impl PublishedKey {
         honoured_until: Day,
     ) -> Result<Self, PublishedKeysError> {
         if signs_from > signs_until || signs_until > honoured_until {
-            return Err(PublishedKeysError::DatesOutOfOrder { id: KeyId::of(&key) });
+            return Err(PublishedKeysError::DatesOutOfOrder { id: KeyId::from_key(&key) });
         }
         Ok(Self { key, signs_from, signs_until, honoured_until })
     }

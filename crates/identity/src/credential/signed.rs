@@ -40,7 +40,7 @@ impl ContentKind {
 impl SignedMessage {
     /// Signs a payload and returns the encoded message.
     pub(crate) fn sign(content: ContentKind, key: &SigningKey, payload: Vec<u8>) -> Vec<u8> {
-        let key_id = KeyId::of(&key.verifying_key());
+        let key_id = KeyId::from_key(&key.verifying_key());
         let message = CoseSign1Builder::new()
             .protected(header(content, key_id))
             .payload(payload)

@@ -8,7 +8,7 @@ use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 
 /// A published key file with two keys.
-const PUBLISHED: &str = r#"# 34750f98
+const PUBLISHED_KEYS_TOML: &str = r#"# 34750f98
 [[key]]
 public = "8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c"
 from = "2026-01-01"
@@ -42,22 +42,22 @@ fn credential() -> Credential {
     }
 }
 
-fn published(issuer: &Issuer) -> PublishedKey {
-    PublishedKey::of(issuer, day("2026-01-01"), day("2027-12-31"), day("2034-12-31"))
+fn published_key(issuer: &Issuer) -> PublishedKey {
+    PublishedKey::from_issuer(issuer, day("2026-01-01"), day("2027-12-31"), day("2034-12-31"))
         .expect("the dates are in order")
 }
 
 fn verifier() -> Verifier {
-    let keys = vec![published(&issuer(1)), published(&issuer(2))];
+    let keys = vec![published_key(&issuer(1)), published_key(&issuer(2))];
     Verifier::new(PublishedKeys::new(keys).expect("the keys differ"))
 }
 
-fn on(text: &str) -> PresentationTime {
+fn presented_on(text: &str) -> PresentationTime {
     let day = day(text);
     PresentationTime { day, at_seconds: u64::try_from(day.0).expect("after 1970") * 86_400 }
 }
 
-fn signed() -> SignedCredential {
+fn signed_credential() -> SignedCredential {
     issuer(1).issue(credential()).expect("the dates are in order")
 }
 
@@ -70,14 +70,15 @@ fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
     let signed =
         issuer(1).issue_until(card, ExpiryTimeZone::Mexico).expect("the dates are in order");
-    let verify_on = |day| verifier().verify(&signed, on(day)).map(|verified| verified.credential);
+    let verify_on =
+        |day| verifier().verify(&signed, presented_on(day)).map(|verified| verified.credential);
     assert_eq!(verify_on("2027-01-15"), Ok(card));
     assert_eq!(verify_on("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
 }
 
 #[test]
 fn credential_encoding_is_stable() {
-    let signed = signed();
+    let signed = signed_credential();
     assert_eq!(
         to_hex(signed.as_bytes()),
         concat!(
@@ -114,7 +115,7 @@ fn largest_credential_fits_the_size_limit() {
 fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
     fn check(when: &str, expected: Result<(), VerifyError>) {
-        let result = verifier().verify(&signed(), on(when));
+        let result = verifier().verify(&signed_credential(), presented_on(when));
         let expected = expected.map(|()| VerifiedCredential {
             credential: credential(),
             key: issuer(1).key_id(),
@@ -130,14 +131,14 @@ fn credential_is_valid_from_first_through_last_day() {
 
     let short = Credential { expires: day("2026-04-14"), ..credential() };
     let short = issuer(1).issue(short).expect("the dates are in order");
-    assert!(verifier().verify(&short, on("2026-04-14")).is_ok());
-    let expired = verifier().verify(&short, on("2026-04-15"));
+    assert!(verifier().verify(&short, presented_on("2026-04-14")).is_ok());
+    let expired = verifier().verify(&short, presented_on("2026-04-15"));
     assert_eq!(expired, Err(VerifyError::Expired { on: day("2026-04-14") }));
 }
 
 #[test]
 fn each_verification_failure_has_its_own_error() {
-    let on = on("2026-05-01");
+    let on = presented_on("2026-05-01");
     let id = issuer(1).key_id();
     let verify = |signed: &SignedCredential| verifier().verify(signed, on).map(drop);
 
@@ -147,7 +148,7 @@ fn each_verification_failure_has_its_own_error() {
 
     // Replace the credential's signature (its last 64 bytes) with one made by a different published
     // key.
-    let mut spliced = signed().as_bytes().to_vec();
+    let mut spliced = signed_credential().as_bytes().to_vec();
     let other = issuer(2).issue(credential()).expect("the dates are in order");
     let from = spliced.len() - 64;
     spliced[from..].copy_from_slice(&other.as_bytes()[from..]);
@@ -177,15 +178,15 @@ fn revocation_list_and_credential_are_not_interchangeable() {
         RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("the times are in order");
     let list = SignedCredential::from(list.sign(&issuer(1)));
     let bytes = list.as_bytes().len();
-    let result = verifier().verify(&list, on("2026-05-01"));
+    let result = verifier().verify(&list, presented_on("2026-05-01"));
     assert_eq!(result, Err(VerifyError::Malformed { bytes }));
-    assert!(verifier().set_revocation_list(signed().as_bytes()).is_err());
+    assert!(verifier().set_revocation_list(signed_credential().as_bytes()).is_err());
 }
 
 #[test]
 fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let mut verifier = verifier();
-    let at_seconds = on("2026-05-01").at_seconds;
+    let at_seconds = presented_on("2026-05-01").at_seconds;
     let revoked = [(credential().person, 1)];
     let list = RevocationList::new(at_seconds, at_seconds + 86_400, revoked)
         .expect("the times are in order");
@@ -193,7 +194,7 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
         .set_revocation_list(&list.sign(&issuer(2)))
         .expect("the list is signed by a published key");
 
-    let result = verifier.verify(&signed(), on("2026-05-02"));
+    let result = verifier.verify(&signed_credential(), presented_on("2026-05-02"));
     let revoked = VerifyError::Revoked { as_of_seconds: at_seconds };
     assert!(revoked.to_string().contains("the list of 2026-05-01 "), "{revoked}");
     assert_eq!(result, Err(revoked));
@@ -205,9 +206,9 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
         let expected = RevocationStatus::List { age_seconds, overdue };
         assert_eq!(result.map(|verified| verified.revocations), Ok(expected));
     }
-    check(verifier.verify(&next, on("2026-05-01")), 0, false);
-    check(verifier.verify(&next, on("2026-05-02")), 86_400, true);
-    check(verifier.verify(&next, on("2026-04-30")), 0, false);
+    check(verifier.verify(&next, presented_on("2026-05-01")), 0, false);
+    check(verifier.verify(&next, presented_on("2026-05-02")), 86_400, true);
+    check(verifier.verify(&next, presented_on("2026-04-30")), 0, false);
 }
 
 #[test]
@@ -245,7 +246,7 @@ fn signing_key_round_trips_and_is_redacted() {
 fn published_keys_are_parsed_and_validated() {
     let keys = verifier().keys().clone();
     let text = keys.to_text();
-    assert_eq!(text, PUBLISHED);
+    assert_eq!(text, PUBLISHED_KEYS_TOML);
     assert_eq!(PublishedKeys::parse(&text), Ok(keys));
     assert_eq!(PublishedKeys::parse("").map(|keys| keys.iter().count()), Ok(0));
 
@@ -279,14 +280,14 @@ fn published_keys_are_parsed_and_validated() {
 
 #[track_caller]
 fn check_flipped(bit: usize) {
-    let mut bytes = signed().as_bytes().to_vec();
+    let mut bytes = signed_credential().as_bytes().to_vec();
     bytes[bit / 8] ^= 1 << (bit % 8);
-    assert!(verifier().verify(&bytes.into(), on("2026-05-01")).is_err(), "bit {bit}");
+    assert!(verifier().verify(&bytes.into(), presented_on("2026-05-01")).is_err(), "bit {bit}");
 }
 
 #[test]
 fn flipped_bit_in_each_byte_is_rejected() {
-    for byte in 0..signed().as_bytes().len() {
+    for byte in 0..signed_credential().as_bytes().len() {
         check_flipped(byte * 8 + byte % 8);
     }
 }
@@ -305,7 +306,7 @@ fn malicious_cbor_is_rejected() {
     ];
     let malicious = nested.iter().map(|bytes| &bytes[..]).chain(huge_lengths);
     for bytes in malicious {
-        let result = verifier().verify(&bytes.to_vec().into(), on("2026-05-01"));
+        let result = verifier().verify(&bytes.to_vec().into(), presented_on("2026-05-01"));
         assert_eq!(result, Err(VerifyError::Malformed { bytes: bytes.len() }), "{bytes:?}");
         let deep = bytes.repeat(5_000);
         assert!(verifier().set_revocation_list(&deep).is_err());
@@ -315,8 +316,8 @@ fn malicious_cbor_is_rejected() {
 
 #[test]
 fn non_canonical_encodings_are_rejected() {
-    let (verifier, on) = (verifier(), on("2026-05-01"));
-    let bytes = signed().as_bytes().to_vec();
+    let (verifier, on) = (verifier(), presented_on("2026-05-01"));
+    let bytes = signed_credential().as_bytes().to_vec();
     // Try three non-canonical variants of a valid credential: without the CBOR tag, with trailing
     // data, and with an entry in the unprotected header.
     let untagged = bytes[1..].to_vec();
@@ -340,12 +341,12 @@ proptest! {
         let verifier = verifier();
         for text in [text, base] {
             if let Ok(signed) = SignedCredential::from_text(&text) {
-                prop_assert!(verifier.verify(&signed, on("2026-05-01")).is_err());
+                prop_assert!(verifier.verify(&signed, presented_on("2026-05-01")).is_err());
             }
             let _ = PublishedKeys::parse(&text);
             let _ = Issuer::parse(&text);
         }
-        prop_assert!(verifier.verify(&bytes.into(), on("2026-05-01")).is_err());
+        prop_assert!(verifier.verify(&bytes.into(), presented_on("2026-05-01")).is_err());
     }
 
     #[test]

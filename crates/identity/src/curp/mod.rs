@@ -125,7 +125,7 @@ fn parse_birth_date(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
         is_number.then(|| (tens - b'0') * 10 + (ones - b'0'))
     };
     let century = if code[16].is_ascii_digit() { 1900 } else { 2000 };
-    Day::of(century + i32::from(number(4)?), number(6)?, number(8)?)
+    Day::from_ymd(century + i32::from(number(4)?), number(6)?, number(8)?)
 }
 
 /// Computes the check digit of the first 17 characters. Digits have their own value, A to N are 10

@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 const VERSION: u64 = 1;
 
 /// The size of a wrapped content key with its tag, in bytes.
-const WRAPPED_BYTES: usize = 48;
+const WRAPPED_KEY_BYTES: usize = 48;
 
 /// The booking, facility and person that an envelope is bound to. The envelope cannot be opened
 /// with any other destination.
@@ -48,7 +48,7 @@ pub struct Envelope {
 struct WrappedKey {
     facility_key: Fingerprint,
     encapsulated: [u8; 32],
-    wrapped: [u8; WRAPPED_BYTES],
+    wrapped: [u8; WRAPPED_KEY_BYTES],
 }
 
 /// Encrypts `plaintext` (at most 16 KiB) for the facility that owns the key `to`. `fresh` supplies
@@ -134,7 +134,7 @@ impl Envelope {
     /// content.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        let mut parts = self.key.decode_array();
+        let mut parts = self.key.to_cbor_values();
         parts.push(Value::Bytes(self.content.clone()));
         encode_array(parts)
     }
@@ -147,7 +147,7 @@ impl Envelope {
         let malformed = OpenError::Malformed { bytes: bytes.len() };
         let [version, facility_key, encapsulated, wrapped, content] =
             decode_array(bytes).ok_or(malformed.clone())?;
-        let key = WrappedKey::of(&version, &facility_key, &encapsulated, &wrapped);
+        let key = WrappedKey::from_cbor_values(&version, &facility_key, &encapsulated, &wrapped);
         let envelope = Self {
             key: key.ok_or(malformed.clone())?,
             content: content.into_bytes().map_err(|_| malformed.clone())?,
@@ -158,7 +158,7 @@ impl Envelope {
 }
 
 impl WrappedKey {
-    fn decode_array(&self) -> Vec<Value> {
+    fn to_cbor_values(&self) -> Vec<Value> {
         vec![
             Value::from(VERSION),
             Value::Bytes(self.facility_key.0.to_vec()),
@@ -167,7 +167,7 @@ impl WrappedKey {
         ]
     }
 
-    fn of(
+    fn from_cbor_values(
         version: &Value,
         facility_key: &Value,
         encapsulated: &Value,

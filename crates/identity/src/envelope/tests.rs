@@ -8,7 +8,7 @@ use std::num::NonZeroU128;
 use std::sync::LazyLock;
 
 /// A facility's public key file.
-const PUBLISHED: &str = r#"facility = "OCIMB001234"
+const PUBLIC_KEY_TOML: &str = r#"facility = "OCIMB001234"
 public = "49e4874e25fe389ed3c9fa2fd09d077907ecc5809c8619e2127128b6a72c7c7a"
 fingerprint = "7e24-3af0-80b7-c576"
 "#;
@@ -30,17 +30,17 @@ fn key(seed: u8) -> FacilityKey {
     FacilityKey::generate(destination().facility, &RandomBytes::new(seed))
 }
 
-fn fresh() -> RandomBytes<64> {
+fn random_bytes() -> RandomBytes<64> {
     RandomBytes::new(std::array::from_fn(|at| at as u8))
 }
 
-fn sealed() -> Envelope {
-    seal(b"a name", &key(1).public(), &destination(), fresh()).expect("a valid key")
+fn sealed_envelope() -> Envelope {
+    seal(b"a name", &key(1).public(), &destination(), random_bytes()).expect("a valid key")
 }
 
 #[test]
 fn envelope_encoding_is_stable() {
-    let sealed = sealed();
+    let sealed = sealed_envelope();
     assert_eq!(
         to_hex(&sealed.to_bytes()),
         concat!(
@@ -63,7 +63,7 @@ fn envelope_encoding_is_stable() {
 fn envelope_does_not_open_for_another_destination_or_key() {
     #[track_caller]
     fn check(destination: &Destination, key: &FacilityKey, expected: OpenError) {
-        assert_eq!(open(&sealed(), key, destination).map(drop), Err(expected));
+        assert_eq!(open(&sealed_envelope(), key, destination).map(drop), Err(expected));
     }
     let correct = destination();
     let commitment = CommitmentId(43);
@@ -80,7 +80,7 @@ fn envelope_does_not_open_for_another_destination_or_key() {
 #[test]
 fn sealing_rejects_oversized_input_and_a_foreign_key() {
     let seal = |bytes: usize, destination: &Destination| {
-        seal(&vec![7; bytes], &key(1).public(), destination, fresh())
+        seal(&vec![7; bytes], &key(1).public(), destination, random_bytes())
     };
     let largest =
         seal(ENVELOPE_PLAINTEXT_BYTES_MAX, &destination()).expect("the maximum size is allowed");
@@ -101,15 +101,15 @@ fn content_is_unreadable_without_its_wrapped_key() {
     // for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), RandomBytes::new(other));
-    let mixed = Envelope { key: other.expect("a valid key").key, ..sealed() };
+    let mixed = Envelope { key: other.expect("a valid key").key, ..sealed_envelope() };
     assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::DecryptionFailed));
 }
 
 #[test]
 fn plaintext_and_secrets_are_not_exposed() {
-    let bytes = sealed().to_bytes();
+    let bytes = sealed_envelope().to_bytes();
     assert!(!bytes.windows(6).any(|window| window == b"a name"));
-    let output = format!("{:?} {:?} {:?}", sealed(), key(1), fresh());
+    let output = format!("{:?} {:?} {:?}", sealed_envelope(), key(1), random_bytes());
     assert!(!output.contains(&to_hex(key(1).as_bytes())[..8]), "{output}");
 }
 
@@ -119,7 +119,7 @@ fn facility_keys_are_parsed_and_validated() {
     let reloaded = FacilityKey::parse(&key.to_text()).expect("parse the key file");
     assert_eq!(reloaded.public(), key.public());
     let public = key.public().to_text();
-    assert_eq!(public, PUBLISHED);
+    assert_eq!(public, PUBLIC_KEY_TOML);
     assert_eq!(FacilityPublicKey::parse(&public), Ok(key.public()));
 
     #[track_caller]
@@ -142,7 +142,8 @@ fn facility_keys_are_parsed_and_validated() {
 }
 
 /// An envelope and its key, created once because that takes milliseconds in unoptimised builds.
-static SEALED: LazyLock<(Vec<u8>, FacilityKey)> = LazyLock::new(|| (sealed().to_bytes(), key(1)));
+static SEALED: LazyLock<(Vec<u8>, FacilityKey)> =
+    LazyLock::new(|| (sealed_envelope().to_bytes(), key(1)));
 
 #[track_caller]
 fn check_flipped(bit: usize) {

@@ -126,7 +126,7 @@ impl Keys {
 
     /// Returns the identifier's token under the current key, which is the one to store.
     #[must_use]
-    pub fn current(&self, identifier: &Identifier) -> Token {
+    pub fn current_token(&self, identifier: &Identifier) -> Token {
         derive_token(self.current, self.current_key(), identifier)
     }
 

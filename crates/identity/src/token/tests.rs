@@ -9,8 +9,8 @@ use ledger::model::Clues;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
-const ONE: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
-const TWO: &str = "ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=";
+const SECRET_ONE: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
+const SECRET_TWO: &str = "ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=";
 
 fn file(current: u8, keys: &[(u8, &str)]) -> String {
     let mut text = format!("current = {current}\n");
@@ -44,23 +44,36 @@ fn parse_validates_key_files() {
         let versions = result.map(|keys| keys.versions());
         assert_eq!(versions.as_deref(), expected.as_ref().map(|v| *v), "{text}");
     }
-    check(&file(2, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
-    check(&file(1, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
-    check(&file(1, &[(1, &ONE.to_uppercase())]), Ok(&[1]));
-    check(&file(3, &[(1, ONE), (2, TWO)]), Err(KeysError::NoCurrentKey { version: 3 }));
-    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::DuplicateVersion { version: 1 }));
-    check(&file(1, &[(1, ONE), (2, ONE)]), Err(KeysError::DuplicateSecret { one: 1, other: 2 }));
-    check(&file(0, &[(0, ONE)]), Err(KeysError::ZeroVersion));
-    check(&file(1, &[(1, &ONE[2..])]), Err(KeysError::InvalidSecret { version: 1 }));
+    check(&file(2, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
+    check(&file(1, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
+    check(&file(1, &[(1, &SECRET_ONE.to_uppercase())]), Ok(&[1]));
+    check(
+        &file(3, &[(1, SECRET_ONE), (2, SECRET_TWO)]),
+        Err(KeysError::NoCurrentKey { version: 3 }),
+    );
+    check(
+        &file(1, &[(1, SECRET_ONE), (1, SECRET_TWO)]),
+        Err(KeysError::DuplicateVersion { version: 1 }),
+    );
+    check(
+        &file(1, &[(1, SECRET_ONE), (2, SECRET_ONE)]),
+        Err(KeysError::DuplicateSecret { one: 1, other: 2 }),
+    );
+    check(&file(0, &[(0, SECRET_ONE)]), Err(KeysError::ZeroVersion));
+    check(&file(1, &[(1, &SECRET_ONE[2..])]), Err(KeysError::InvalidSecret { version: 1 }));
     check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::InvalidSecret { version: 1 }));
-    check(&file(1, &[(1, &TWO[4..])]), Err(KeysError::InvalidSecret { version: 1 }));
+    check(&file(1, &[(1, &SECRET_TWO[4..])]), Err(KeysError::InvalidSecret { version: 1 }));
     check(&file(1, &[(1, &"-".repeat(64))]), Err(KeysError::InvalidSecret { version: 1 }));
     check("current = 1\nkey = []\n", Err(KeysError::InvalidKeyCount { count: 0 }));
     check("current = 1\n[[key]]\nversion = 300\n", Err(KeysError::Malformed { line: 3 }));
     check("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
-    check(&file(1, &[(1, ONE)]).replace("secret", "sekret"), Err(KeysError::Malformed { line: 4 }));
+    check(
+        &file(1, &[(1, SECRET_ONE)]).replace("secret", "sekret"),
+        Err(KeysError::Malformed { line: 4 }),
+    );
     check(&"#".repeat(70_000), Err(KeysError::TooLarge { bytes: 70_000 }));
-    let many: Vec<String> = (1..10).map(|n| format!("{n:02x}").repeat(16) + &ONE[..32]).collect();
+    let many: Vec<String> =
+        (1..10).map(|n| format!("{n:02x}").repeat(16) + &SECRET_ONE[..32]).collect();
     let many: Vec<(u8, &str)> =
         many.iter().map(String::as_str).zip(1..).map(|(s, v)| (v, s)).collect();
     check(&file(1, &many), Err(KeysError::InvalidKeyCount { count: 9 }));
@@ -69,23 +82,23 @@ fn parse_validates_key_files() {
 #[test]
 fn errors_do_not_leak_secrets() {
     let invalid_files = [
-        file(1, &[(1, ONE)]).replace("secret = ", "secret "),
-        file(1, &[(1, ONE), (2, ONE)]),
-        file(1, &[(1, &format!("{ONE}00"))]),
-        file(1, &[(1, ONE)]).replace("version = 1", &format!("version = \"{ONE}\"")),
+        file(1, &[(1, SECRET_ONE)]).replace("secret = ", "secret "),
+        file(1, &[(1, SECRET_ONE), (2, SECRET_ONE)]),
+        file(1, &[(1, &format!("{SECRET_ONE}00"))]),
+        file(1, &[(1, SECRET_ONE)]).replace("version = 1", &format!("version = \"{SECRET_ONE}\"")),
     ];
     for text in invalid_files {
         let refusal = Keys::parse(&text).expect_err("the file is invalid");
         let shown = format!("{refusal} {refusal:?}");
-        assert!(!shown.contains(&ONE[..8]), "{shown}");
+        assert!(!shown.contains(&SECRET_ONE[..8]), "{shown}");
     }
-    let keys = Keys::parse(&file(1, &[(1, ONE)])).expect("valid key file");
+    let keys = Keys::parse(&file(1, &[(1, SECRET_ONE)])).expect("valid key file");
     assert_eq!(format!("{keys:?}"), "Keys(current 1, of [1], …)");
 }
 
 #[test]
 fn tokens_match_reference_vectors() {
-    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("valid key file");
+    let keys = Keys::parse(&file(1, &[(1, SECRET_ONE), (2, SECRET_TWO)])).expect("valid key file");
     let expected = [
         ("7b5c15bcf4d3462e14360a69e518fe37", "58d921fb03a35a16835326e53b681623"),
         ("53b1d04e816874cff21960dc2e3ce0b0", "c561b5a360c2e4703c72c8c0b25eb385"),
@@ -99,13 +112,13 @@ fn tokens_match_reference_vectors() {
         let all = keys.all_tokens(identifier);
         let shown: Vec<_> = all.iter().map(|t| (t.version, to_hex(&t.bytes))).collect();
         assert_eq!(shown, [(2, two.to_string()), (1, one.to_string())], "{identifier:?}");
-        assert_eq!(keys.current(identifier), all[1]);
+        assert_eq!(keys.current_token(identifier), all[1]);
     }
 }
 
 #[test]
 fn tokens_differ_across_identifiers_and_keys() {
-    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("valid key file");
+    let keys = Keys::parse(&file(1, &[(1, SECRET_ONE), (2, SECRET_TWO)])).expect("valid key file");
     let identifiers = identifiers();
     let tokens: BTreeSet<_> =
         identifiers.iter().flat_map(|i| keys.all_tokens(i)).map(|token| token.bytes).collect();

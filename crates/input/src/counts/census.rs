@@ -56,9 +56,8 @@ impl Census {
         });
         let warning = match contradicts_total {
             true => Some(total_mismatch_warning()),
-            false => {
-                (usable < vacant).then(|| reduced_warning(vacant, usable, self.total.is_some()))
-            }
+            false => (usable < vacant)
+                .then(|| fewer_usable_beds_warning(vacant, usable, self.total.is_some())),
         };
         let out_of_order = Some(sum(&[out_of_order, out_of_service]));
         let (free, available) = (Some(free), available.or(Some(usable)));
@@ -82,7 +81,7 @@ fn total_mismatch_warning() -> Texts<String> {
     t!("input-counts-not-add-up").into()
 }
 
-fn reduced_warning(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
+fn fewer_usable_beds_warning(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
     let texts = match has_total {
         true => t!("input-total-shows-others"),
         false => t!("input-unusable-beds-subtracted"),

@@ -84,7 +84,7 @@ impl table::Column for Column {
         &[Self::Free, Self::Available, Self::Total],
         &[Self::Occupied, Self::Free, Self::Available],
     ];
-    const FILLERS: &'static [&'static str] = &["CAMAS", "BEDS", "DE", "NUM", "NUMERO"];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &["CAMAS", "BEDS", "DE", "NUM", "NUMERO"];
 
     fn output_columns() -> Vec<&'static str> {
         tables::WARD.columns().iter().map(|column| column.key).collect()
@@ -250,10 +250,10 @@ fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
 
 fn parse_number_cell(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
     const NOT_A_NUMBER: ValueError = invalid(t!("input-must-number-beds-before"));
-    const MERGED: ValueError = invalid(t!("input-merged-row-above"));
+    const MERGED_CELL_ERROR: ValueError = invalid(t!("input-merged-row-above"));
     match cell(row, column) {
         "" => Ok(None),
-        _ if row.is_merged(column) => Err(column_error(column, &MERGED)),
+        _ if row.is_merged(column) => Err(column_error(column, &MERGED_CELL_ERROR)),
         text => {
             units::parse_count(text).map(Some).ok_or_else(|| column_error(column, &NOT_A_NUMBER))
         }
@@ -476,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn total_alone_is_rejected_but_checks_available() {
+    fn total_needs_occupied_and_must_match_available() {
         let error = read_counts(b"servicio,total,ocpadas\nicu,12,9", None)
             .expect_err("a heading is mistyped");
         assert!(error.to_string().contains("no column `occupied`"), "{error}");
@@ -495,7 +495,7 @@ mod tests {
     }
 
     #[test]
-    fn cut_off_time_dates_the_count() {
+    fn cut_off_time_is_used_as_the_count_time() {
         let counted = |columns: &str, cells: &str| {
             let text = format!("servicio,libres,ocupadas,{columns}\nicu,1,2,{cells}");
             read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted_at

@@ -79,7 +79,7 @@ impl table::Column for Column {
     ];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Curp, Self::Number], &[Self::Coverage], &[Self::From]];
-    const FILLERS: &'static [&'static str] = &["DE"];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &["DE"];
 }
 
 pub(super) type Row<'a> = table::Row<'a, Column>;

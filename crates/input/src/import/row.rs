@@ -258,7 +258,7 @@ impl FacilityRow<'_> {
     fn skip_reason(&self) -> Option<SkipReason> {
         const STATUS_CLOSED: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
         const STATUS_NOT_YET_OPEN: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];
-        const TYPES: [&str; 7] = [
+        const NON_CARE_TYPES: [&str; 7] = [
             "DE APOYO",
             "ESTABLECIMIENTO DE APOYO",
             "ESTABLECIMIENTOS DE APOYO",
@@ -267,7 +267,7 @@ impl FacilityRow<'_> {
             "ALMACEN",
             "LABORATORIO",
         ];
-        const NAMES: [&str; 11] = [
+        const NON_CARE_NAME_WORDS: [&str; 11] = [
             "JUZGADO",
             "TRIBUNAL",
             "FISCALIA",
@@ -289,11 +289,14 @@ impl FacilityRow<'_> {
         }
         let typed = |column| {
             let text = normalize(self.cell(column));
-            TYPES.iter().any(|word| text.starts_with(word)).then(|| self.cell(column))
+            NON_CARE_TYPES.iter().any(|word| text.starts_with(word)).then(|| self.cell(column))
         };
         let named = || {
             let text = normalize(self.cell(Column::Name));
-            NAMES.iter().any(|word| text.starts_with(word)).then(|| self.cell(Column::Name))
+            NON_CARE_NAME_WORDS
+                .iter()
+                .any(|word| text.starts_with(word))
+                .then(|| self.cell(Column::Name))
         };
         let what =
             typed(Column::Typology).or_else(|| typed(Column::Establishment)).or_else(named)?;

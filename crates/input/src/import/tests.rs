@@ -285,7 +285,7 @@ proptest! {
 }
 
 /// Renders the synthetic country in the format of the IMSS-Bienestar list.
-fn rendered(country: SyntheticCountry) -> String {
+fn render_catalogue(country: SyntheticCountry) -> String {
     let mut text = format!("{HEADING}\n");
     for Establishment { record, .. } in country.establishments() {
         let profile = &record.profile;
@@ -317,7 +317,7 @@ fn rendered(country: SyntheticCountry) -> String {
 #[test]
 fn synthetic_country_round_trips() {
     let country = SyntheticCountry { seed: 7, facilities: 3_000 };
-    let catalogue = Catalogue::read(rendered(country).as_bytes(), SINCE).expect("good");
+    let catalogue = Catalogue::read(render_catalogue(country).as_bytes(), SINCE).expect("good");
     assert_eq!(catalogue.diagnostics, []);
     assert_eq!(catalogue.accepted_count(), 3_000);
     for ((_, read), generated) in catalogue.facilities.iter().zip(country.establishments()) {

@@ -18,7 +18,7 @@ const CELL_ELEMENT_NAMES: [&str; 4] = ["c", "si", "table-cell", "covered-table-c
 
 /// The hidden rows and merged cells found in a workbook.
 #[derive(Debug, Default)]
-pub(super) struct Layout {
+pub(super) struct WorkbookLayout {
     /// Whether any sheet has a hidden row.
     pub has_hidden_rows: bool,
     /// Whether any `.xlsx` sheet has merged cells. Finding their positions takes another pass over
@@ -29,12 +29,12 @@ pub(super) struct Layout {
 }
 
 /// Checks the size limits and returns the layout.
-pub(super) fn inspect_workbook(bytes: &[u8]) -> Result<Layout, TableError> {
+pub(super) fn inspect_workbook(bytes: &[u8]) -> Result<WorkbookLayout, TableError> {
     let bytes_max = expanded_bytes_max(bytes.len(), WORKBOOK_BYTES_MAX);
     let too_large = || TableError::ExpandsTooFar { bytes_max };
     // Not a zip archive. The caller reports the error if it cannot open the file either.
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
-        return Ok(Layout::default());
+        return Ok(WorkbookLayout::default());
     };
     let (mut scan, mut remaining) = (WorkbookScan::default(), bytes_max as u64);
     for index in 0..archive.len() {
@@ -67,7 +67,7 @@ pub(super) fn inspect_workbook(bytes: &[u8]) -> Result<Layout, TableError> {
 /// The state of the pass over the XML.
 #[derive(Default)]
 struct WorkbookScan {
-    layout: Layout,
+    layout: WorkbookLayout,
     /// The position in the current `.ods` sheet.
     sheet: OdsSheetCursor,
     /// The number of cells that the spreadsheet library (calamine) would allocate for the `.ods`

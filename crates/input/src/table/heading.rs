@@ -15,7 +15,7 @@ pub trait Column: Copy + Eq + 'static {
     /// The required columns: a table must have at least one column of each group.
     const REQUIRED: &'static [&'static [Self]];
     /// Words that are ignored when headings are compared, such as `DE`. They must be in upper case.
-    const FILLERS: &'static [&'static str] = &[];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &[];
     /// Whether a formula error such as `#REF!` counts as an empty cell instead of failing its line.
     const IGNORES_FORMULA_ERRORS: bool = false;
 
@@ -52,7 +52,7 @@ fn normalize_heading<C: Column>(heading: &str) -> String {
     // Drop "No. de" ("number of"), but keep a plain "No", which is a negation, as in "No
     // disponibles".
     let words = plain.strip_prefix("NO DE ").unwrap_or(&plain).split(' ');
-    let words: Vec<_> = words.filter(|word| !C::FILLERS.contains(word)).collect();
+    let words: Vec<_> = words.filter(|word| !C::HEADING_STOP_WORDS.contains(word)).collect();
     if words.is_empty() { plain.clone() } else { words.join(" ") }
 }
 

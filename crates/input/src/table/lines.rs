@@ -28,7 +28,7 @@ pub(super) fn candidate_separators(text: &str) -> (&[u8], &str) {
 
 /// Calls `on_line` for each row, numbered as in a spreadsheet: empty rows count, and a cell may
 /// contain line breaks.
-pub(super) fn each_line(
+pub(super) fn for_each_line(
     text: &str,
     separator: u8,
     mut on_line: impl FnMut(&Line<'_>) -> ControlFlow<()>,

@@ -80,7 +80,7 @@ pub fn read<C: Column>(
     let text = decode(bytes);
     let (separators, text) = lines::candidate_separators(&text);
     for separator in separators {
-        lines::each_line(text, *separator, |line| search.process_line(line, &mut on_row))?;
+        lines::for_each_line(text, *separator, |line| search.process_line(line, &mut on_row))?;
         if search.is_found() {
             break;
         }
@@ -100,7 +100,7 @@ fn read_workbook<C: Column>(
     for (name, is_visible) in book.sheets() {
         if is_visible && chosen.is_none() {
             search.restart();
-            book.each_row(&name, |line| search.process_line(line, &mut on_row))?;
+            book.for_each_row(&name, |line| search.process_line(line, &mut on_row))?;
             chosen = search.is_found().then_some(name);
         } else if has_columns::<C>(&mut book, &name) {
             skipped.push(name);
@@ -123,7 +123,7 @@ fn read_workbook<C: Column>(
 /// Returns whether a sheet has the required columns; `false` if it is corrupt.
 fn has_columns<C: Column>(book: &mut Workbook<'_>, name: &str) -> bool {
     let mut search = HeadingSearch::<C>::default();
-    let read = book.each_row(name, |line| {
+    let read = book.for_each_row(name, |line| {
         search.process_line(line, &mut |_, _| ())?;
         if search.is_found() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     });

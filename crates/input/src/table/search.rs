@@ -67,10 +67,10 @@ impl<C: Column> HeadingSearch<C> {
             if self.heading.is_none() {
                 return ControlFlow::Break(());
             }
-        } else if is_blank(line) || self.take_heading(line) {
+        } else if is_blank(line) || self.try_record_heading(line) {
             return ControlFlow::Continue(());
         }
-        let Some(heading) = &self.heading else { return self.take_title(line) };
+        let Some(heading) = &self.heading else { return self.record_title(line) };
         // Skip totals, rows that only continue merged cells, and copies of the heading, which long
         // tables repeat on each printed page.
         let is_skipped =
@@ -95,7 +95,7 @@ impl<C: Column> HeadingSearch<C> {
 
     /// Records the line as the heading if it is one, either alone or combined with the line above.
     /// Returns whether it did.
-    fn take_heading(&mut self, line: &Line<'_>) -> bool {
+    fn try_record_heading(&mut self, line: &Line<'_>) -> bool {
         let above = self.previous_row.take();
         if self.heading.is_some() && above.is_none() {
             return false;
@@ -122,7 +122,7 @@ impl<C: Column> HeadingSearch<C> {
 
     /// Records a line that comes before the heading, as a title and as a possible near miss for the
     /// error message. Returns `Break` after too many such lines.
-    fn take_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
+    fn record_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
         let heading = Heading::<C>::from_cells(line.cells.clone());
         let matched_count = heading.indexes().count();
         if let Some(missing) = heading.first_missing_column()

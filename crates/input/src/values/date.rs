@@ -111,11 +111,11 @@ pub(crate) fn date_error(text: &str) -> ValueError {
 /// Returns whether the end of a period means "no end": it is empty, a word with that meaning, or a
 /// placeholder beyond the last date that cupo stores, such as `9999-12-31`.
 pub(crate) fn is_open_ended(text: &str) -> bool {
-    const WORDS: [&str; 6] =
+    const OPEN_ENDED_WORDS: [&str; 6] =
         ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
     let is_beyond = |day: LocalDate| day.day_number() == Day::MAX;
     ["", "-"].contains(&text)
-        || WORDS.contains(&normalize(text).as_str())
+        || OPEN_ENDED_WORDS.contains(&normalize(text).as_str())
         || interpretations(split_time(text).0).into_iter().flatten().any(is_beyond)
 }
 

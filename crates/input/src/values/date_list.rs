@@ -53,7 +53,7 @@ pub(crate) fn parse_ranges(
     order: DateOrder,
     year: Option<&str>,
 ) -> Result<Vec<[LocalDate; 2]>, ValueError> {
-    const REVERSED: ValueError = invalid(t!("input-period-written-2027-03"));
+    const REVERSED_RANGE_ERROR: ValueError = invalid(t!("input-period-written-2027-03"));
     let (mut ranges, mut next) = (Vec::new(), None);
     for item in split_items(text).iter().rev() {
         let mut ends = Vec::new();
@@ -64,7 +64,7 @@ pub(crate) fn parse_ranges(
         ranges.push(match ends[..] {
             [day] => [day, day],
             [last, first] if first <= last => [first, last],
-            _ => return Err(REVERSED),
+            _ => return Err(REVERSED_RANGE_ERROR),
         });
     }
     ranges.reverse();

@@ -24,7 +24,7 @@ const AMBIGUOUS_TIME: ValueError = invalid(t!("input-afternoon-night"));
 
 /// A time of day as it was typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TypedTime {
+pub struct ParsedTime {
     /// Minutes since midnight, on the 24-hour clock.
     minute_of_day: u32,
     form: TimeNotation,
@@ -40,7 +40,7 @@ enum TimeNotation {
     Explicit,
 }
 
-impl TypedTime {
+impl ParsedTime {
     /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
     /// p.m. Such a time more likely means the afternoon.
     fn is_likely_afternoon(self) -> bool {
@@ -62,7 +62,7 @@ pub fn parse_minute_of_day(text: &str) -> Result<u32, ValueError> {
 ///
 /// # Errors
 /// Fails if the text is not a time.
-pub fn parse_time(text: &str) -> Result<TypedTime, ValueError> {
+pub fn parse_time(text: &str) -> Result<ParsedTime, ValueError> {
     let text = match PLACEHOLDER_DATES.iter().find_map(|day| text.strip_prefix(day)) {
         Some("") => "0:00",
         Some(time) => time.trim_start_matches('T'),
@@ -72,7 +72,7 @@ pub fn parse_time(text: &str) -> Result<TypedTime, ValueError> {
 }
 
 /// Parses the start and end of a time range such as `07:30 a 14:00 hrs.` or `8-14`.
-pub(crate) fn parse_range(text: &str) -> Result<[TypedTime; 2], ValueError> {
+pub(crate) fn parse_range(text: &str) -> Result<[ParsedTime; 2], ValueError> {
     let tokens = tokenize(text);
     let is_separator =
         |token: &String| ["-", "–", "—", "a", "hasta", "to"].contains(&token.as_str());
@@ -84,7 +84,7 @@ pub(crate) fn parse_range(text: &str) -> Result<[TypedTime; 2], ValueError> {
 ///
 /// # Errors
 /// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
-pub fn resolve_shift_minutes([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
+pub fn resolve_shift_minutes([from, to]: [ParsedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
     let could_start_later =
         from.form == TimeNotation::Bare && from.minute_of_day + NOON < to.minute_of_day;
     let is_from_ambiguous = (from.is_likely_afternoon()
@@ -124,16 +124,16 @@ fn tokenize(text: &str) -> Vec<String> {
     tokens
 }
 
-fn parse(tokens: &[String]) -> Option<TypedTime> {
+fn parse(tokens: &[String]) -> Option<ParsedTime> {
     let tokens: Vec<&str> = tokens.iter().map(String::as_str).collect();
     let is_number = |token: &&&str| token.starts_with(|letter: char| letter.is_ascii_digit());
     let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
     let (hour, minute) = match (numbers, words) {
         ([], ["mediodia" | "noon"]) => {
-            return Some(TypedTime { minute_of_day: NOON, form: TimeNotation::Explicit });
+            return Some(ParsedTime { minute_of_day: NOON, form: TimeNotation::Explicit });
         }
         ([], ["medianoche" | "midnight"]) => {
-            return Some(TypedTime { minute_of_day: 0, form: TimeNotation::Explicit });
+            return Some(ParsedTime { minute_of_day: 0, form: TimeNotation::Explicit });
         }
         ([both], _) if both.len() == 4 => both.split_at(2),
         ([hour], _) => (*hour, "00"),
@@ -158,7 +158,7 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
         _ => return None,
     };
     let minute = hour * 60 + minute.parse::<u32>().ok()?;
-    (minute <= DAY_MINUTES).then_some(TypedTime { minute_of_day: minute % DAY_MINUTES, form })
+    (minute <= DAY_MINUTES).then_some(ParsedTime { minute_of_day: minute % DAY_MINUTES, form })
 }
 
 #[cfg(test)]

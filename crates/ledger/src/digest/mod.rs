@@ -123,18 +123,22 @@ mod tests {
     fn derived_types_feed_discriminant_then_fields() {
         #[derive(Digestible)]
         #[repr(u8)]
-        enum Several {
+        enum MultiVariant {
             First,
             Numbered(u8) = 7,
             Next { left: u8, right: u8 },
         }
         #[derive(Digestible)]
-        enum Single {
+        enum SingleVariant {
             Only(u8),
         }
-        let several = (Several::First, Several::Numbered(1), Several::Next { left: 2, right: 3 });
+        let several = (
+            MultiVariant::First,
+            MultiVariant::Numbered(1),
+            MultiVariant::Next { left: 2, right: 3 },
+        );
         assert_eq!(record_hash(0, &several), hash_of_words(&[0, 7, 1, 8, 2, 3]));
-        assert_eq!(record_hash(0, &Single::Only(4)), hash_of_words(&[4]));
+        assert_eq!(record_hash(0, &SingleVariant::Only(4)), hash_of_words(&[4]));
     }
 
     #[test]

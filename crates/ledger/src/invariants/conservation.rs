@@ -48,7 +48,7 @@ fn check_wards(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violat
         let ward = service.ward.as_ref()?;
         let live = expected.wards.remove(&id).unwrap_or_default();
         let consistent = *ward.live.0 == live
-            && *ward.unaccounted == ward.count_unaccounted()
+            && *ward.unaccounted == ward.count_unreported_commitments()
             && live.keys().all(|n| *n <= ward.last_number)
             && ward.awaiting_return.iter().all(|n| ward.accounts_for(*n) && !live.contains_key(n));
         (!consistent).then_some(Violation::WardMismatch(id))
@@ -81,7 +81,7 @@ fn check_agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Viol
         }
         let consistent = agenda.taken.live() == live
             && counts.keys().all(|slot| agenda.slot_range().contains(slot))
-            && agenda.taken.counts_from(0).iter().copied().eq(counts);
+            && agenda.taken.slot_counts_from(0).iter().copied().eq(counts);
         let busy = agenda.staffing.0.as_ref().map(|staffing| &*staffing.busy);
         let is_indexed =
             |number| state.agendas_by_practitioner.contains(&(agenda.facility, number, id));

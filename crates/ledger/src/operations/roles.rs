@@ -7,23 +7,26 @@ use super::Progress;
 use crate::model::{CalendarOwner, Feature, FeatureLevel, Role, Roles};
 use crate::operations::command::Operation;
 
-pub(super) const OPERATORS: Roles = Roles::of(&[Role::Operator]);
-pub(super) const AUDITORS: Roles = Roles::of(&[Role::Auditor]);
+pub(super) const OPERATORS: Roles = Roles::from_slice(&[Role::Operator]);
+pub(super) const AUDITORS: Roles = Roles::from_slice(&[Role::Auditor]);
 /// Operators and auditors.
-pub(super) const OPERATORS_AND_AUDITORS: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
-pub(super) const FACILITY: Roles = Roles::of(&[Role::Facility]);
+pub(super) const OPERATORS_AND_AUDITORS: Roles =
+    Roles::from_slice(&[Role::Operator, Role::Auditor]);
+pub(super) const FACILITY: Roles = Roles::from_slice(&[Role::Facility]);
 /// Facility staff and operators.
-pub(super) const FACILITIES_AND_OPERATORS: Roles = Roles::of(&[Role::Facility, Role::Operator]);
+pub(super) const FACILITIES_AND_OPERATORS: Roles =
+    Roles::from_slice(&[Role::Facility, Role::Operator]);
 /// Desks, operators and the cluster's own anonymous workers.
-pub(super) const DESKS_AND_WORKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_anonymous();
+pub(super) const DESKS_AND_WORKERS: Roles =
+    Roles::from_slice(&[Role::Desk, Role::Operator]).or_anonymous();
 /// Staff who serve patients, and operators.
-pub(super) const STAFF: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Operator]);
+pub(super) const STAFF: Roles = Roles::from_slice(&[Role::Desk, Role::Facility, Role::Operator]);
 /// Staff, operators and patients.
 pub(super) const STAFF_AND_PATIENTS: Roles =
-    Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
+    Roles::from_slice(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
 /// Any identified caller.
-pub(super) const IDENTIFIED: Roles =
-    Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
+pub(super) const ANY_AUTHENTICATED: Roles =
+    Roles::from_slice(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
 /// No role restriction. Also used for operations that check the role themselves: those whose
 /// allowed roles are set in the policy, and those that must check the legal basis before the role.
 pub(super) const ANY: Roles = Roles::ANY;
@@ -43,7 +46,9 @@ impl Operation {
             // at every institution.
             Self::PutCalendar(operation) if operation.hash.is_some() => match operation.owner {
                 CalendarOwner::AtService { .. } => STAFF,
-                CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),
+                CalendarOwner::OfPerson { .. } => {
+                    Roles::from_slice(&[Role::Citizen, Role::Operator])
+                }
             },
             // Backups and event streams are requested by automated clients, which may be anonymous.
             Self::RecordExport(operation) if operation.kind.is_automated() => {
@@ -52,7 +57,9 @@ impl Operation {
             // Citizens may not merge records, because they could take over another person's record.
             // Only the person or an operator may request erasure.
             Self::MergePersons(_) if checks_ownership => STAFF.or_anonymous(),
-            Self::ErasePerson(_) if checks_ownership => Roles::of(&[Role::Citizen, Role::Operator]),
+            Self::ErasePerson(_) if checks_ownership => {
+                Roles::from_slice(&[Role::Citizen, Role::Operator])
+            }
             _ => self.table_row().0,
         }
     }

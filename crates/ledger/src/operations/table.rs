@@ -97,7 +97,7 @@ macro_rules! each_operation {
     /// Mark a person's phone as verified.
     141 VerifyPhone: STAFF_AND_PATIENTS, PatientDetails;
     /// Re-encrypt one of a person's details with a newer key.
-    142 RewrapDetail: IDENTIFIED, PatientDetails;
+    142 RewrapDetail: ANY_AUTHENTICATED, PatientDetails;
     /// Set or remove the patient summary of a referral, hold or booking.
     143 PutSummary: STAFF, PatientDetails;
     /// Audit a read of several people's details or summaries.
@@ -117,7 +117,7 @@ macro_rules! each_operation {
     /// End a judicial order early.
     76 EndOrder: ANY, Base;
     /// Record why an emergency left no time to obtain consent.
-    77 Justify: IDENTIFIED, Base;
+    77 Justify: ANY_AUTHENTICATED, Base;
     /// Check that an appointment will still have a legal basis on the day of the visit.
     78 ReviewBooking: DESKS_AND_WORKERS, Base;
     /// Confirm a colleague's statement that a person consented.
@@ -131,9 +131,9 @@ macro_rules! each_operation {
     /// Raise the feature level.
     81 RaiseLevel: OPERATORS, Base;
     /// Revoke a caller's existing tokens.
-    82 EndLogins: IDENTIFIED, TokenRevocation;
+    82 EndLogins: ANY_AUTHENTICATED, TokenRevocation;
     /// Set or remove a display name.
-    160 PutDisplayName: IDENTIFIED, DisplayNames;
+    160 PutDisplayName: ANY_AUTHENTICATED, DisplayNames;
     /// Add a service to a facility.
     161 AddService: ANY, AddedServices;
     /// Review or reopen a finding of unusual access.

@@ -95,7 +95,7 @@ impl Ledger {
         &self,
         class: ServiceClass,
     ) -> impl Iterator<Item = (Moment, ServiceId)> {
-        self.state().availability.by_opening(class)
+        self.state().availability.services_by_opening(class)
     }
 
     /// Whether a slot needed by this commitment, or by another commitment of the same appointment,

@@ -85,7 +85,7 @@ impl Ledger {
         let permissions = &mut state.legal_bases;
         (permissions.next_consent, permissions.next_order) = (first, first);
         (permissions.next_request, permissions.next_justification) = (first, first);
-        state.requests.raise_floors(now);
+        state.requests.reject_requests_before(now);
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {

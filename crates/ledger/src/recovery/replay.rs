@@ -282,7 +282,7 @@ impl ApplyContext<'_> {
             }
             BasisKind::ConsentRequest | BasisKind::Emergency | BasisKind::Kept => true,
         };
-        if exists { basis } else { self.kept_basis(Some(&basis)) }
+        if exists { basis } else { self.basis_for_kept_booking(Some(&basis)) }
     }
 
     fn replay_publish(&mut self, agenda: AgendaId, publish: &PublishAgenda, weekly: bool) -> bool {

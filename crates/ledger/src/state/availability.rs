@@ -51,7 +51,10 @@ impl AvailabilityIndex {
 
     /// Returns the services of a class that may have a free slot, sorted by the hour of their
     /// `earliest_opening`.
-    pub fn by_opening(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
+    pub fn services_by_opening(
+        &self,
+        class: ServiceClass,
+    ) -> impl Iterator<Item = (Moment, ServiceId)> {
         self.by_opening.get(&class).into_iter().flatten().copied()
     }
 

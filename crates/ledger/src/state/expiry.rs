@@ -3,7 +3,7 @@
 use super::{ApplyContext, State};
 use crate::events::EventKind;
 use crate::limits::{
-    CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
+    COMMITMENT_RETENTION_SECONDS, CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX,
     EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use crate::model::{
@@ -36,15 +36,16 @@ impl State {
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
         // If an overdue booking has not been given a deadline yet, report a timer as due now. The
         // leader then proposes a log entry, and applying that entry assigns the deadline.
-        let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
-        let evicted =
-            self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_retention_seconds()));
+        let needs_deadline = self.overdue_booking_to_expire().map(|_| self.moment);
+        let evicted = self
+            .oldest_ended_commitment()
+            .map(|(_, at)| at.plus_seconds(self.commitment_retention_seconds()));
         [deadline, needs_deadline, evicted, self.next_details_due()].into_iter().flatten().min()
     }
 
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
     /// seconds. Such bookings sort last in the deadline index.
-    fn overdue_without_deadline(&self) -> Option<(CommitmentId, u32)> {
+    fn overdue_booking_to_expire(&self) -> Option<(CommitmentId, u32)> {
         let Some((Moment::MAX, Timer::Commitment(id))) = self.deadlines.get_max() else {
             return None;
         };
@@ -52,13 +53,13 @@ impl State {
     }
 
     /// Returns the retention of an ended commitment, in seconds.
-    fn ended_retention_seconds(&self) -> u64 {
+    fn commitment_retention_seconds(&self) -> u64 {
         let corrections_enabled = self.level.supports(Feature::Corrections);
-        if corrections_enabled { CORRECTION_WINDOW_SECONDS } else { ENDED_RETENTION_SECONDS }
+        if corrections_enabled { CORRECTION_WINDOW_SECONDS } else { COMMITMENT_RETENTION_SECONDS }
     }
 
     /// Returns the queue position and end time of the oldest retained ended commitment.
-    fn oldest_ended(&self) -> Option<(u64, Moment)> {
+    fn oldest_ended_commitment(&self) -> Option<(u64, Moment)> {
         let (number, id) = self.ended.iter_from(0).next()?;
         // An ended commitment's deadline holds its end time.
         self.commitments.get(id.0).map(|ended| (number, ended.deadline))
@@ -78,7 +79,7 @@ impl ApplyContext<'_> {
                 // No timer is due, so give a deadline to a booking that became overdue before the
                 // policy set a time limit. It is unknown when it became overdue, so the limit
                 // starts now.
-                let Some((id, seconds)) = self.state.overdue_without_deadline() else { break };
+                let Some((id, seconds)) = self.state.overdue_booking_to_expire() else { break };
                 self.state.set_deadline(id, self.moment.plus_seconds(u64::from(seconds)));
                 continue;
             };
@@ -92,7 +93,7 @@ impl ApplyContext<'_> {
             }
         }
         self.expire_details();
-        self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
+        self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
     }
 
     fn on_commitment_timer(&mut self, id: CommitmentId) {
@@ -139,13 +140,13 @@ impl ApplyContext<'_> {
             unreachable!("a booking with a decision timer must exist")
         };
         let Some(lost) = booking.basis().copied() else {
-            let basis = self.state.basis_at_start(booking).unwrap_or(None);
+            let basis = self.state.basis_at_visit_start(booking).unwrap_or(None);
             return self.set_basis(id, basis);
         };
         match (self.basis_for(id, Action::Book), self.default_disposition()) {
             (Ok(other), _) => self.set_basis(id, other),
             (Err(_), Disposition::Keep) => {
-                let kept_basis = self.kept_basis(Some(&lost));
+                let kept_basis = self.basis_for_kept_booking(Some(&lost));
                 self.set_basis(id, Some(kept_basis));
             }
             (Err(_), Disposition::Release) => {
@@ -166,12 +167,13 @@ impl ApplyContext<'_> {
     }
 
     /// Evicts ended commitments that are past their retention or over the limit.
-    fn evict_ended(&mut self, commitments_max: usize) {
+    fn evict_ended_commitments(&mut self, commitments_max: usize) {
         for _ in 0..commitments_max {
-            let Some((number, ended_at)) = self.state.oldest_ended() else {
+            let Some((number, ended_at)) = self.state.oldest_ended_commitment() else {
                 break;
             };
-            let old = self.moment.seconds_since(ended_at) >= self.state.ended_retention_seconds();
+            let old =
+                self.moment.seconds_since(ended_at) >= self.state.commitment_retention_seconds();
             if !old && self.state.ended.len() <= ENDED_COMMITMENTS_MAX {
                 break;
             }

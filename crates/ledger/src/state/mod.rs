@@ -16,7 +16,7 @@ pub(crate) mod schedules;
 
 pub(crate) use availability::AvailabilityIndex;
 pub(crate) use bookings::commitments::rejection_for_ending;
-pub(crate) use bookings::patient_conflicts::{BookedPlace, HeldClass};
+pub(crate) use bookings::patient_conflicts::{BookedPlace, HeldServiceClass};
 pub(crate) use consent::basis_index::BasisRecord;
 pub(crate) use consent::legal_check::{AccessRequest, Patient};
 pub(crate) use consent::permissions::LegalBases;

@@ -162,7 +162,7 @@ fn check_bed_capacity(
     // and is cheaper to read.
     let total_granted =
         usize::try_from(ward.last_number).unwrap_or(usize::MAX).saturating_add(taken);
-    let limit = limits::LIVE_PER_WARD_MAX;
+    let limit = limits::COMMITMENTS_PER_WARD_MAX;
     if total_granted >= limit && ward.live.len() + taken >= limit {
         return Err(Rejection::Taken);
     }
@@ -308,7 +308,7 @@ impl ApplyContext<'_> {
         self.state.index_by_person(id);
         if let Some(basis) = &basis {
             self.state.legal_bases.dependents.remove(id, basis);
-            self.state.mark_statement_used(basis, ending);
+            self.state.use_up_statement_consent(basis, ending);
         }
         match place {
             Place::Bed(service) => self.vacate_bed(service, number),

@@ -7,7 +7,7 @@
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, REQUESTS_MAX, STREAM_OUTCOMES_MAX,
+    REQUEST_RETENTION_SECONDS, REQUEST_SKEW_SECONDS_MAX, REQUESTS_MAX, STREAM_OUTCOMES_MAX,
     STREAM_SEQUENCE_MAX, STREAM_WINDOW, STREAMS_MAX,
 };
 use crate::model::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
@@ -137,7 +137,7 @@ impl Requests {
     fn is_stream_table_full(&self, now: Moment) -> bool {
         let idle = self
             .least_recently_used()
-            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_AHEAD_SECONDS);
+            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_SKEW_SECONDS_MAX);
         self.streams.len() >= STREAMS_MAX && !idle
     }
 
@@ -194,7 +194,7 @@ impl Requests {
     /// From now on, rejects every request created before `now` that has no cached outcome. Used
     /// after a restoration, when it is unknown whether such requests were applied in the lost
     /// revisions.
-    pub(crate) fn raise_floors(&mut self, now: Moment) {
+    pub(crate) fn reject_requests_before(&mut self, now: Moment) {
         let millis = now.micros() / 1_000;
         self.floor_millis = self.floor_millis.max(millis);
         self.stream_floor_millis = self.stream_floor_millis.max(millis);
@@ -269,7 +269,7 @@ impl Requests {
 
     /// Creates an empty table, to be filled from a checkpoint. The arguments are the creation times
     /// before which unique requests and unknown streams are rejected.
-    pub(crate) fn with_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
+    pub(crate) fn with_creation_time_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }
 
@@ -320,7 +320,7 @@ fn check_request_id_age(uuid: u128, now: Moment, floor_millis: u64) -> Result<()
     if millis < floor_millis {
         return Err(Rejection::RequestTooOld);
     }
-    if millis > now.micros() / 1_000 + REQUEST_AHEAD_SECONDS * 1_000 {
+    if millis > now.micros() / 1_000 + REQUEST_SKEW_SECONDS_MAX * 1_000 {
         return Err(Rejection::RequestFromFuture);
     }
     Ok(())

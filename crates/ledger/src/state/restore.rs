@@ -114,7 +114,10 @@ impl Restorer {
             next_agenda: meta.next_agenda,
             next_commitment: meta.next_commitment,
             next_ended: meta.next_ended,
-            requests: Requests::with_floors(meta.request_floor_millis, meta.stream_floor_millis),
+            requests: Requests::with_creation_time_floors(
+                meta.request_floor_millis,
+                meta.stream_floor_millis,
+            ),
             legal_bases: LegalBases {
                 next_consent: meta.next_consent,
                 next_order: meta.next_order,
@@ -472,7 +475,7 @@ impl Restorer {
     /// Fails if the records' digest differs from the checkpoint's.
     pub(crate) fn finish(mut self) -> Result<State, RestoreError> {
         for (.., agenda) in self.state.agendas_by_practitioner.clone() {
-            self.state.refresh_busy(agenda);
+            self.state.refresh_busy_slots(agenda);
         }
         for number in 0..self.state.services.len() {
             let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));

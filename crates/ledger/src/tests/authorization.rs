@@ -175,7 +175,7 @@ fn lower_levels_skip_new_checks_and_operations() {
 /// The receiving doctor needs the transfer note, so an emergency permits reading that booking's
 /// envelope, but no other data about the patient.
 #[test]
-fn emergency_opens_only_its_own_envelope() {
+fn emergency_basis_releases_only_its_bookings_envelope() {
     run("
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
         0 d1 attach 0 => ok

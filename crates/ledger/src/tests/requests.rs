@@ -110,13 +110,13 @@ fn stream_window_evicts_old_outcomes() {
 
 #[test]
 fn evicted_idle_stream_is_never_applied_twice() {
-    use crate::limits::{REQUEST_AHEAD_SECONDS, STREAMS_MAX};
+    use crate::limits::{REQUEST_SKEW_SECONDS_MAX, STREAMS_MAX};
     use crate::model::{Moment, RequestId};
     use crate::{Command, Ledger, Operation, Rejection};
     let at = |seconds: u64| Moment::from_seconds(1_000_000 + seconds);
     // Simulate clock skew: some stream IDs embed timestamps as far ahead as the ledger allows.
     let stream = |created: u64, number: u64| {
-        let ahead = number % 7 * REQUEST_AHEAD_SECONDS / 6;
+        let ahead = number % 7 * REQUEST_SKEW_SECONDS_MAX / 6;
         let millis = u128::from((at(created).micros() / 1_000) + ahead * 1_000);
         millis << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number)
     };
@@ -131,7 +131,7 @@ fn evicted_idle_stream_is_never_applied_twice() {
     };
     let stream_count = STREAMS_MAX as u64;
     let before: alloc::vec::Vec<_> = (0..stream_count).map(|n| apply(0, stream(0, n))).collect();
-    let soon = REQUEST_AHEAD_SECONDS;
+    let soon = REQUEST_SKEW_SECONDS_MAX;
     assert_eq!(apply(soon, stream(soon, 0)).1, Rejection::TooManyStreams.into());
 
     // Once the old streams have been idle long enough to evict, new streams are accepted. That

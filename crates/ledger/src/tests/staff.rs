@@ -17,13 +17,13 @@ fn apply(script: &mut Script, operation: Operation) -> Outcome {
     script.ledger.apply(script.ledger.moment(), &[command], &mut script.events).remove(0).outcome
 }
 
-fn upgraded() -> Script {
+fn upgraded_script() -> Script {
     let mut script = check("");
     apply(&mut script, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     script
 }
 
-fn name(facility: u32, number: usize, text: Option<&str>) -> Operation {
+fn put_name(facility: u32, number: usize, text: Option<&str>) -> Operation {
     let member =
         StaffMember::Practitioner { facility: FacilityId(facility), number: number as u32 };
     let name =
@@ -31,38 +31,41 @@ fn name(facility: u32, number: usize, text: Option<&str>) -> Operation {
     Operation::PutDisplayName(PutDisplayName { member, name, keep_existing: false })
 }
 
-fn add(code: &str) -> Operation {
+fn add_service(code: &str) -> Operation {
     let service = PutService::new(code, ServiceKind::Outpatient(Specialty(3)));
     Operation::AddService(AddService { facility: FacilityId(2), service })
 }
 
 #[test]
 fn full_facility_can_rename_and_remove_but_not_add() {
-    let (mut script, max) = (upgraded(), PRACTITIONER_NAMES_PER_FACILITY_MAX);
+    let (mut script, max) = (upgraded_script(), PRACTITIONER_NAMES_PER_FACILITY_MAX);
     let (done, full) =
         (Outcome::Done(Done::Plain), Rejection::CatalogueFull { bound: Limit::DisplayNames });
     for number in 0..max {
-        assert_eq!(apply(&mut script, name(0, number, Some("Ejemplo"))), done);
+        assert_eq!(apply(&mut script, put_name(0, number, Some("Ejemplo"))), done);
     }
-    assert_eq!(apply(&mut script, name(0, max, Some("Muestra"))), full.into());
-    assert_eq!(apply(&mut script, name(1, max, Some("Muestra"))), done);
-    assert_eq!(apply(&mut script, name(0, 1, Some("Prueba"))), done);
-    assert_eq!(apply(&mut script, name(0, 0, None)), done);
-    assert_eq!(apply(&mut script, name(0, max, Some("Muestra"))), done);
+    assert_eq!(apply(&mut script, put_name(0, max, Some("Muestra"))), full.into());
+    assert_eq!(apply(&mut script, put_name(1, max, Some("Muestra"))), done);
+    assert_eq!(apply(&mut script, put_name(0, 1, Some("Prueba"))), done);
+    assert_eq!(apply(&mut script, put_name(0, 0, None)), done);
+    assert_eq!(apply(&mut script, put_name(0, max, Some("Muestra"))), done);
     assert_eq!(script.ledger.digest(), script.ledger.recomputed_digest());
 }
 
 #[test]
 fn replay_recovers_names_and_services_that_keep_their_id() {
-    let mut script = upgraded();
+    let mut script = upgraded_script();
     let (mut copy, base) = (script.ledger.clone(), script.events.len());
-    for operation in
-        [name(0, 1, Some("Ejemplo")), name(0, 2, Some("Muestra")), name(0, 1, None), add("eyes")]
-    {
+    for operation in [
+        put_name(0, 1, Some("Ejemplo")),
+        put_name(0, 2, Some("Muestra")),
+        put_name(0, 1, None),
+        add_service("eyes"),
+    ] {
         apply(&mut script, operation);
     }
     assert_eq!(script.line("1 o1 facility OCIMS000099 icu:beds"), "facility 3");
-    apply(&mut script, add("skin"));
+    apply(&mut script, add_service("skin"));
 
     let skipped = copy.replay(&script.events[base..], script.ledger.revision());
     assert_eq!(skipped.len(), 2, "the import, and the service whose ID it displaced");

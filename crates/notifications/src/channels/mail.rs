@@ -22,14 +22,14 @@ const MAILBOX_BYTES_MAX: usize = 254;
 pub struct SmtpClient {
     host: String,
     port: u16,
-    security: Security,
+    security: TlsMode,
     /// The user name and the password.
     login: Option<(String, Secret)>,
     from: Address,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Security {
+enum TlsMode {
     /// No TLS: only on this machine, and without a password.
     Plain,
     /// STARTTLS is required (RFC 3207).
@@ -59,11 +59,11 @@ impl SmtpClient {
         let credentials_text = credentials_text
             .map(|credentials_text| parse(credentials_text).ok_or(invalid_login))
             .transpose()?;
-        if security == Security::StartTls
+        if security == TlsMode::StartTls
             && credentials_text.is_none()
             && http_client::is_loopback(address)
         {
-            security = Security::Plain;
+            security = TlsMode::Plain;
         }
         let from = from.parse().map_err(|_| t!("auth-sender-not-mail-address"))?;
         Ok(Self { host, port, security, login: credentials_text, from })
@@ -120,11 +120,11 @@ impl SmtpClient {
     fn connect(&self) -> Result<SmtpConnection, Error> {
         let hello = ClientId::Domain(self.from.domain().to_owned());
         let tls = || TlsParameters::new(self.host.clone());
-        let implicit = (self.security == Security::Tls).then(tls).transpose()?;
+        let implicit = (self.security == TlsMode::Tls).then(tls).transpose()?;
         let (server, timeout) = ((self.host.as_str(), self.port), Some(MAIL_TIMEOUT));
         let mut connection =
             SmtpConnection::connect(server, timeout, &hello, implicit.as_ref(), None)?;
-        if self.security == Security::StartTls {
+        if self.security == TlsMode::StartTls {
             connection.starttls(&tls()?, &hello)?;
         }
         if let Some((user, password)) = &self.login {
@@ -185,11 +185,11 @@ fn error_detail(error: &Error) -> String {
 }
 
 /// Parses the address of a server.
-fn parse_server_address(address: &str) -> Option<(String, u16, Security)> {
+fn parse_server_address(address: &str) -> Option<(String, u16, TlsMode)> {
     let uri: Uri = address.parse().ok()?;
     let (default_port, security) = match uri.scheme_str()? {
-        "smtp" => (25, Security::StartTls),
-        "smtps" => (465, Security::Tls),
+        "smtp" => (25, TlsMode::StartTls),
+        "smtps" => (465, TlsMode::Tls),
         _ => return None,
     };
     let port = match uri.authority()?.as_str().strip_prefix(uri.host()?)? {
@@ -210,10 +210,10 @@ mod tests {
     #[test]
     fn plaintext_mail_needs_localhost_and_no_password() {
         for (address, credentials_text, expected) in [
-            ("smtp://localhost", None, Some((25, Security::Plain))),
-            ("smtp://[::1]:587", Some("ana:a:b\n"), Some((587, Security::StartTls))),
-            ("smtp://mail.example", None, Some((25, Security::StartTls))),
-            ("smtps://localhost", None, Some((465, Security::Tls))),
+            ("smtp://localhost", None, Some((25, TlsMode::Plain))),
+            ("smtp://[::1]:587", Some("ana:a:b\n"), Some((587, TlsMode::StartTls))),
+            ("smtp://mail.example", None, Some((25, TlsMode::StartTls))),
+            ("smtps://localhost", None, Some((465, TlsMode::Tls))),
             ("smtp://localhost", Some("ana"), None),
             ("smtp://ana:secret@mail.example", None, None),
             ("smtp://mail.example:99999", None, None),

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// The state of a visit, as far as it matters to the patient.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum State {
+pub enum VisitStatus {
     /// A hold that needs no message.
     Held,
     /// A hold that a waiting list offers.
@@ -30,7 +30,7 @@ pub enum State {
     Gone,
 }
 
-impl State {
+impl VisitStatus {
     /// Whether the visit will not take place.
     pub const fn is_ended(self) -> bool {
         matches!(self, Self::Cancelled | Self::Gone)
@@ -40,7 +40,7 @@ impl State {
 /// How the patient attends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Mode {
+pub enum AttendanceMode {
     /// The booking has not been read yet, and the journal does not state the modality.
     #[default]
     Unread,
@@ -59,7 +59,7 @@ pub enum Mode {
     AtSpecialist,
 }
 
-impl Mode {
+impl AttendanceMode {
     /// Returns whether the patient attends from home, without going to a facility.
     pub const fn is_from_home(self) -> bool {
         matches!(self, Self::Video | Self::Telephone)
@@ -76,7 +76,7 @@ impl Mode {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitDetails {
     /// The visit's state.
-    pub state: State,
+    pub state: VisitStatus,
     /// The ID of the visit's first booking; 0 if unknown.
     pub number: u64,
     /// The start in the patient's local time, in RFC 3339; empty if unknown.
@@ -84,7 +84,7 @@ pub struct VisitDetails {
     /// Where the patient goes, `facilities/{clues}`; empty if unknown.
     pub facility: String,
     /// How the patient attends.
-    pub mode: Mode,
+    pub mode: AttendanceMode,
 }
 
 impl VisitDetails {
@@ -93,13 +93,17 @@ impl VisitDetails {
     pub fn is_outdated_by(&self, current: &Self) -> bool {
         let moved = self.number != current.number || self.start != current.start;
         match (self.state, current.state) {
-            (_, State::Held) => false,
+            (_, VisitStatus::Held) => false,
             (known, current) if current.is_ended() => known != current,
-            (State::Closed, State::Closed) | (State::Lapsed, State::Lapsed) => moved,
+            (VisitStatus::Closed, VisitStatus::Closed)
+            | (VisitStatus::Lapsed, VisitStatus::Lapsed) => moved,
             // A change from held or offered to booked needs no message by itself, since the patient
             // or their desk confirmed the hold.
-            (State::Held | State::Offered | State::Booked, State::Booked)
-            | (State::Offered, State::Offered) => {
+            (
+                VisitStatus::Held | VisitStatus::Offered | VisitStatus::Booked,
+                VisitStatus::Booked,
+            )
+            | (VisitStatus::Offered, VisitStatus::Offered) => {
                 moved || self.facility != current.facility || self.mode_differs(current)
             }
             _ => true,
@@ -108,7 +112,7 @@ impl VisitDetails {
 
     /// Whether the modality is known to have changed.
     pub fn mode_differs(&self, current: &Self) -> bool {
-        self.mode != Mode::Unread && self.mode != current.mode
+        self.mode != AttendanceMode::Unread && self.mode != current.mode
     }
 
     /// Whether the start is known and still ahead.
@@ -204,8 +208,10 @@ impl Appointment {
 
     /// Whether the booking's local start time differs from the time that the patient knows, for
     /// example after the facility's time zone changed.
-    pub fn has_other_time(&self) -> bool {
-        self.booked && self.known.state == State::Booked && self.known.start != self.local_start()
+    pub fn start_differs_from_known(&self) -> bool {
+        self.booked
+            && self.known.state == VisitStatus::Booked
+            && self.known.start != self.local_start()
     }
 
     /// Records a change at a revision: the booking is read again in the next round.

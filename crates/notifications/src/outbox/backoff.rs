@@ -34,7 +34,7 @@ impl Backoff {
     }
 
     /// Returns the time at which the next attempt is allowed, or `None` if it is allowed at `now`.
-    pub fn until(self, now: Moment) -> Option<Moment> {
+    pub fn next_attempt_at(self, now: Moment) -> Option<Moment> {
         (self.until > now.seconds()).then(|| Moment::from_seconds(self.until))
     }
 
@@ -52,7 +52,7 @@ mod tests {
         let (mut backoff, now) = (Backoff::default(), Moment::from_seconds(1_800_000_000));
         let delay = |_| {
             backoff.record_failure(now, misconfigured, retry_after.map(Duration::from_secs));
-            backoff.until(now).map_or(0, |until| until.seconds_since(now))
+            backoff.next_attempt_at(now).map_or(0, |until| until.seconds_since(now))
         };
         (0..100).map(delay).collect()
     }

@@ -1,7 +1,7 @@
 //! Applies journal events to the outbox. An event only marks which bookings must be fetched again.
 //! The `plan` module then writes the messages from the bookings' current state.
 
-use super::appointment::{Appointment, Mode, State, VisitDetails};
+use super::appointment::{Appointment, AttendanceMode, VisitDetails, VisitStatus};
 use super::{Outbox, hash};
 use crate::limits::{CHANGE_NOTICE_SECONDS, OUTBOX_APPOINTMENTS_MAX};
 use errors::LocalError;
@@ -106,7 +106,7 @@ impl Outbox {
         let ended =
             self.stored.appointments.get(&id).filter(|entry| entry.ended && entry.number == id);
         let Some(ended) = ended else { return };
-        let later = self.of_patient(ended.patient).filter(|(_, entry)| entry.booked);
+        let later = self.appointments_of(ended.patient).filter(|(_, entry)| entry.booked);
         let later = later.filter(|(_, entry)| {
             entry.granted > ended.granted || (entry.offered && entry.version == revision)
         });
@@ -114,7 +114,7 @@ impl Outbox {
             later.max_by_key(|(id, entry)| (entry.granted, Reverse(*id))).map(|(id, _)| id);
         self.update(newest.as_slice(), |entry| {
             if entry.offered && entry.version == revision {
-                entry.known.state = State::Rebooked;
+                entry.known.state = VisitStatus::Rebooked;
             }
             entry.mark_changed(revision);
             entry.unsure = true;
@@ -143,7 +143,8 @@ impl Outbox {
             }
             // Recheck remote visits after any schedule change: a schedule sets the default
             // modality, and the specialist may be at any facility.
-            let is_remote = !entry.known.mode.is_unfetched() && entry.known.mode != Mode::Clinic;
+            let is_remote =
+                !entry.known.mode.is_unfetched() && entry.known.mode != AttendanceMode::Clinic;
             if is_remote && !entry.rejected {
                 entry.dirty |= !schedules.is_empty();
             }
@@ -160,8 +161,8 @@ impl Outbox {
             (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
                 entry.mark_changed(event.revision);
                 entry.news |= is_notifiable;
-                if entry.known.mode == Mode::Unread && is_notifiable {
-                    entry.known.mode = Mode::UnreadChanged;
+                if entry.known.mode == AttendanceMode::Unread && is_notifiable {
+                    entry.known.mode = AttendanceMode::UnreadChanged;
                 }
             }),
             _ if is_stored => self.set_status(change),
@@ -171,7 +172,7 @@ impl Outbox {
                     new_appointment(change).filter(|item| item.start > now.seconds())
                 {
                     if is_notifiable {
-                        (new.known.state, new.news) = (State::Cancelled, true);
+                        (new.known.state, new.news) = (VisitStatus::Cancelled, true);
                     }
                     new.dirty = true;
                     self.insert(details.id, new);
@@ -202,7 +203,7 @@ impl Outbox {
             // booking, which needs no change notice.
             self.update(&[details.id], |entry| {
                 (entry.booked, entry.known.state, entry.version) =
-                    (true, State::Booked, event.revision);
+                    (true, VisitStatus::Booked, event.revision);
             });
             self.mark_related_changed(details.id, event.revision);
             return;
@@ -234,7 +235,7 @@ impl Outbox {
             entry.offered |= details.kind() == Kind::Offered;
             entry.news |= is_notifiable || is_rebooked || details.kind() == Kind::Offered;
             if is_rebooked {
-                entry.known.state = State::Rebooked;
+                entry.known.state = VisitStatus::Rebooked;
             }
         });
     }
@@ -269,7 +270,7 @@ impl Outbox {
             let facility = origins.get(&id).copied().unwrap_or_default().to_owned();
             (new.known, new.news) = (VisitDetails { facility, ..VisitDetails::default() }, true);
         } else if new.booked && self.has_cancellation(new.patient) {
-            (new.known.state, new.news) = (State::Rebooked, true);
+            (new.known.state, new.news) = (VisitStatus::Rebooked, true);
         }
         // Bookings granted together must be fetched, because the journal does not show which of
         // them belong to one visit.
@@ -303,7 +304,7 @@ impl Outbox {
     /// Returns whether a sent or pending message cancels one of the patient's upcoming
     /// appointments.
     fn has_cancellation(&self, patient: u64) -> bool {
-        self.of_patient(patient).any(|(_, entry)| entry.ended)
+        self.appointments_of(patient).any(|(_, entry)| entry.ended)
     }
 }
 
@@ -327,11 +328,11 @@ fn new_appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appoin
         ..Appointment::default()
     };
     new.known = VisitDetails {
-        state: if booked { State::Booked } else { State::Held },
+        state: if booked { VisitStatus::Booked } else { VisitStatus::Held },
         number: details.id,
         start: new.local_start(),
         facility: event.facility.clone(),
-        mode: Mode::Unread,
+        mode: AttendanceMode::Unread,
     };
     Some(new)
 }

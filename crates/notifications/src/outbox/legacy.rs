@@ -1,7 +1,7 @@
 //! Reads the legacy outbox format of releases 1e63d4c and 01c256d.
 
-use super::Stored;
-use super::appointment::{Appointment, Mode, State, VisitDetails};
+use super::OutboxData;
+use super::appointment::{Appointment, AttendanceMode, VisitDetails, VisitStatus};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -35,21 +35,21 @@ struct Entry {
 }
 
 /// Converts a legacy outbox, preserving which messages were sent and which are pending.
-pub fn parse(bytes: &[u8]) -> Option<Stored> {
+pub fn parse(bytes: &[u8]) -> Option<OutboxData> {
     let File { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
     let appointments = appointments.into_iter().map(|(id, entry)| (id, convert(id, entry)));
     let appointments = appointments.collect();
-    Some(Stored { facility, next, appointments, lacks_patients: true, ..Stored::default() })
+    Some(OutboxData { facility, next, appointments, lacks_patients: true, ..OutboxData::default() })
 }
 
 fn convert(id: u64, entry: Entry) -> Appointment {
     let is_held = !entry.booked && !entry.ended;
     let state = match (is_held, entry.closed) {
-        (true, true) => State::Lapsed,
-        (true, false) if entry.news => State::Held,
-        (true, false) => State::Offered,
-        (false, true) => State::Closed,
-        (false, false) => State::Booked,
+        (true, true) => VisitStatus::Lapsed,
+        (true, false) if entry.news => VisitStatus::Held,
+        (true, false) => VisitStatus::Offered,
+        (false, true) => VisitStatus::Closed,
+        (false, false) => VisitStatus::Booked,
     };
     let mut new = Appointment {
         start: entry.start,
@@ -72,7 +72,7 @@ fn convert(id: u64, entry: Entry) -> Appointment {
         number: if entry.moved_from.is_some() { 0 } else { id },
         start: entry.moved_from.unwrap_or(known),
         facility: entry.left.unwrap_or(entry.facility),
-        mode: Mode::Unread,
+        mode: AttendanceMode::Unread,
     };
     new
 }

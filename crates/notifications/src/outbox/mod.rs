@@ -27,7 +27,7 @@ use std::path::{Path, PathBuf};
 pub struct Outbox {
     file: PathBuf,
     /// The file's content. Add and remove appointments with [`Self::insert`] and [`Self::remove`].
-    pub stored: Stored,
+    pub stored: OutboxData,
     /// An index of the appointments, as pairs of patient hash and booking ID.
     by_patient: BTreeSet<(u64, u64)>,
     lock: File,
@@ -44,7 +44,7 @@ impl Drop for Outbox {
 /// The content of an outbox file.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Stored {
+pub struct OutboxData {
     /// The facility that this outbox serves, as `facilities/{clues}`, or empty if it serves all
     /// facilities.
     pub facility: String,
@@ -86,10 +86,14 @@ impl Outbox {
             let bytes = files::read_bytes(file, OUTBOX_BYTES_MAX)?;
             serde_json::from_slice(&bytes).ok().or_else(|| legacy::parse(&bytes))
         } else {
-            Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
+            Some(OutboxData {
+                facility: facility.clone(),
+                rebuilding: true,
+                ..OutboxData::default()
+            })
         };
         let mismatch = t!("cli-cupo-remind-not-create");
-        let stored = stored.filter(|stored: &Stored| stored.facility == facility);
+        let stored = stored.filter(|stored: &OutboxData| stored.facility == facility);
         let stored = stored.ok_or_else(|| files::invalid_file_error(file, mismatch.into()))?;
         let by_patient =
             stored.appointments.iter().map(|(id, entry)| (entry.patient, *id)).collect();
@@ -104,7 +108,7 @@ impl Outbox {
 
     /// Records the hash of the channel's settings. If it has changed, ends every backoff, since the
     /// operator may have fixed the problem.
-    pub fn use_channel(&mut self, settings: u64) {
+    pub fn set_channel_hash(&mut self, settings: u64) {
         if std::mem::replace(&mut self.stored.channel, settings) != settings {
             self.stored.backoff = Backoff::default();
             self.stored.appointments.values_mut().for_each(|entry| entry.backoff.allow_retry());
@@ -149,7 +153,7 @@ impl Outbox {
     }
 
     /// Returns the appointments of a patient, or none if `patient` is 0 (unknown).
-    pub fn of_patient(&self, patient: u64) -> impl Iterator<Item = (u64, &Appointment)> {
+    pub fn appointments_of(&self, patient: u64) -> impl Iterator<Item = (u64, &Appointment)> {
         let ids = self.by_patient.range((patient, 0)..=(patient, u64::MAX));
         let ids = ids.take_while(move |_| patient != 0);
         ids.map(|(_, id)| (*id, &self.stored.appointments[id]))
@@ -161,7 +165,7 @@ impl Outbox {
     pub fn related_booking_ids(&self, id: u64) -> Vec<u64> {
         let Some(appointment) = self.stored.appointments.get(&id) else { return Vec::new() };
         let mut all: Vec<_> =
-            self.of_patient(appointment.patient).map(|(id, item)| (item.start, id)).collect();
+            self.appointments_of(appointment.patient).map(|(id, item)| (item.start, id)).collect();
         all.sort_unstable();
         let mut groups = all.chunk_by(|entry, next| next.0 - entry.0 <= RELATED_BOOKINGS_SECONDS);
         let group = groups.find(|group| group.contains(&(appointment.start, id)));
@@ -177,7 +181,7 @@ impl Outbox {
             let hours =
                 || quiet.due_lead_hours(before, parse_zone_or_default(&entry.zone), start, now);
             let is_due = entry.dirty
-                || (entry.has_other_time() && !entry.rejected)
+                || (entry.start_differs_from_known() && !entry.rejected)
                 || (entry.booked
                     && hours().is_some_and(|due| entry.sent.is_none_or(|item| due < item)));
             if is_due {
@@ -192,7 +196,8 @@ impl Outbox {
             }
             let groups: BTreeSet<_> =
                 all.iter().map(|(id, _)| self.related_booking_ids(*id)).collect();
-            let is_backing_off = all.iter().any(|(_, entry)| entry.backoff.until(now).is_some());
+            let is_backing_off =
+                all.iter().any(|(_, entry)| entry.backoff.next_attempt_at(now).is_some());
             let failures = all.iter().map(|(_, entry)| entry.backoff.failures).max();
             let first = all.iter().map(|(id, entry)| (entry.start, *id)).min();
             due.insert(

@@ -20,7 +20,7 @@ use wire::v1::event::Happening;
 use wire::v1::{self, CommitmentStatus as Status, Modality, Role};
 
 /// The start of the first slot: 2027-01-15 at 09:00 in Mexico City.
-pub const FIRST_START: u64 = 1_800_025_200;
+pub const FIRST_SLOT_START: u64 = 1_800_025_200;
 pub const HOUR: u64 = 3_600;
 /// The number of half-hour slots that each agenda has in a day.
 pub const SLOTS_A_DAY: u32 = 4;
@@ -48,7 +48,7 @@ pub type Slot = (Agenda, u32);
 pub fn start_of((agenda, index): Slot) -> Moment {
     let (day, column) = (u64::from(index / SLOTS_A_DAY), u64::from(index % SLOTS_A_DAY));
     let early = if agenda == Agenda::EarlyRoom { 900 } else { 0 };
-    Moment::from_seconds(FIRST_START + day * 24 * HOUR + column * 1_800 - early)
+    Moment::from_seconds(FIRST_SLOT_START + day * 24 * HOUR + column * 1_800 - early)
 }
 
 pub fn facility_of((agenda, _): Slot) -> [&'static str; 3] {
@@ -81,7 +81,7 @@ pub enum Fault {
 }
 
 #[derive(Debug, Default)]
-pub struct Fake {
+pub struct FakeEnvironment {
     pub now: u64,
     pub by_citizen: bool,
     pub bookings: BTreeMap<u64, Booking>,
@@ -99,10 +99,10 @@ pub struct Fake {
     events: Vec<v1::Event>,
 }
 
-impl Fake {
+impl FakeEnvironment {
     /// Creates a fake whose clock is this many hours before the first slot.
     pub fn new(hours: u64) -> Self {
-        Self { now: FIRST_START - hours * HOUR, ..Self::default() }
+        Self { now: FIRST_SLOT_START - hours * HOUR, ..Self::default() }
     }
 
     /// Books slots together.
@@ -251,7 +251,7 @@ impl Fake {
     }
 
     /// Whether a slot that the booking needs is closed.
-    pub fn is_stranded(&self, id: u64) -> bool {
+    pub fn has_closed_slot(&self, id: u64) -> bool {
         let mut needed = self.participants(id);
         match needed.first().map(|specialist| self.bookings[specialist].modality) {
             None => needed.push(id),
@@ -287,7 +287,7 @@ impl Fake {
     }
 }
 
-impl Environment for Fake {
+impl Environment for FakeEnvironment {
     fn now(&self) -> Moment {
         Moment::from_seconds(self.now)
     }
@@ -316,14 +316,14 @@ impl Environment for Fake {
             person: booking.person.to_be_bytes().to_vec().into(),
             slot_start_time: timestamp(start),
             end_time: booking.ended.map(Moment::from_seconds).and_then(timestamp),
-            stranded: self.is_stranded(id),
+            stranded: self.has_closed_slot(id),
             ..Default::default()
         };
         // Like the real cluster, return fewer fields once the ledger has evicted an ended booking
         // and only its history remains.
         if booking
             .ended
-            .is_some_and(|ended| ended + ledger::limits::ENDED_RETENTION_SECONDS < self.now)
+            .is_some_and(|ended| ended + ledger::limits::COMMITMENT_RETENTION_SECONDS < self.now)
         {
             return Ok(v1::GetBookingResponse {
                 commitment: Some(commitment),

@@ -1,7 +1,9 @@
 //! After any sequence of changes, failed deliveries and crashes, a patient's last message states
 //! the true time, place and modality.
 
-use super::fake::{self as fake, Agenda, FACILITIES, Fake, Fault, HOUR, SLOTS_A_DAY, Slot};
+use super::fake::{
+    self as fake, Agenda, FACILITIES, FakeEnvironment, Fault, HOUR, SLOTS_A_DAY, Slot,
+};
 use crate::channels::DeliveryError;
 use crate::round::DeliveryCounts;
 use crate::text::Reminder;
@@ -20,7 +22,7 @@ const STEPS: usize = 120;
 const PATIENTS: usize = 6;
 
 /// The kinds of visit: each booking's agenda, and how many slots later than the first it is.
-const SHAPES: [&[(Agenda, u32)]; 6] = [
+const VISIT_KINDS: [&[(Agenda, u32)]; 6] = [
     &[(Agenda::Clinic, 0)],
     &[(Agenda::OtherClinic, 0)],
     &[(Agenda::Clinic, 0), (Agenda::Clinic, 1)],
@@ -47,7 +49,7 @@ struct Patient {
 }
 
 struct World {
-    fake: Fake,
+    fake: FakeEnvironment,
     rng: StdRng,
     patients: Vec<Patient>,
     /// The path of each outbox file, and the facility that it serves (`None` for all).
@@ -58,15 +60,15 @@ struct World {
 impl World {
     fn slots(&mut self, shape: usize) -> Vec<Slot> {
         let first = self.rng.random_range(0..2) * SLOTS_A_DAY + self.rng.random_range(0..3);
-        SHAPES[shape].iter().map(|(agenda, later)| (*agenda, first + later)).collect()
+        VISIT_KINDS[shape].iter().map(|(agenda, later)| (*agenda, first + later)).collect()
     }
 
     fn book(&mut self, person: u128) -> Patient {
-        let shape = self.rng.random_range(0..SHAPES.len());
+        let shape = self.rng.random_range(0..VISIT_KINDS.len());
         let slots = self.slots(shape);
         self.open(&slots);
         let ids = self.fake.book(person, &slots);
-        Patient { person, shape, seen: self.truth(&ids), ids }
+        Patient { person, shape, seen: self.actual_state(&ids), ids }
     }
 
     /// Reopens any of these slots that are closed, so that they can be booked.
@@ -110,7 +112,7 @@ impl World {
                 self.fake.set_closed(slot, !self.fake.closed.contains(&slot));
             }
         }
-        let truth = self.truth(&self.patients[index].ids);
+        let truth = self.actual_state(&self.patients[index].ids);
         let (revision, citizen, ids) =
             (self.fake.revision, self.fake.by_citizen, &self.patients[index].ids);
         self.log.push(format!("r{revision} person {person} citizen {citizen} {ids:?} {truth:?}"));
@@ -160,11 +162,11 @@ impl World {
             let believed = last.as_ref().map_or(seen.clone(), reported_state);
             let context =
                 || format!("seed {seed}, person {person}, {last:?}\n{}", self.log.join("\n"));
-            assert_eq!(believed, self.truth(ids), "{}", context());
+            assert_eq!(believed, self.actual_state(ids), "{}", context());
         }
     }
 
-    fn truth(&self, ids: &[u64]) -> VisitState {
+    fn actual_state(&self, ids: &[u64]) -> VisitState {
         let (first, participants) = (&self.fake.bookings[&ids[0]], self.fake.participants(ids[0]));
         let specialist = participants.first().map(|id| &self.fake.bookings[id]);
         let has_room = participants.len() > 1;
@@ -179,7 +181,7 @@ impl World {
         let start = rfc3339::format_local(fake::start_of(slot), parse_zone_or_default(time_zone));
         if first.status == Status::Cancelled {
             VisitState::Cancelled
-        } else if ids.iter().any(|id| self.fake.is_stranded(*id)) {
+        } else if ids.iter().any(|id| self.fake.has_closed_slot(*id)) {
             VisitState::Closed { start }
         } else {
             VisitState::Booked { start, facility: facility.into(), modality, from_home }
@@ -222,7 +224,7 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
         let mut world = World {
             // Choose the start so that some runs pass the time of the first reminder, but none
             // reaches the first slot.
-            fake: Fake::new(40 + seed % 60),
+            fake: FakeEnvironment::new(40 + seed % 60),
             rng: StdRng::seed_from_u64(seed),
             patients: Vec::new(),
             outboxes: outboxes.collect(),
@@ -245,12 +247,12 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
 }
 
 #[test]
-fn last_message_is_true_after_any_changes() {
+fn last_message_matches_booking_after_any_changes() {
     assert_eq!(simulate(&[None]), ["booked", "cancelled", "closed", "moved", "reminder", "stands"]);
 }
 
 #[test]
-fn last_message_is_true_with_an_outbox_at_each_facility() {
+fn last_message_matches_booking_with_per_facility_outboxes() {
     let kinds = simulate(&FACILITIES.map(|facility| Some(facility[0])));
     assert_eq!(kinds, ["cancelled", "closed", "moved", "reminder", "stands"]);
 }

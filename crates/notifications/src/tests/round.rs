@@ -1,7 +1,7 @@
 //! Tests of which messages a round sends and when it retries them.
 
 use super::fake::Agenda::*;
-use super::fake::{FACILITIES, FIRST_START, Fake, Fault, HOUR, unavailable};
+use super::fake::{FACILITIES, FIRST_SLOT_START, FakeEnvironment, Fault, HOUR, unavailable};
 use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::round::DeliveryCounts;
@@ -12,7 +12,7 @@ use std::path::PathBuf;
 use wire::v1::{CommitmentStatus as Status, Modality};
 
 struct Test {
-    fake: Fake,
+    fake: FakeEnvironment,
     file: PathBuf,
     quiet: QuietHours,
     _folder: tempfile::TempDir,
@@ -23,24 +23,24 @@ impl Test {
     /// read the journal.
     fn new(hours: u64) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
-        let (fake, file) = (Fake::new(hours), folder.path().join("outbox"));
+        let (fake, file) = (FakeEnvironment::new(hours), folder.path().join("outbox"));
         let test = Self { fake, file, quiet: QuietHours::default(), _folder: folder };
         test.round();
         test
     }
 
-    fn counts(&self) -> Option<DeliveryCounts> {
+    fn run_round_counts(&self) -> Option<DeliveryCounts> {
         self.fake.remind(&self.file, None, self.quiet)
     }
 
     /// Runs a round of reminders and returns the ID of each message that it tried to deliver.
     fn round(&self) -> Vec<String> {
-        self.counts();
+        self.run_round_counts();
         self.fake.requests.take()
     }
 
     fn round_at(&mut self, hours: u64) -> Vec<String> {
-        self.fake.now = FIRST_START - hours * HOUR;
+        self.fake.now = FIRST_SLOT_START - hours * HOUR;
         self.round()
     }
 
@@ -49,7 +49,7 @@ impl Test {
         self.round()
     }
 
-    fn fail(&self, failures: impl IntoIterator<Item = DeliveryError>) {
+    fn inject_failures(&self, failures: impl IntoIterator<Item = DeliveryError>) {
         self.fake.faults.replace(failures.into_iter().map(Fault::Fails).map(Some).collect());
     }
 
@@ -60,21 +60,21 @@ impl Test {
     }
 }
 
-const NOTHING: [&str; 0] = [];
+const NO_MESSAGES: [&str; 0] = [];
 
 #[test]
 fn each_reminder_is_sent_once() {
     let mut test = Test::new(100);
     test.fake.book(1, &[(Clinic, 0)]);
-    assert_eq!(test.round_at(49), NOTHING);
+    assert_eq!(test.round_at(49), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["1-48"]);
     test.assert_last(
         "Tienes cita el 15/01/2027 a las 09:00 (folio 1). Faltar le cuesta 850 pesos al sistema \
          de salud. Para confirmar o cancelar, llama al 9515550100.",
     );
-    assert_eq!(test.round_at(47), NOTHING);
+    assert_eq!(test.round_at(47), NO_MESSAGES);
     assert_eq!(test.round_at(2), ["1-3"]);
-    assert_eq!(test.round_at(0), NOTHING);
+    assert_eq!(test.round_at(0), NO_MESSAGES);
     assert!(Outbox::open(&test.file, None).expect("it was saved").stored.appointments.is_empty());
 }
 
@@ -95,7 +95,7 @@ fn change_undone_between_rounds_sends_nothing() {
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     [true, false].into_iter().for_each(|closed| test.fake.set_closed((Clinic, 0), closed));
     [Status::Cancelled, Status::Booked].into_iter().for_each(|to| test.fake.set_status(&ids, to));
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn remote_visit_and_modality_changes_are_announced() {
 fn teleconsultation_is_one_visit_at_the_specialists_time() {
     let mut test = Test::new(100);
     test.fake.book(1, &[(EarlyRoom, 0), (Specialist, 0)]);
-    assert_eq!(test.round_at(49), NOTHING);
+    assert_eq!(test.round_at(49), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["1-48"]);
     test.assert_last(
         "Tienes cita el 15/01/2027 a las 07:00, hora de Tijuana (folio 1). Es por videollamada \
@@ -159,7 +159,7 @@ fn booking_made_before_the_cancellation_is_confirmed_last() {
     let mut test = Test::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(1, &[(Clinic, 4)]);
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
     test.fake.set_status(&ids, Status::Cancelled);
     assert_eq!(test.round(), ["1-cancelled-3", "2-stands-3"]);
 }
@@ -193,7 +193,7 @@ fn adjacent_slots_are_one_visit_even_if_booked_separately() {
     assert_eq!(test.round_at(48), ["2-48"]);
     assert_eq!(test.round_at(46), ["4-48", "3-48"]);
     test.fake.set_status(&[1], Status::Cancelled);
-    assert_eq!(test.round(), NOTHING, "the visit still starts at 09:00");
+    assert_eq!(test.round(), NO_MESSAGES, "the visit still starts at 09:00");
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn patients_own_change_only_corrects_a_sent_message() {
     test.fake.by_citizen = true;
     let ids = test.fake.book(1, &[(Clinic, 1)]);
     let ids = test.fake.transfer(&ids, &[(Clinic, 0)], false);
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["2-48"]);
     test.fake.set_status(&ids, Status::Cancelled);
     assert_eq!(test.round(), ["2-cancelled-3"]);
@@ -272,7 +272,7 @@ fn offer_is_announced_again_after_its_slot_reopens() {
         assert_eq!(test.round(), [id]);
     }
     test.fake.set_status(&[id], Status::Booked);
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["1-48"]);
 }
 
@@ -285,7 +285,7 @@ fn withdrawn_offer_is_announced_unless_declined() {
         test.fake.by_citizen = by_citizen;
         test.fake.set_status(&[id], Status::Released);
         assert_eq!(test.round(), expected);
-        assert_eq!(test.round_at(48), NOTHING);
+        assert_eq!(test.round_at(48), NO_MESSAGES);
     }
 }
 
@@ -295,7 +295,7 @@ fn death_sends_no_cancellation() {
     test.fake.book(1, &[(Clinic, 0)]);
     assert_eq!(test.round(), ["1-48"]);
     test.fake.record_death(1);
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
 }
 
 #[test]
@@ -304,7 +304,7 @@ fn change_notice_waits_for_quiet_hours_to_end() {
     test.quiet = QuietHours::parse("21:00-8:00").expect("valid hours");
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_status(&ids, Status::Cancelled);
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
     assert_eq!(test.round_at(97), ["1-cancelled-2"]);
 }
 
@@ -336,8 +336,10 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(2, &[(Clinic, 1)]);
     let person = uuid::Uuid::from_u128(1);
-    test.fail([DeliveryError::Rejected { detail: format!("SMTP 550 no user {person}") }]);
-    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 1, unsent: 1 }));
+    test.inject_failures([DeliveryError::Rejected {
+        detail: format!("SMTP 550 no user {person}"),
+    }]);
+    assert_eq!(test.run_round_counts(), Some(DeliveryCounts { sent: 1, unsent: 1 }));
     let warning =
         "reminder 1-48 was not delivered (SMTP 550 no user {person}); it will not be retried";
     assert_eq!(test.fake.warnings.take(), [warning]);
@@ -349,7 +351,13 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
 fn deferred_message_does_not_delay_other_patients() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
-    test.fail(vec![DeliveryError::Deferred { detail: String::new(), misconfigured: false }; 3]);
+    test.inject_failures(vec![
+        DeliveryError::Deferred {
+            detail: String::new(),
+            misconfigured: false
+        };
+        3
+    ]);
     let requests = [0, 0, 59, 1, 119].map(|seconds| test.round_after(seconds).len());
     assert_eq!(requests, [1, 1, 0, 1, 0]);
     test.fake.book(2, &[(Clinic, 1)]);
@@ -360,7 +368,7 @@ fn deferred_message_does_not_delay_other_patients() {
 fn retry_after_pauses_the_channel() {
     let mut test = Test::new(40);
     (1..=2).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.fail([unavailable(false, Some(500))]);
+    test.inject_failures([unavailable(false, Some(500))]);
     assert_eq!([0, 499, 1].map(|seconds| test.round_after(seconds).len()), [1, 0, 2]);
 }
 
@@ -369,7 +377,7 @@ fn delayed_change_notice_keeps_its_id() {
     let mut test = Test::new(400);
     (1..=2).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.fake.set_closed((Clinic, 0), true);
-    test.fail([unavailable(false, None)]);
+    test.inject_failures([unavailable(false, None)]);
     assert_eq!(test.round(), ["1-closed-3"]);
     assert_eq!(test.round(), ["2-closed-3", "1-closed-3"]);
 }
@@ -378,7 +386,13 @@ fn delayed_change_notice_keeps_its_id() {
 fn many_deferrals_stop_the_round() {
     let mut test = Test::new(40);
     (1..=20).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.fail(vec![DeliveryError::Deferred { detail: String::new(), misconfigured: false }; 10]);
+    test.inject_failures(vec![
+        DeliveryError::Deferred {
+            detail: String::new(),
+            misconfigured: false
+        };
+        10
+    ]);
     assert_eq!([0, 0, 0, 60].map(|seconds| test.round_after(seconds).len()), [5, 5, 0, 20]);
 }
 
@@ -386,14 +400,14 @@ fn many_deferrals_stop_the_round() {
 fn bad_password_holds_messages_until_secret_changes() {
     let mut test = Test::new(40);
     (1..=3).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.fail(vec![unavailable(true, None); 2]);
+    test.inject_failures(vec![unavailable(true, None); 2]);
     assert_eq!([0, 899, 1, 60].map(|seconds| test.round_after(seconds).len()), [1, 0, 1, 0]);
-    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 0, unsent: 3 }));
+    assert_eq!(test.run_round_counts(), Some(DeliveryCounts { sent: 0, unsent: 3 }));
     let mut outbox = Outbox::open(&test.file, None).expect("it was saved");
-    outbox.use_channel(7);
+    outbox.set_channel_hash(7);
     outbox.save().expect("it is writable");
     drop(outbox);
-    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 3, unsent: 0 }));
+    assert_eq!(test.run_round_counts(), Some(DeliveryCounts { sent: 3, unsent: 0 }));
 }
 
 #[test]
@@ -408,7 +422,7 @@ fn legacy_outbox_resends_nothing_and_keeps_pending() {
             r#""{id}":{{"start":{},"zone":"America/Mexico_City","booked":true,"slot":"0-{}",
             "facility":"facilities/OCIMB000011","known":"2027-01-{known}:00-06:00",
             "ended":false,{rest}}}"#,
-            FIRST_START + offset,
+            FIRST_SLOT_START + offset,
             id - 1,
         )
     };
@@ -437,7 +451,7 @@ fn outbox_of_the_first_release_resends_nothing() {
     let text = r#"{"facility":"","next":2,"appointments":{"1":{"start":1800025200,
         "zone":"America/Mexico_City","booked":true,"sent":48,"slot":"0-0","news":false}}}"#;
     std::fs::write(&test.file, text).expect("it is writable");
-    assert_eq!(test.round(), NOTHING);
+    assert_eq!(test.round(), NO_MESSAGES);
     assert_eq!(test.round_at(2), ["1-3"]);
 }
 

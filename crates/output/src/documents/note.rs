@@ -269,7 +269,7 @@ fn is_time(text: &str) -> bool {
 }
 
 /// The header comment of the sample note.
-const SAMPLE_HEAD: &str = "\
+const SAMPLE_HEADER: &str = "\
 # Nota de referencia o traslado (NOM-004-SSA3-2012, 6.3 y 7.3).
 # Se sella para quien recibe: el clúster no la ve.
 # A transfer note. It is encrypted for the receiving facility: the cluster never sees it.
@@ -281,7 +281,7 @@ const SAMPLE_HEAD: &str = "\
 /// Returns a sample note to fill in.
 #[must_use]
 pub fn sample() -> String {
-    let mut text = SAMPLE_HEAD.to_owned();
+    let mut text = SAMPLE_HEADER.to_owned();
     for field in &FORM {
         let required =
             if field.is_required { "obligatorio / required" } else { "opcional / optional" };

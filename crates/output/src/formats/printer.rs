@@ -159,7 +159,7 @@ impl<W: Write> Printer<W> {
                 let fields = columns.iter().map(|column| column.key.to_owned());
                 write_csv_line(
                     &mut self.out,
-                    fields.chain(time_columns(columns).map(|(_, column)| local_key(column))),
+                    fields.chain(time_columns(columns).map(|(_, column)| local_time_key(column))),
                 )
             }
             Format::Table | Format::Json | Format::Ndjson => Ok(()),
@@ -248,7 +248,7 @@ pub(super) fn record_fields<'a>(
     let fields = columns.iter().zip(row).map(|(column, cell)| (column.key.to_owned(), cell.json()));
     fields.chain(
         time_columns(columns)
-            .map(|(index, column)| (local_key(column), local_time(&row[index]).into())),
+            .map(|(index, column)| (local_time_key(column), local_time(&row[index]).into())),
     )
 }
 
@@ -258,7 +258,7 @@ fn time_columns(columns: &[Column]) -> impl Iterator<Item = (usize, &Column)> {
 }
 
 /// Returns the key of a time column's local time.
-fn local_key(column: &Column) -> String {
+fn local_time_key(column: &Column) -> String {
     format!("{}_local", column.key)
 }
 

@@ -34,7 +34,7 @@ impl<T> TableSchema<T> {
     /// Creates a schema from its columns. Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
-    pub const fn of(columns: &'static [Column]) -> Self {
+    pub const fn new(columns: &'static [Column]) -> Self {
         Self { columns, table: PhantomData }
     }
 
@@ -60,7 +60,7 @@ impl<T> Row<T> {
     /// Creates a row from its cells. Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
-    pub const fn of(cells: Vec<Cell>) -> Self {
+    pub const fn new(cells: Vec<Cell>) -> Self {
         Self { cells, table: PhantomData }
     }
 
@@ -78,7 +78,7 @@ impl<T> Row<T> {
 
 impl<T> Clone for Row<T> {
     fn clone(&self) -> Self {
-        Self::of(self.cells.clone())
+        Self::new(self.cells.clone())
     }
 }
 
@@ -137,14 +137,14 @@ macro_rules! sheet {
         $visible const $COLUMNS: $crate::TableSchema<$COLUMNS> = {
             const COLUMNS: [$crate::Column; [$($key),*].len()] =
                 [$($crate::Column::new($key, $title)),*];
-            $crate::TableSchema::of(&COLUMNS)
+            $crate::TableSchema::new(&COLUMNS)
         };
 
         $(#[$about])*
         #[must_use]
         $visible fn $row($($given: $type),*) -> $crate::Row<$COLUMNS> {
             $(let $known = $value;)*
-            $crate::Row::of(vec![$($cell),*])
+            $crate::Row::new(vec![$($cell),*])
         }
     };
     ($(#[$about:meta])* $visible:vis $COLUMNS:ident $row:ident($($given:ident: $type:ty),*) = {
@@ -159,13 +159,13 @@ macro_rules! sheet {
         $visible const $COLUMNS: $crate::TableSchema<$COLUMNS> = {
             const COLUMNS: [$crate::Column; 0 $(+ $PART.columns().len())*] =
                 $crate::concat_columns(&[$($PART.columns()),*]);
-            $crate::TableSchema::of(&COLUMNS)
+            $crate::TableSchema::new(&COLUMNS)
         };
 
         $(#[$about])*
         #[must_use]
         $visible fn $row($($given: $type),*) -> $crate::Row<$COLUMNS> {
-            $crate::Row::of([$($PART.cells($part)),*].concat())
+            $crate::Row::new([$($PART.cells($part)),*].concat())
         }
     };
 }

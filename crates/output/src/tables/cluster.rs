@@ -189,14 +189,14 @@ sheet! {
         // A backup of a checkpoint has no journal, so its journal revision is 0 and the cell is
         // left empty.
         "journal_revision" t!("column-verified-journal-revision") =>
-            field(|result| nonzero(result.journal_revision));
+            field(|result| nonzero_cell(result.journal_revision));
         "problem" t!("column-verified-problem") =>
             response.map_or_else(Cell::text, |result| Cell::text(&result.damage));
     }
 }
 
 /// Returns a number cell, or an empty cell for 0.
-pub(super) const fn nonzero(number: u64) -> Cell {
+pub(super) const fn nonzero_cell(number: u64) -> Cell {
     if number == 0 { Cell::Empty } else { Cell::Number(number) }
 }
 

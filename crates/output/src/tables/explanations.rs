@@ -2,7 +2,7 @@
 
 use super::events::{EVENT, event};
 use super::places::{COST, EXCLUSION, cost, exclusion};
-use super::referrals::{DECISION_ROW, decision_row, records, search_radius};
+use super::referrals::{DECISION_ROW, decision_row, records_cell, search_radius};
 use super::{labels, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
@@ -15,9 +15,9 @@ sheet! {
     pub EXPLANATION explanation(name: &str, events: &[v1::Event]) {
         "name" t!("column-explanation-name") => Cell::text(name);
         "events" t!("column-explanation-events") =>
-            records(&EVENT, events.iter().map(|entry| event(entry, "")));
+            records_cell(&EVENT, events.iter().map(|entry| event(entry, "")));
         "decisions" t!("column-explanation-decisions") =>
-            records(
+            records_cell(
                 &DECISION,
                 events.iter().filter(|entry| decision_change(entry).is_some()).map(decision)
             );
@@ -49,11 +49,11 @@ sheet! {
         "offers" t!("column-decision-offers") => Cell::Count(change.offers.into());
         "check" t!("column-decision-check") => labels::decision_check(routing.check);
         "candidates" t!("column-decision-candidates") =>
-            records(&DECISION_ROW, routing.rows.iter().map(decision_row));
+            records_cell(&DECISION_ROW, routing.rows.iter().map(decision_row));
         "costs" t!("column-decision-costs") =>
-            records(&COST, routing.rows.iter().map(cost_breakdown));
+            records_cell(&COST, routing.rows.iter().map(cost_breakdown));
         "excluded" t!("column-decision-excluded") =>
-            records(&EXCLUSION, routing.exclusions.iter().map(exclusion));
+            records_cell(&EXCLUSION, routing.exclusions.iter().map(exclusion));
     }
 }
 

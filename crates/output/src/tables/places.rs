@@ -1,6 +1,6 @@
 //! Tables for search results and exclusions.
 
-use super::referrals::records;
+use super::referrals::records_cell;
 use super::schedules::{optional_label, quota};
 use super::slots::{FREE_DAY, free_day};
 use super::{labels, times};
@@ -94,7 +94,7 @@ sheet! {
         "basis" t!("column-place-basis") =>
             if candidate.basis == 0 { Cell::Empty } else { labels::basis_kind(candidate.basis) };
         "days" t!("column-place-days") =>
-            records(&FREE_DAY, candidate.days.iter().map(free_day));
+            records_cell(&FREE_DAY, candidate.days.iter().map(free_day));
         "quota" t!("column-place-quota") => optional_label(quota, candidate.quota);
     }
 }

@@ -20,7 +20,7 @@ sheet! {
         "close_reason" t!("column-referral-close-reason") =>
             optional_label(message.close_reason, labels::close_reason);
         "triage" t!("column-referral-triage") => optional_label(message.triage, labels::triage);
-        "suggestion" t!("column-referral-suggestion") => level(message.suggestion.as_ref());
+        "suggestion" t!("column-referral-suggestion") => triage_cell(message.suggestion.as_ref());
         "rules_version" t!("column-referral-rules-version") =>
             rules_version(message.suggestion.as_ref());
         "urgency" t!("column-referral-urgency") => optional_label(message.urgency, labels::triage);
@@ -42,14 +42,14 @@ sheet! {
         "waits_for" t!("column-referral-waits-for") => Cell::text(&message.waits_for);
         "round" t!("column-referral-round") => Cell::Number(message.round.into());
         "offers" t!("column-referral-offers") =>
-            records(&MADE_OFFER, message.offers.iter().map(made_offer));
+            records_cell(&MADE_OFFER, message.offers.iter().map(made_offer));
         "within_minutes" t!("column-referral-within-minutes") => search_radius(&routing);
         "candidates" t!("column-referral-candidates") =>
-            records(&DECISION_ROW, routing.rows.iter().map(decision_row));
+            records_cell(&DECISION_ROW, routing.rows.iter().map(decision_row));
         "excluded" t!("column-referral-excluded") =>
-            records(&EXCLUSION, routing.exclusions.iter().map(exclusion));
+            records_cell(&EXCLUSION, routing.exclusions.iter().map(exclusion));
         "reasons" t!("column-referral-reasons") =>
-            records(&TRIAGE_RULE, triage_rules(message.suggestion.as_ref(), language));
+            records_cell(&TRIAGE_RULE, triage_rules(message.suggestion.as_ref(), language));
         "in_the_way" t!("column-referral-in-the-way") => bookings::name_list(&message.in_the_way);
     }
 }
@@ -90,7 +90,10 @@ fn optional_label(number: i32, label: fn(i32) -> Cell) -> Cell {
     if number == 0 { Cell::Empty } else { label(number) }
 }
 
-pub(super) fn records<T>(sheet: &TableSchema<T>, rows: impl IntoIterator<Item = Row<T>>) -> Cell {
+pub(super) fn records_cell<T>(
+    sheet: &TableSchema<T>,
+    rows: impl IntoIterator<Item = Row<T>>,
+) -> Cell {
     let rows = sheet.with_rows(rows);
     if rows.is_empty() { Cell::Empty } else { Cell::Records(rows) }
 }
@@ -107,14 +110,14 @@ sheet! {
         "commitment" t!("column-referral-change-commitment") => Cell::text(&response.commitment);
         "round" t!("column-referral-change-round") => Cell::Number(response.round.into());
         "revision" t!("column-referral-change-revision") => Cell::Number(response.revision);
-        "suggestion" t!("column-referral-change-suggestion") => level(response.suggestion.as_ref());
+        "suggestion" t!("column-referral-change-suggestion") => triage_cell(response.suggestion.as_ref());
         "reasons" t!("column-referral-change-reasons") =>
-            records(&TRIAGE_RULE, triage_rules(response.suggestion.as_ref(), language));
+            records_cell(&TRIAGE_RULE, triage_rules(response.suggestion.as_ref(), language));
         "others" t!("column-referral-change-others") => bookings::name_list(&response.others);
         "nowhere" t!("column-referral-change-nowhere") =>
             alternatives.map_or(Cell::Empty, |alternatives| Cell::Flag(alternatives.nowhere));
         "instead" t!("column-referral-change-instead") =>
-            records(&REMEDY, alternatives.map(remedies).unwrap_or_default());
+            records_cell(&REMEDY, alternatives.map(remedies).unwrap_or_default());
         "in_the_way" t!("column-referral-change-in-the-way") =>
             bookings::name_list(&response.in_the_way);
     }
@@ -124,15 +127,15 @@ sheet! {
     /// A triage suggestion, with rule texts in `language`.
     pub SUGGESTED suggested(response: &v1::SuggestTriageResponse, language: Language) {
         let suggestion = response.suggestion.as_ref();
-        "suggestion" t!("column-suggested-suggestion") => level(suggestion);
+        "suggestion" t!("column-suggested-suggestion") => triage_cell(suggestion);
         "rules_version" t!("column-suggested-rules-version") =>
             Cell::Number(response.rules_version.into());
         "reasons" t!("column-suggested-reasons") =>
-            records(&TRIAGE_RULE, triage_rules(suggestion, language));
+            records_cell(&TRIAGE_RULE, triage_rules(suggestion, language));
     }
 }
 
-fn level(suggestion: Option<&v1::Suggestion>) -> Cell {
+fn triage_cell(suggestion: Option<&v1::Suggestion>) -> Cell {
     optional_label(suggestion.map_or(0, |suggestion| suggestion.triage), labels::triage)
 }
 

@@ -148,10 +148,10 @@ sheet! {
             Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
         "from" t!("column-shift-from") => time_of_day_cell(shift.from_minute);
         "to" t!("column-shift-to") => end_time_cell(shift.until_minute);
-        "minutes" t!("column-shift-minutes") => unless_default(0, shift.slot_minutes);
-        "buffer" t!("column-shift-buffer") => unless_default(0, shift.buffer_minutes);
-        "capacity" t!("column-shift-capacity") => unless_default(0, shift.capacity);
-        "every_weeks" t!("column-shift-every-weeks") => unless_default(1, shift.every_weeks);
+        "minutes" t!("column-shift-minutes") => non_default_cell(0, shift.slot_minutes);
+        "buffer" t!("column-shift-buffer") => non_default_cell(0, shift.buffer_minutes);
+        "capacity" t!("column-shift-capacity") => non_default_cell(0, shift.capacity);
+        "every_weeks" t!("column-shift-every-weeks") => non_default_cell(1, shift.every_weeks);
         "month_weeks" t!("column-shift-month-weeks") => weeks(&shift.month_weeks);
         "first_date" t!("column-shift-first-date") => Cell::text(&shift.first_date);
         "last_date" t!("column-shift-last-date") => Cell::text(&shift.last_date);
@@ -160,17 +160,17 @@ sheet! {
         "time_zone" t!("column-shift-time-zone") => Cell::text(&schedule.time_zone);
         "zone_data" t!("column-shift-zone-data") => Cell::text(&schedule.zone_data);
         "outdated" t!("column-shift-outdated") => Cell::Flag(schedule.outdated);
-        "walk_in" t!("column-shift-walk-in") => unless_default(0, reserved.walk_in);
-        "desk" t!("column-shift-desk") => unless_default(0, reserved.desk);
-        "app" t!("column-shift-app") => unless_default(0, reserved.app);
-        "first_visit" t!("column-shift-first-visit") => unless_default(0, reserved.first_visit);
-        "follow_up" t!("column-shift-follow-up") => unless_default(0, reserved.follow_up);
+        "walk_in" t!("column-shift-walk-in") => non_default_cell(0, reserved.walk_in);
+        "desk" t!("column-shift-desk") => non_default_cell(0, reserved.desk);
+        "app" t!("column-shift-app") => non_default_cell(0, reserved.app);
+        "first_visit" t!("column-shift-first-visit") => non_default_cell(0, reserved.first_visit);
+        "follow_up" t!("column-shift-follow-up") => non_default_cell(0, reserved.follow_up);
         "practitioner" t!("column-shift-practitioner") => practitioner(shift.practitioner);
     }
 }
 
 /// The value of the `source` column for times that were closed manually.
-pub const BLOCKED_BY: &str = "cupo schedule close";
+pub const MANUAL_BLOCK_SOURCE: &str = "cupo schedule close";
 
 sheet! {
     /// A closure, an extra session or a public holiday.
@@ -178,7 +178,7 @@ sheet! {
         "service" t!("column-exception-service") => Cell::text(last_segment(&schedule.service));
         "kind" t!("column-exception-kind") => match (source, entry.slot_minutes) {
             ("", 0) if entry.practitioner > 0 => label("absent", t!("word-schedule-absent")),
-            ("" | BLOCKED_BY, 0) => label("closed", t!("word-schedule-closed")),
+            ("" | MANUAL_BLOCK_SOURCE, 0) => label("closed", t!("word-schedule-closed")),
             ("", _) => label("extra", t!("word-schedule-extra")),
             _ => label("holiday", t!("word-schedule-holiday")),
         };
@@ -186,8 +186,8 @@ sheet! {
         "last_date" t!("column-exception-last-date") => Cell::text(&entry.last_date);
         "from" t!("column-exception-from") => time_of_day_cell(entry.from_minute);
         "to" t!("column-exception-to") => end_time_cell(entry.until_minute);
-        "minutes" t!("column-exception-minutes") => unless_default(0, entry.slot_minutes);
-        "capacity" t!("column-exception-capacity") => unless_default(0, entry.capacity);
+        "minutes" t!("column-exception-minutes") => non_default_cell(0, entry.slot_minutes);
+        "capacity" t!("column-exception-capacity") => non_default_cell(0, entry.capacity);
         "source" t!("column-exception-source") => Cell::text(source);
         "practitioner" t!("column-exception-practitioner") => practitioner(entry.practitioner);
     }
@@ -308,7 +308,8 @@ pub fn exceptions(schedule: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
         (whole_day, format!("{} ({})", day.display_name, day.source))
     });
     let own = schedule.exceptions.iter().map(|entry| (entry.clone(), String::new()));
-    let blocked = schedule.blocked_times.iter().map(|entry| (entry.clone(), BLOCKED_BY.to_owned()));
+    let blocked =
+        schedule.blocked_times.iter().map(|entry| (entry.clone(), MANUAL_BLOCK_SOURCE.to_owned()));
     let mut all: Vec<_> = own.chain(blocked).chain(holidays).collect();
     all.sort_by(|(entry, _), (other, _)| entry.first_date.cmp(&other.first_date));
     all.iter().map(|(entry, source)| exception(schedule, entry, source)).collect()
@@ -327,13 +328,17 @@ fn end_time_cell(minute: u32) -> Cell {
 }
 
 /// Returns a number cell, or an empty cell if it has the default value.
-fn unless_default(default: u32, number: u32) -> Cell {
+fn non_default_cell(default: u32, number: u32) -> Cell {
     if number == default { Cell::Empty } else { Cell::Count(number.into()) }
 }
 
 fn weeks(weeks: &[u32]) -> Cell {
     let week = |week: &u32| {
-        if *week == 5 { label("last", t!("word-schedule-last")) } else { unless_default(0, *week) }
+        if *week == 5 {
+            label("last", t!("word-schedule-last"))
+        } else {
+            non_default_cell(0, *week)
+        }
     };
     if weeks.is_empty() { Cell::Empty } else { Cell::List(weeks.iter().map(week).collect()) }
 }

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[track_caller]
-    fn fit(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyCheck {
+    fn check_keys(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyCheck {
         let [recorded, given] = [recorded, given].map(|keys| keys.iter().copied().collect());
         compare_fingerprints(&people(versions), &recorded, &given)
     }
@@ -127,29 +127,51 @@ mod tests {
         any_key_in_use: true,
         unverified: false,
     };
-    const ONE: (u32, u64) = (1, 11);
-    const TWO: (u32, u64) = (2, 22);
+    const KEY_V1: (u32, u64) = (1, 11);
+    const KEY_V2: (u32, u64) = (2, 22);
 
     #[test]
     fn other_key_matters_only_if_its_version_is_in_use() {
-        assert_eq!(fit(&[&[1]], &[ONE], &[(1, 99)]).mismatched_version, Some(1));
-        assert_eq!(fit(&[&[1]], &[ONE, TWO], &[ONE, (2, 99)]), KEYS_MATCH);
-        assert_eq!(fit(&[], &[ONE], &[(1, 99)]), KeyCheck::default());
+        assert_eq!(check_keys(&[&[1]], &[KEY_V1], &[(1, 99)]).mismatched_version, Some(1));
+        assert_eq!(check_keys(&[&[1]], &[KEY_V1, KEY_V2], &[KEY_V1, (2, 99)]), KEYS_MATCH);
+        assert_eq!(check_keys(&[], &[KEY_V1], &[(1, 99)]), KeyCheck::default());
     }
 
     #[test]
-    fn rotation_fits_while_every_person_keeps_a_key() {
-        assert_eq!(fit(&[&[1]], &[ONE], &[ONE, TWO]), KEYS_MATCH, "a key was added");
-        assert_eq!(fit(&[&[1, 2], &[2]], &[ONE, TWO], &[TWO]), KEYS_MATCH, "all were renewed");
-        assert_eq!(fit(&[&[1], &[2]], &[TWO], &[TWO]), KEYS_MATCH, "retired before the backup");
-        assert_eq!(fit(&[&[1], &[1], &[2]], &[ONE, TWO], &[TWO]).missing, Some((1, 2)));
-        assert_eq!(fit(&[&[2]], &[ONE], &[ONE]).missing, Some((2, 1)), "another node had key 2");
+    fn key_rotation_is_accepted_if_every_person_keeps_a_key() {
+        assert_eq!(
+            check_keys(&[&[1]], &[KEY_V1], &[KEY_V1, KEY_V2]),
+            KEYS_MATCH,
+            "a key was added"
+        );
+        assert_eq!(
+            check_keys(&[&[1, 2], &[2]], &[KEY_V1, KEY_V2], &[KEY_V2]),
+            KEYS_MATCH,
+            "all were renewed"
+        );
+        assert_eq!(
+            check_keys(&[&[1], &[2]], &[KEY_V2], &[KEY_V2]),
+            KEYS_MATCH,
+            "retired before the backup"
+        );
+        assert_eq!(
+            check_keys(&[&[1], &[1], &[2]], &[KEY_V1, KEY_V2], &[KEY_V2]).missing,
+            Some((1, 2))
+        );
+        assert_eq!(
+            check_keys(&[&[2]], &[KEY_V1], &[KEY_V1]).missing,
+            Some((2, 1)),
+            "another node had key 2"
+        );
     }
 
     #[test]
     fn keys_are_unverified_without_recorded_fingerprints() {
-        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyCheck { unverified: true, ..KEYS_MATCH });
+        assert_eq!(
+            check_keys(&[&[1]], &[], &[KEY_V1]),
+            KeyCheck { unverified: true, ..KEYS_MATCH }
+        );
         let missing = KeyCheck { missing: Some((1, 1)), ..KeyCheck::default() };
-        assert_eq!(fit(&[&[1]], &[], &[TWO]), missing);
+        assert_eq!(check_keys(&[&[1]], &[], &[KEY_V2]), missing);
     }
 }

@@ -21,7 +21,7 @@ const EVENT_BYTES_TYPICAL: usize = 80;
 /// timestamp as offsets from these, because the events of one log entry share a timestamp and have
 /// close revisions.
 #[derive(Clone, Copy)]
-struct Base {
+struct EventBaseline {
     revision: u64,
     moment: u64,
 }
@@ -29,7 +29,7 @@ struct Base {
 /// Encodes events in order. Equal events give equal bytes on every node.
 #[must_use]
 pub fn encode_events(events: &[Event]) -> Bytes {
-    let base = Base {
+    let base = EventBaseline {
         revision: events.first().map_or(0, |event| event.revision.0),
         moment: events.first().map_or(0, |event| event.moment.micros()),
     };
@@ -65,7 +65,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
             4 => {
                 check_wire_type(wire, WireType::LengthDelimited)?;
                 let fields = read_delimited(&mut input)?;
-                let base = Base {
+                let base = EventBaseline {
                     revision: revision.unwrap_or_default(),
                     moment: moment.unwrap_or_default().micros(),
                 };
@@ -78,7 +78,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
     Ok(events)
 }
 
-fn write_event(event: &Event, base: Base, out: &mut Vec<u8>) {
+fn write_event(event: &Event, base: EventBaseline, out: &mut Vec<u8>) {
     event.kind.put(out);
     // Use wrapping subtraction for the offsets, so that events in any order round-trip.
     one::put(10, &event.revision.0.wrapping_sub(base.revision), out);
@@ -89,7 +89,7 @@ fn write_event(event: &Event, base: Base, out: &mut Vec<u8>) {
     added::put(15, &event.caller_facility, out);
 }
 
-fn read_event(mut input: Input<'_>, base: Base) -> Result<Event, DecodeError> {
+fn read_event(mut input: Input<'_>, base: EventBaseline) -> Result<Event, DecodeError> {
     let (mut kind, mut revision, mut moment) = (None, None, None);
     let (mut facility, mut author, mut policy, mut office) = (None, None, None, None);
     while let Some((number, wire)) = next_key(&mut input)? {

@@ -32,5 +32,5 @@ const _: () = {
     assert!(CHUNK_BYTES_MAX as u64 <= store::limits::CHUNK_BYTES_MAX);
     // A chunk may exceed the target by its last record.
     assert!(2 * CHUNK_BYTES_TARGET < CHUNK_BYTES_MAX);
-    assert!(ledger::limits::LIVE_PER_WARD_MAX * 10 < CHUNK_BYTES_TARGET);
+    assert!(ledger::limits::COMMITMENTS_PER_WARD_MAX * 10 < CHUNK_BYTES_TARGET);
 };

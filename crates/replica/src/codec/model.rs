@@ -63,18 +63,18 @@ listed! {
         Self::Held => 1_u8,
         Self::Booked => 2,
         Self::Arrived => 3,
-        Self::Ended(ending) => ENDED + ending as u8,
+        Self::Ended(ending) => ENDED_STATUS_BASE + ending as u8,
     }, number => match number {
         1 => Some(Self::Held),
         2 => Some(Self::Booked),
         3 => Some(Self::Arrived),
-        _ => number.checked_sub(ENDED).and_then(Ending::from_number).map(Self::Ended),
+        _ => number.checked_sub(ENDED_STATUS_BASE).and_then(Ending::from_number).map(Self::Ended),
     };
 }
 
 /// The wire number of an ended commitment's status is this constant plus the number of its
 /// `Ending`.
-const ENDED: u8 = 10;
+const ENDED_STATUS_BASE: u8 = 10;
 
 /// The number of low bits of an encoded place that tell whether it is a bed or a slot.
 const PLACE_BITS: u32 = 2;

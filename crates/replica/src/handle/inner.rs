@@ -4,7 +4,7 @@ use crate::core::Core;
 use crate::error::ProposeError;
 use crate::history::History;
 use crate::journal;
-use crate::limits::{NO_QUORUM_RETRY, OVERLOADED_RETRY};
+use crate::limits::{NO_QUORUM_RETRY_DELAY, OVERLOAD_RETRY_DELAY};
 use crate::maintenance::checkpoint_receiver::CheckpointReceiver;
 use crate::maintenance::integrity::StoreReaders;
 use crate::member::Member;
@@ -69,9 +69,9 @@ impl Inner {
             _ if !stage.abandon() => Err(ProposeError::OutcomeUnknown),
             _ if self.core.gate.is_stopping() => Err(ProposeError::Stopping),
             _ if self.has_leader() => {
-                Err(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY })
+                Err(ProposeError::Overloaded { retry_after: OVERLOAD_RETRY_DELAY })
             }
-            _ => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
+            _ => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }),
         }
     }
 
@@ -102,7 +102,7 @@ impl Inner {
 
     pub async fn drain(&self) {
         self.leadership_transfer.transfer().await;
-        self.core.gate.idle().await;
+        self.core.gate.wait_until_idle().await;
     }
 
     /// Stops all tasks, and syncs the log and the journal.

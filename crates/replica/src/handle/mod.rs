@@ -16,8 +16,8 @@ use crate::handle::inner::Inner;
 use crate::history::{
     AuditTrailKey, EventPage, HistoryError, HistoryPage, HistoryQuery, HistoryToken, Tree,
 };
-use crate::journal::leaves::Leaves;
-use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY};
+use crate::journal::leaves::LeafBatches;
+use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY_DELAY};
 use crate::maintenance::integrity::IntegrityReport;
 use crate::member::{Member, MemberLevel, NodeId};
 use crate::membership::{Change, levels};
@@ -98,7 +98,7 @@ impl Replica {
         match self.read(Consistency::Linearizable, deadline).await {
             Ok(view) if view.level() >= level => Ok(()),
             Ok(_) => Err(ProposeError::FeatureLevelTooLow { level }),
-            Err(_) => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
+            Err(_) => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }),
         }
     }
 
@@ -283,8 +283,8 @@ impl Replica {
     /// that contains revision `from` to the current end. Starts at the first retained batch if
     /// `from` was pruned.
     #[must_use]
-    pub fn journal_leaves(&self, from: Revision) -> Leaves {
-        Leaves::new(&self.inner.readers.journal, from)
+    pub fn journal_leaves(&self, from: Revision) -> LeafBatches {
+        LeafBatches::new(&self.inner.readers.journal, from)
     }
 
     /// Takes a checkpoint and waits until it is durable.

@@ -7,7 +7,7 @@ use crate::error::StartError;
 use crate::journal::{self, JournalWriter};
 use crate::limits::{JOURNAL_QUEUE_MAX, LOG_QUEUE_MAX};
 use crate::raft::checkpoint_worker::{self, CheckpointWorker};
-use crate::raft::log::check_tail;
+use crate::raft::log::check_tail_levels;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::raft::writer::{self, LogWriter};
 use crate::runtime::background::supervisor::{OnPanic, Supervisor};
@@ -51,7 +51,7 @@ pub(crate) fn open(
     let (ledger, meta) = restore(settings, &checkpoints.reader())?;
     let journal_options = JournalOptions { segment_bytes };
     let mut journal = Journal::open(dependencies.disk.clone(), "journal", &journal_options)?;
-    rewind(&mut journal, &ledger)?;
+    rewind_journal(&mut journal, &ledger)?;
 
     let (log_reader, journal_reader) = (log.reader(), journal.reader());
     let checkpoint_reader = checkpoints.reader();
@@ -95,7 +95,7 @@ fn check_compatibility(
             place: format!("checkpoint {number}"),
             reason,
         };
-        let metadata = CheckpointMetaMessage::of(&newest);
+        let metadata = CheckpointMetaMessage::from_checkpoint(&newest);
         let metadata =
             metadata.map_err(|reason| StartError::UnusableCheckpoint { number, reason })?;
         match checkpoint::read_checkpoint_meta(&metadata.ledger) {
@@ -108,7 +108,7 @@ fn check_compatibility(
         covered = metadata.meta().last_log_id.map_or(0, |last| last.index);
     }
     let log = ScannedLog::read(dependencies.disk.clone(), "log", options)?;
-    check_tail(&log.reader(), covered, settings.supported_level)?;
+    check_tail_levels(&log.reader(), covered, settings.supported_level)?;
     Ok(log)
 }
 
@@ -121,7 +121,7 @@ fn restore(
         return Ok((Ledger::new(settings.incarnation), Meta::default()));
     };
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
-    let metadata = CheckpointMetaMessage::of(&newest).map_err(to_error)?;
+    let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
     let ledger = checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks);
     let ledger = ledger.map_err(|error| to_error(error.to_string()))?;
     Ok((ledger, metadata.meta()))
@@ -133,7 +133,7 @@ fn restore(
 /// The journal can start after the checkpoint, if power was lost while this node was fetching a
 /// peer's pruned journal. In that case the journal is reset to the checkpoint, with an empty note
 /// (the summary of earlier batches). The real note arrives when the journal is fetched again.
-fn rewind(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
+fn rewind_journal(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
     let base = JournalEnd { revision: ledger.revision().0, head: ledger.journal().head };
     if journal.beginning().base.revision > base.revision {
         let segment = journal.beginning().segment;

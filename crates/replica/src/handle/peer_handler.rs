@@ -43,7 +43,7 @@ impl Inner {
             return Ok(encode(&self.handshake()));
         }
         let (header, body) = split_header(&self.settings.cluster_identity, body)?;
-        self.check_store(call, header)?;
+        self.check_store_id(call, header)?;
         if call.is_consensus() && !self.core.gate.is_startup_checked() {
             let reason = "this node is still checking its previous state with its peers";
             return Err(unavailable(reason));
@@ -123,7 +123,7 @@ impl Inner {
     /// Rejects a consensus call unless this node's store ID is the one that the caller's membership
     /// list records for it. Otherwise a node that lost its disk could vote twice in a term, and
     /// forget entries that it had acknowledged. (This is raft safety guard G5.)
-    fn check_store(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
+    fn check_store_id(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
         if !call.is_consensus() || header.target_store_id == self.settings.store_id {
             return Ok(());
         }
@@ -214,7 +214,7 @@ impl Inner {
         &self,
         message: ForwardMessage,
     ) -> Result<ForwardResponseMessage, PeerError> {
-        let not_leading = || ForwardResponseMessage::of(&Err(ProposeError::NotReady));
+        let not_leading = || ForwardResponseMessage::from_result(&Err(ProposeError::NotReady));
         if !self.core.is_leader()
             || self.core.gate.is_transferring_leadership()
             || self.core.gate.is_stopping()
@@ -226,9 +226,9 @@ impl Inner {
         let Some(identified) = inspected.map_err(|reason| malformed(&reason))? else {
             return Ok(not_leading());
         };
-        let deadline = Instant::now() + forward::leader_timeout(message.wait_millis);
+        let deadline = Instant::now() + forward::leader_time_budget(message.wait_millis);
         let result = self.submit(message.commands, identified, true, deadline).await;
-        Ok(ForwardResponseMessage::of(&result))
+        Ok(ForwardResponseMessage::from_result(&result))
     }
 }
 

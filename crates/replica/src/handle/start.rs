@@ -2,7 +2,7 @@
 
 use crate::core::Core;
 use crate::error::StartError;
-use crate::gate::Gate;
+use crate::gate::AdmissionGate;
 use crate::handle::inner::Inner;
 use crate::handle::open::{OpenedStores, open};
 use crate::history::{History, IndexingRate, JournalFollower};
@@ -20,7 +20,7 @@ use crate::peers::clocks::Clocks;
 use crate::peers::digests::Digests;
 use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
-use crate::raft::early_send::EarlySend;
+use crate::raft::early_send::EarlyAppendStreams;
 use crate::raft::log::LogStore;
 use crate::raft::network::NetworkFactory;
 use crate::raft::pending::PendingProposals;
@@ -192,7 +192,7 @@ async fn start_raft(
     let clocks = Arc::new(Clocks::new(node, dependencies.clock.clone()));
     let peers =
         Peers::new(dependencies.network.clone(), settings.cluster_identity, node, tasks.clone());
-    let early_send = Arc::new(EarlySend::default());
+    let early_send = Arc::new(EarlyAppendStreams::default());
     let log = LogStore::new(
         node.0,
         opened.log_reader.clone(),
@@ -229,7 +229,7 @@ async fn start_raft(
         peers,
         clocks,
         published: context.published.clone(),
-        gate: Arc::new(Gate::new()),
+        gate: Arc::new(AdmissionGate::new()),
         tasks: tasks.clone(),
         on_fatal: dependencies.on_fatal.clone(),
     })

@@ -37,7 +37,7 @@ impl Access {
     /// Returns the staff access that an event records, if any. Returns `None` for a citizen's
     /// events, because citizens can see only their own data and that of the people they represent.
     #[must_use]
-    pub fn of(event: &Event) -> Option<Self> {
+    pub fn from_event(event: &Event) -> Option<Self> {
         let viewer = event.author.filter(|author| author.role != Role::Citizen)?;
         let (kind, basis) = match &event.kind {
             EventKind::Disclosed { basis, .. } | EventKind::EnvelopeReleased { basis, .. } => {

@@ -137,7 +137,7 @@ impl JournalFollower {
             };
         }
         let backfilled = trail::backfill(index, journal, self.rate.events_per_step)?;
-        let backfill_lag = mark.revision.saturating_sub(trail::complete_through(index)?);
+        let backfill_lag = mark.revision.saturating_sub(trail::trails_complete_revision(index)?);
         if end.revision <= mark.revision {
             // After a restart, the journal may end before the last indexed revision until the log
             // has been replayed. That is not a mismatch, so compare the chain heads only when the
@@ -293,7 +293,7 @@ pub(super) fn index_keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (V
         let when = if *start == Moment::ZERO { event.moment } else { *start };
         of_facility = event.facility.map(|at| (key::facility_booking_key(at, when, id), false));
     }
-    let trails = AuditTrailKey::of(event)
+    let trails = AuditTrailKey::for_event(event)
         .map(move |trail| (key::trail_event_key(trail, event.revision, ordinal), true));
     [person_key, merged, commitment_key, referral_key, of_person, of_facility]
         .into_iter()

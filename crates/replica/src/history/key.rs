@@ -25,7 +25,7 @@ const REFERRAL_EVENT: u8 = b'r';
 const PERSON_EVENT: u8 = b's';
 /// The key prefix for an audit trail's events. It is followed by the trail, the revision and the
 /// ordinal (both bitwise inverted, so that the newest sort first).
-const TRAIL: u8 = b'a';
+const TRAIL_PREFIX: u8 = b'a';
 /// The key that stores the revision up to which audit trails are complete.
 const TRAIL_WATERMARK: u8 = b'A';
 /// The key that stores the revision up to which the audit trail of personal-data accesses is
@@ -33,9 +33,9 @@ const TRAIL_WATERMARK: u8 = b'A';
 const ACCESS_WATERMARK: u8 = b'B';
 /// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
 /// number.
-const LEAF: u8 = b't';
+const LEAF_PREFIX: u8 = b't';
 /// The key that stores the Merkle tree's current state.
-const TREE: u8 = b'T';
+const TREE_STATE_KEY: u8 = b'T';
 /// The key that stores the summary of the Merkle tree's pruned prefix.
 const PRUNED_PREFIX: u8 = b'S';
 
@@ -136,14 +136,16 @@ pub(super) fn referral_event_key(
 pub(super) fn trail_prefix(trail: AuditTrailKey) -> Vec<u8> {
     match trail {
         AuditTrailKey::Author(author) => {
-            concat(&[&[TRAIL, b'a', author.role as u8], &author.principal.to_be_bytes()])
+            concat(&[&[TRAIL_PREFIX, b'a', author.role as u8], &author.principal.to_be_bytes()])
         }
-        AuditTrailKey::Facility(at) => concat(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
-        AuditTrailKey::Withdrawals => vec![TRAIL, b'w'],
-        AuditTrailKey::Accesses => vec![TRAIL, b'p'],
-        AuditTrailKey::Reviews => vec![TRAIL, b'r'],
-        AuditTrailKey::Agenda(agenda) => concat(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
-        AuditTrailKey::Schedule(service) => concat(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
+        AuditTrailKey::Facility(at) => concat(&[&[TRAIL_PREFIX, b'f'], &at.0.to_be_bytes()]),
+        AuditTrailKey::Withdrawals => vec![TRAIL_PREFIX, b'w'],
+        AuditTrailKey::Accesses => vec![TRAIL_PREFIX, b'p'],
+        AuditTrailKey::Reviews => vec![TRAIL_PREFIX, b'r'],
+        AuditTrailKey::Agenda(agenda) => concat(&[&[TRAIL_PREFIX, b'g'], &agenda.0.to_be_bytes()]),
+        AuditTrailKey::Schedule(service) => {
+            concat(&[&[TRAIL_PREFIX, b's'], &service.0.to_be_bytes()])
+        }
     }
 }
 
@@ -171,16 +173,16 @@ pub(super) fn access_watermark_key() -> Vec<u8> {
 
 /// Returns the key of a tree leaf, counting from 0.
 pub(super) fn leaf_key(number: u64) -> Vec<u8> {
-    concat(&[&[LEAF], &number.to_be_bytes()])
+    concat(&[&[LEAF_PREFIX], &number.to_be_bytes()])
 }
 
 /// Returns the key of the tree's current state.
 pub(super) fn tree_state_key() -> Vec<u8> {
-    vec![TREE]
+    vec![TREE_STATE_KEY]
 }
 
 /// Returns the key of the summary of the Merkle tree's pruned leaves.
-pub(super) fn pruned_prefix() -> Vec<u8> {
+pub(super) fn pruned_prefix_key() -> Vec<u8> {
     vec![PRUNED_PREFIX]
 }
 

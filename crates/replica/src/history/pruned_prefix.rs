@@ -33,7 +33,7 @@ impl PrunedPrefix {
     /// Reads the summary of the pruned batches from an index. Returns the empty summary if none is
     /// stored.
     pub fn read(index: &dyn Index) -> Result<Self, IndexError> {
-        let Some(value) = index.get(&key::pruned_prefix())? else {
+        let Some(value) = index.get(&key::pruned_prefix_key())? else {
             return Ok(Self::genesis());
         };
         let unusable =
@@ -88,7 +88,7 @@ impl PrunedPrefix {
 
     /// Returns the index change that stores this summary of the pruned batches.
     pub fn to_change(&self) -> Change {
-        Change::Put { key: key::pruned_prefix(), value: self.encode() }
+        Change::Put { key: key::pruned_prefix_key(), value: self.encode() }
     }
 }
 

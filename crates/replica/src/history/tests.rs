@@ -46,7 +46,7 @@ impl World {
     }
 
     /// Returns a test world with bookings, some of them cancelled.
-    pub(super) fn busy() -> Self {
+    pub(super) fn with_bookings() -> Self {
         let mut world = Self::new();
         for _ in 0..6 {
             world.book(200);
@@ -239,7 +239,7 @@ fn person_with_booking(world: &World) -> PersonId {
 
 #[test]
 fn person_query_returns_bookings_newest_first() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let who = person_with_booking(&world);
@@ -260,7 +260,7 @@ fn person_query_returns_bookings_newest_first() {
 
 #[test]
 fn facility_query_returns_bookings_in_a_time_range() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let when = |event: &Event| match event.kind {
@@ -294,7 +294,7 @@ fn facility_query_returns_bookings_in_a_time_range() {
 
 #[test]
 fn commitment_query_pages_through_its_events() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let ended = world.events.iter().find(|event| matches!(event.kind, EventKind::Ended { .. }));
@@ -314,7 +314,7 @@ fn commitment_query_pages_through_its_events() {
 
 #[test]
 fn page_token_pins_its_revision_and_query() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let everything = HistorySubject::Facility {
@@ -359,7 +359,7 @@ fn page_token_pins_its_revision_and_query() {
 
 #[test]
 fn steps_are_bounded_and_report_their_lag() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     assert!(matches!(
         history.query(&query(HistorySubject::Commitment(CommitmentId(1)), 1)),
@@ -410,11 +410,11 @@ fn rebuilt_index_equals_incrementally_built_one() {
 
 /// Test storage whose index opens as if it were built up to the given journal position, and
 /// contains one undecodable event.
-struct PreparedStorage(IndexedPosition);
+struct StaleIndexStorage(IndexedPosition);
 
 const STALE_KEY: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
 
-impl IndexStorage for PreparedStorage {
+impl IndexStorage for StaleIndexStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         let index = MemoryStorage.open()?;
         let change = Change::Put { key: STALE_KEY.to_vec(), value: vec![0x08, 2] };
@@ -502,7 +502,7 @@ fn indexing_resumes_after_a_full_disk() {
 
 #[test]
 fn index_with_a_mismatched_mark_is_rebuilt() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (expected, mut first) = open(MemoryStorage);
     catch_up(&mut first, &world.reader());
     let end = world.journal.end();
@@ -516,7 +516,7 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
         IndexedPosition { revision: revisions[2] - 1, head: [7; 32] },
         IndexedPosition { revision: end.revision, head: [7; 32] },
     ] {
-        let (history, mut follower) = open(PreparedStorage(mark));
+        let (history, mut follower) = open(StaleIndexStorage(mark));
         let steps = catch_up(&mut follower, &world.reader());
         assert_eq!(steps.iter().filter(|step| step.rebuilt).count(), 1, "{mark:?}");
         assert_eq!(contents(&history), contents(&expected));
@@ -525,11 +525,11 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
 
 #[test]
 fn index_is_rebuilt_after_a_reader_finds_corruption() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let first = world.reader().read_from(1).next().expect("there are events");
     let first = first.expect("the journal is readable");
     let (history, mut follower) =
-        open(PreparedStorage(IndexedPosition { revision: first.last, head: first.head }));
+        open(StaleIndexStorage(IndexedPosition { revision: first.last, head: first.head }));
     let steps = catch_up(&mut follower, &world.reader());
     assert!(
         steps.iter().all(|step| !step.rebuilt),
@@ -547,14 +547,14 @@ fn index_is_rebuilt_after_a_reader_finds_corruption() {
 
 #[test]
 fn index_ahead_of_a_rewound_journal_waits_for_it() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     let ahead = world.reader();
     let heads: Vec<_> =
         ahead.read_from(1).map(|batch| batch.expect("the journal is readable")).collect();
     let mark = IndexedPosition { revision: heads[4].last, head: heads[4].head };
     let payloads: Vec<_> = heads.iter().map(|b| (b.first, b.last, b.payload.clone())).collect();
     world.journal = journal();
-    let (history, mut follower) = open(PreparedStorage(mark));
+    let (history, mut follower) = open(StaleIndexStorage(mark));
     for (position, (first, last, payload)) in payloads.iter().enumerate() {
         world.journal.append(*first, *last, payload).expect("the in-memory write succeeds");
         world.journal.sync().expect("the in-memory sync succeeds");
@@ -567,7 +567,7 @@ fn index_ahead_of_a_rewound_journal_waits_for_it() {
 
 #[test]
 fn lost_or_corrupt_index_directory_is_rebuilt() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (expected, mut first) = open(MemoryStorage);
     catch_up(&mut first, &world.reader());
     let folder = tempfile::tempdir().expect("a temporary directory is created");

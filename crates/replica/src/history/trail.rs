@@ -39,7 +39,7 @@ pub enum AuditTrailKey {
 
 impl AuditTrailKey {
     /// Returns the audit trails that an event belongs to.
-    pub(super) fn of(event: &Event) -> impl Iterator<Item = Self> {
+    pub(super) fn for_event(event: &Event) -> impl Iterator<Item = Self> {
         let is_routine = matches!(
             event.kind,
             EventKind::BedsChanged { .. }
@@ -56,7 +56,7 @@ impl AuditTrailKey {
                 .filter(|office| Some(*office) != event.facility)
                 .map(Self::Facility),
             matches!(event.kind, EventKind::ConsentRevoked { .. }).then_some(Self::Withdrawals),
-            Access::of(event).map(|_| Self::Accesses),
+            Access::from_event(event).map(|_| Self::Accesses),
             matches!(event.kind, EventKind::Staff(StaffEvent::FindingReviewed { .. }))
                 .then_some(Self::Reviews),
         ];
@@ -114,7 +114,7 @@ fn watermark(index: &dyn Index, key: &[u8]) -> Result<u64, HistoryError> {
 }
 
 /// Returns the revision up to which all audit trails in the index are complete.
-pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
+pub(super) fn trails_complete_revision(index: &dyn Index) -> Result<u64, HistoryError> {
     let accesses = watermark(index, &key::access_watermark_key())?;
     Ok(watermark(index, &key::trail_watermark_key())?.min(accesses))
 }
@@ -143,7 +143,7 @@ pub(super) fn backfill(
     journal: &JournalReader,
     max_events: usize,
 ) -> Result<usize, HistoryError> {
-    let (mark, mut through) = (index.mark()?, complete_through(index)?);
+    let (mark, mut through) = (index.mark()?, trails_complete_revision(index)?);
     if through >= mark.revision.min(journal.end().revision) {
         return Ok(0);
     }
@@ -153,7 +153,7 @@ pub(super) fn backfill(
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: batch.first, source })?;
         for (event, ordinal) in with_ordinals(&events) {
-            let keys = AuditTrailKey::of(event)
+            let keys = AuditTrailKey::for_event(event)
                 .map(|trail| key::trail_event_key(trail, event.revision, ordinal));
             changes.extend(keys.map(|key| Change::Put { key, value: encode_index_value(event) }));
         }

@@ -7,7 +7,7 @@ use ledger::model::Revision;
 use store::journal::{Batch, Batches, JournalReader};
 
 /// An iterator over journal batches, in order.
-pub struct Leaves {
+pub struct LeafBatches {
     batches: Batches,
 }
 
@@ -17,13 +17,13 @@ pub struct LeafBatch {
     batch: Batch,
 }
 
-impl Leaves {
+impl LeafBatches {
     pub(crate) fn new(journal: &JournalReader, from: Revision) -> Self {
         Self { batches: journal.read_from(from.0.max(1)) }
     }
 }
 
-impl Iterator for Leaves {
+impl Iterator for LeafBatches {
     type Item = Result<LeafBatch, HistoryError>;
 
     fn next(&mut self) -> Option<Self::Item> {

@@ -86,7 +86,7 @@ pub(crate) struct JournalStartMessage {
 }
 
 impl JournalStartMessage {
-    fn of(beginning: &JournalStart) -> Self {
+    fn new(beginning: &JournalStart) -> Self {
         Self {
             segment: beginning.segment,
             revision: beginning.base.revision,
@@ -285,7 +285,7 @@ impl CheckpointReceiver {
                 break;
             }
         }
-        let beginning = beginning.map(|beginning| JournalStartMessage::of(&beginning));
+        let beginning = beginning.map(|beginning| JournalStartMessage::new(&beginning));
         Ok(JournalMessage { batches, beginning })
     }
 

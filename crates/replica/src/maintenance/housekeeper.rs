@@ -2,9 +2,9 @@
 //! and monitors raft.
 
 use crate::core::Core;
-use crate::gate::Gate;
+use crate::gate::AdmissionGate;
 use crate::journal;
-use crate::limits::{FREE_BYTES_INTERVAL, JOURNAL_SYNC_INTERVAL};
+use crate::limits::{DISK_CHECK_INTERVAL, JOURNAL_SYNC_INTERVAL};
 use crate::raft::config::{Metrics, Raft};
 use crate::raft::state_machine::LogGrowth;
 use crate::runtime::Instant;
@@ -85,7 +85,7 @@ async fn sync_journal(journal: &mpsc::Sender<journal::Request>) {
 
 async fn monitor_disk_space(
     disk: &dyn Disk,
-    gate: &Gate,
+    gate: &AdmissionGate,
     free_bytes_min: u64,
     failures: &TaskFailures,
 ) {
@@ -94,7 +94,7 @@ async fn monitor_disk_space(
             Ok(free) => gate.set_free_space(free, free_bytes_min),
             Err(error) => failures.record(DISK_SPACE_TASK, "", &error),
         }
-        tokio::time::sleep(FREE_BYTES_INTERVAL).await;
+        tokio::time::sleep(DISK_CHECK_INTERVAL).await;
     }
 }
 

@@ -6,7 +6,7 @@ use crate::history::{
     HistoryError, IndexingRate, JournalFollower, PruneResult, Retention, StepResult,
 };
 use crate::journal;
-use crate::limits::RETENTION_INTERVAL;
+use crate::limits::PRUNE_CHECK_INTERVAL;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::background::{Completions, Worker};
@@ -41,7 +41,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// takes tens of microseconds to index an event, ten times as long as the ledger takes to apply it,
 /// so an unthrottled catch-up would take CPU from bookings. The resulting sixteenth of a core is
 /// more than enough for the country's 1,000 events per second.
-const SLEEP_RATIO: u32 = 15;
+const SLEEP_TO_WORK_RATIO: u32 = 15;
 /// The delay after a failed step.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 
@@ -103,8 +103,9 @@ impl IndexScheduler {
     /// Performs one step and returns the time to sleep after it.
     async fn run_step(&self, retention_due: &mut Instant) -> Result<Duration, Stopping> {
         let started = Instant::now();
-        let delay =
-            |events: usize| self.rate.sleep_after(events).max(started.elapsed() * SLEEP_RATIO);
+        let delay = |events: usize| {
+            self.rate.sleep_after(events).max(started.elapsed() * SLEEP_TO_WORK_RATIO)
+        };
         let Some(step) = self.call(Request::Step).await? else { return Ok(RETRY_DELAY) };
         if step.revisions_behind > 0 {
             return Ok(delay(step.events));
@@ -113,7 +114,7 @@ impl IndexScheduler {
             return Ok(POLL_INTERVAL);
         }
         let Some(retention) = self.retention() else {
-            *retention_due = Instant::now() + RETENTION_INTERVAL;
+            *retention_due = Instant::now() + PRUNE_CHECK_INTERVAL;
             return Ok(POLL_INTERVAL);
         };
         match self.call(|reply| Request::Prune(retention, reply)).await? {
@@ -123,7 +124,7 @@ impl IndexScheduler {
                 let request = journal::Request::Remove(through.0, note);
                 self.journal.send(request).await.map_err(|_| Stopping)?;
             }
-            Some(PruneResult::Nothing) => *retention_due = Instant::now() + RETENTION_INTERVAL,
+            Some(PruneResult::Nothing) => *retention_due = Instant::now() + PRUNE_CHECK_INTERVAL,
             None => return Ok(RETRY_DELAY),
         }
         Ok(POLL_INTERVAL)
@@ -135,7 +136,7 @@ impl IndexScheduler {
     fn retention(&self) -> Option<Retention> {
         let view = self.published.view();
         let (_, policy) = view.policy()?;
-        let from = policy.journal_days.retained_from(view.moment())?;
+        let from = policy.journal_days.retention_cutoff(view.moment())?;
         let newest = CheckpointBackup::newest(&self.checkpoints).ok()??;
         Some(Retention { from, after_revision: newest.revision() })
     }

@@ -38,7 +38,7 @@ impl IntegrityReport {
     /// Checks the newest checkpoint of a backup: reads every byte, and restores the state from it.
     /// Returns `None` if there is no checkpoint.
     #[must_use]
-    pub fn of_checkpoints(reader: &CheckpointReader) -> Option<Self> {
+    pub fn check_newest_checkpoint(reader: &CheckpointReader) -> Option<Self> {
         let newest = reader.latest()?;
         let mut report = Self::default();
         let read = report.check_backup(reader, &newest);
@@ -51,7 +51,7 @@ impl IntegrityReport {
         reader: &CheckpointReader,
         newest: &Checkpoint,
     ) -> Result<(), String> {
-        let metadata = CheckpointMetaMessage::of(newest)?;
+        let metadata = CheckpointMetaMessage::from_checkpoint(newest)?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| error.to_string())?;
         (self.revision, self.digest) = (ledger_meta.revision, ledger_meta.digest);
@@ -105,7 +105,7 @@ mod tests {
     fn backup_check_restores_state_and_detects_corruption() {
         let disk = MemoryDisk::new(1);
         let mut backup = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
-        assert_eq!(IntegrityReport::of_checkpoints(&backup.reader()), None);
+        assert_eq!(IntegrityReport::check_newest_checkpoint(&backup.reader()), None);
         let country = SyntheticCountry::new(3);
         let mut writer = backup.begin_checkpoint().unwrap();
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
@@ -115,7 +115,7 @@ mod tests {
             ..CheckpointMetaMessage::default()
         };
         writer.finish(&metadata.encode_to_vec()).unwrap();
-        let check = || IntegrityReport::of_checkpoints(&backup.reader()).unwrap();
+        let check = || IntegrityReport::check_newest_checkpoint(&backup.reader()).unwrap();
         assert!(check().is_intact(), "{:?}", check());
         let (revision, digest) = (country.ledger.revision(), country.ledger.digest());
         assert_eq!((check().revision, check().recomputed_digest), (revision, digest));

@@ -7,7 +7,7 @@ pub(crate) mod levels;
 
 use crate::core::Core;
 use crate::error::MembershipError;
-use crate::limits::{ADDRESS_BYTES_MAX, LEARNER_LAG_MAX, MEMBERS_MAX, NO_QUORUM_RETRY};
+use crate::limits::{ADDRESS_BYTES_MAX, LEARNER_LAG_MAX, MEMBERS_MAX, NO_QUORUM_RETRY_DELAY};
 use crate::member::{Member, NodeId};
 use crate::raft::config::Node;
 use crate::raft::members;
@@ -113,7 +113,7 @@ impl MembershipManager {
     pub async fn apply_on_leader(&self, change: Change) -> Result<(), MembershipError> {
         match change {
             Change::Join(member) => {
-                self.catch_up(&member).await?;
+                self.add_learner_and_wait(&member).await?;
                 let ids = BTreeSet::from([member.id.0]);
                 self.change_membership(ChangeMembers::AddVoterIds(ids), true).await
             }
@@ -123,7 +123,7 @@ impl MembershipManager {
                 {
                     return Err(MembershipError::NotAMember { id: dead });
                 }
-                self.catch_up(&new).await?;
+                self.add_learner_and_wait(&new).await?;
                 let voters = members::voters(&self.core.metrics.borrow()).into_iter();
                 let mut voters: BTreeSet<u64> = voters.map(|id| id.0).collect();
                 voters.remove(&dead.0);
@@ -147,12 +147,12 @@ impl MembershipManager {
     fn leader(&self) -> Result<Member, MembershipError> {
         let metrics = self.core.metrics.borrow();
         let leader = metrics.current_leader.and_then(|id| members::member(&metrics, id));
-        leader.ok_or(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY })
+        leader.ok_or(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY })
     }
 
     /// Adds a node as a learner or, if it is already a member and still has its data, updates its
     /// address. Then waits until the node has caught up with the log.
-    async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
+    async fn add_learner_and_wait(&self, member: &Member) -> Result<(), MembershipError> {
         let store_id = handshake::request_handshake(&self.core, member).await?.store();
         let (members, recorded) = {
             let metrics = self.core.metrics.borrow();
@@ -194,7 +194,7 @@ impl MembershipManager {
             {
                 let metrics = metrics.borrow_and_update();
                 let Some(replication) = &metrics.replication else {
-                    return Err(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY });
+                    return Err(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY });
                 };
                 let matched_index =
                     replication.get(&id.0).copied().flatten().map_or(0, |log| log.index);
@@ -248,7 +248,7 @@ impl MembershipManager {
 fn to_membership_error(error: ClientWriteError<u64, Node>) -> MembershipError {
     match error {
         ClientWriteError::ForwardToLeader(_) => {
-            MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY }
+            MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }
         }
         ClientWriteError::ChangeMembershipError(ChangeMembershipError::LearnerNotFound(error)) => {
             MembershipError::NotAMember { id: NodeId(error.node_id) }
@@ -387,7 +387,7 @@ impl ChangeResponseMessage {
         Err(match self.kind {
             0 => return Ok(()),
             1 => Error::AlreadyInitialized,
-            2 => Error::NoQuorum { retry_after: NO_QUORUM_RETRY },
+            2 => Error::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY },
             3 => Error::DuplicateMember { existing: Member { id, address: member.address } },
             4 => Error::NotAMember { id },
             5 => Error::Unreachable { id, reason: self.reason },
@@ -430,7 +430,7 @@ mod tests {
         let rows = [
             Ok(()),
             Err(Error::AlreadyInitialized),
-            Err(Error::NoQuorum { retry_after: NO_QUORUM_RETRY }),
+            Err(Error::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }),
             Err(Error::DuplicateMember { existing }),
             Err(Error::NotAMember { id }),
             Err(Error::Unreachable { id, reason: reason.clone() }),

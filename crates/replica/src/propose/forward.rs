@@ -3,7 +3,9 @@
 use crate::codec;
 use crate::core::Core;
 use crate::error::ProposeError;
-use crate::limits::{CALL_COMMANDS_MAX, GROUP_COMMANDS_MAX, NO_QUORUM_RETRY, OVERLOADED_RETRY};
+use crate::limits::{
+    CALL_COMMANDS_MAX, GROUP_COMMANDS_MAX, NO_QUORUM_RETRY_DELAY, OVERLOAD_RETRY_DELAY,
+};
 use crate::member::Member;
 use crate::raft::config::Metrics;
 use crate::raft::submission::{Submission, SubmissionResult};
@@ -41,7 +43,7 @@ pub(crate) struct ForwardResponseMessage {
 
 impl ForwardResponseMessage {
     /// Encodes the result of a proposal on the leader.
-    pub fn of(response: &SubmissionResult) -> Self {
+    pub fn from_result(response: &SubmissionResult) -> Self {
         let kind = match response {
             Ok(applied) => return Self { kind: 0, applied: codec::encode_applied(applied) },
             Err(ProposeError::Overloaded { .. }) => 2,
@@ -66,10 +68,14 @@ impl ForwardResponseMessage {
                 _ => ForwardOutcome::Unknown,
             },
             1 => ForwardOutcome::NotAccepted,
-            2 => ForwardOutcome::Error(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY }),
+            2 => ForwardOutcome::Error(ProposeError::Overloaded {
+                retry_after: OVERLOAD_RETRY_DELAY,
+            }),
             4 => ForwardOutcome::Error(ProposeError::DiskFull),
             5 => ForwardOutcome::Error(ProposeError::Diverged),
-            6 => ForwardOutcome::Error(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
+            6 => {
+                ForwardOutcome::Error(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY })
+            }
             _ => ForwardOutcome::Unknown,
         }
     }
@@ -202,6 +208,6 @@ pub(crate) fn validate(
 
 /// Returns the leader's time budget for a forwarded group: slightly less than the sender waits, so
 /// that the response still arrives in time.
-pub(crate) fn leader_timeout(wait_millis: u64) -> Duration {
+pub(crate) fn leader_time_budget(wait_millis: u64) -> Duration {
     Duration::from_millis(wait_millis).mul_f64(0.95)
 }

@@ -79,7 +79,7 @@ impl Proposer {
         let mut state = ProposerState::new(Instant::now());
         let mut positions = self.core.published.subscribe();
         loop {
-            self.gather(&mut state).await;
+            self.yield_for_batching(&mut state).await;
             let role = self.role();
             self.dispatch(&role, &mut state).await;
             let wake = self.next_wakeup(&role, &state);
@@ -131,7 +131,7 @@ impl Proposer {
     /// tasks on this thread can add their commands to it. Otherwise a call that just missed the
     /// group would have to wait until the group is committed, and the following group would be just
     /// as small.
-    async fn gather(&mut self, state: &mut ProposerState) {
+    async fn yield_for_batching(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
         for _ in 0..GATHER_YIELDS_MAX {
             if !state.groups_in_flight.is_empty() || state.queue.len() == waiting {

@@ -66,8 +66,10 @@ impl CheckpointWorker {
         position: LogPositionMessage,
     ) -> Result<Arc<Checkpoint>, WorkerError> {
         if let Some(latest) = self.checkpoints.reader().latest() {
-            let latest_log_id =
-                CheckpointMetaMessage::of(&latest).map_err(WorkerError::Other)?.meta().last_log_id;
+            let latest_log_id = CheckpointMetaMessage::from_checkpoint(&latest)
+                .map_err(WorkerError::Other)?
+                .meta()
+                .last_log_id;
             if latest_log_id >= Meta::from(position.clone()).last_log_id {
                 return Ok(latest);
             }
@@ -293,7 +295,7 @@ mod tests {
     /// restored. The journal matches the restored checkpoint, so that is the one that must become
     /// the newest.
     #[test]
-    fn interleaved_offer_does_not_change_which_is_installed() {
+    fn second_checkpoint_offer_does_not_hijack_an_install() {
         let mut country = SyntheticCountry::new(8);
         let senders = [1, 2].map(|number| {
             country.book(50);

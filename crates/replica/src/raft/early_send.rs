@@ -14,9 +14,9 @@ use tokio::sync::Mutex;
 /// The streams to peers on which the leader may send entries before its own disk has synced them.
 /// They are the streams from this node's recent terms as leader.
 #[derive(Default)]
-pub(crate) struct EarlySend(RwLock<Vec<Weak<Mutex<AppendStream>>>>);
+pub(crate) struct EarlyAppendStreams(RwLock<Vec<Weak<Mutex<AppendStream>>>>);
 
-impl EarlySend {
+impl EarlyAppendStreams {
     /// Registers a stream to a peer.
     pub fn register(&self, stream: &Arc<Mutex<AppendStream>>) {
         let mut streams = self.0.write().unwrap_or_else(PoisonError::into_inner);

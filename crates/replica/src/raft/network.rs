@@ -5,7 +5,7 @@ use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::raft::appends::AppendStream;
 use crate::raft::config::{Metrics, Node, RaftTypes, Vote};
-use crate::raft::early_send::EarlySend;
+use crate::raft::early_send::EarlyAppendStreams;
 use crate::raft::members;
 use crate::raft::messages::{
     AppendMessage, AppendResponseMessage, LogPositionMessage, VoteMessage, VoteRequestMessage,
@@ -39,7 +39,7 @@ pub(crate) struct NetworkFactory {
     pub heartbeat: Duration,
     /// The registry of the streams on which entries are sent before the leader's own disk has
     /// synced them. Each new client adds its stream to it.
-    pub early_send: Arc<EarlySend>,
+    pub early_send: Arc<EarlyAppendStreams>,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
     pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,

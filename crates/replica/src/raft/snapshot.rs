@@ -55,7 +55,7 @@ pub(crate) struct CheckpointMetaMessage {
 
 impl CheckpointMetaMessage {
     /// Decodes a checkpoint's metadata.
-    pub fn of(checkpoint: &Checkpoint) -> Result<Self, String> {
+    pub fn from_checkpoint(checkpoint: &Checkpoint) -> Result<Self, String> {
         Self::decode(&checkpoint.meta[..]).map_err(|error| error.to_string())
     }
 
@@ -101,7 +101,9 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
                 }
             }
         };
-        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(state_machine_error)?.meta();
+        let meta = CheckpointMetaMessage::from_checkpoint(&checkpoint)
+            .map_err(state_machine_error)?
+            .meta();
         // The checkpoint is now durable, so allow the log to be purged up to the checkpoint's last
         // entry. This must not be allowed any earlier (guard G2 in `raft::log`).
         let index = meta.last_log_id.map_or(0, |id| id.index);

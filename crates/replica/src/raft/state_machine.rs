@@ -280,7 +280,9 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         let Some(checkpoint) = self.context.checkpoints.latest() else {
             return Ok(None);
         };
-        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(state_machine_error)?.meta();
+        let meta = CheckpointMetaMessage::from_checkpoint(&checkpoint)
+            .map_err(state_machine_error)?
+            .meta();
         let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
         Ok(Some(Snapshot { meta, snapshot }))
     }

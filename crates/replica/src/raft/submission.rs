@@ -1,7 +1,7 @@
 //! The pending commands of one call, and their share of the proposal queue.
 
 use crate::error::ProposeError;
-use crate::limits::{OVERLOADED_RETRY, QUEUE_BYTES_MAX, QUEUE_COMMANDS_MAX};
+use crate::limits::{OVERLOAD_RETRY_DELAY, QUEUE_BYTES_MAX, QUEUE_COMMANDS_MAX};
 use crate::runtime::Instant;
 use bytes::Bytes;
 use ledger::Applied;
@@ -138,7 +138,7 @@ impl ProposalQueue {
         let permit = QueuePermit { queue: self.clone(), commands, bytes };
         if commands_before + commands > QUEUE_COMMANDS_MAX || bytes_before + bytes > QUEUE_BYTES_MAX
         {
-            return Err(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY });
+            return Err(ProposeError::Overloaded { retry_after: OVERLOAD_RETRY_DELAY });
         }
         Ok(permit)
     }

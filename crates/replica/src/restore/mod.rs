@@ -219,7 +219,7 @@ fn open_backup(
     let reader = checkpoints.reader();
     reader.verify().map_err(|error| corrupt(error.describe()))?;
     let newest = reader.latest().ok_or_else(|| corrupt(String::from("it contains no backup")))?;
-    let metadata = CheckpointMetaMessage::of(&newest).map_err(corrupt)?;
+    let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(corrupt)?;
     let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
         .map_err(|error| decode_error(&name, &error))?;
     let expected = cluster_of(ledger_meta.incarnation).to_be_bytes();
@@ -255,7 +255,7 @@ fn restore_newest_checkpoint(
     for source in opened {
         let Some(reader) = &source.checkpoints else { continue };
         let Some(checkpoint) = reader.latest() else { continue };
-        let metadata = CheckpointMetaMessage::of(&checkpoint);
+        let metadata = CheckpointMetaMessage::from_checkpoint(&checkpoint);
         let metadata = metadata
             .map_err(|reason| RecoveryError::Corrupt { name: source.name.clone(), reason })?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
@@ -268,7 +268,7 @@ fn restore_newest_checkpoint(
             Ok(ledger) => {
                 let last = metadata.meta().last_log_id;
                 let note = metadata.note.to_vec();
-                return Ok(Recovery::of(ledger, last, note, name, problems));
+                return Ok(Recovery::new(ledger, last, note, name, problems));
             }
             Err(LoadError::Invalid(RestorationError::Unreadable(
                 error @ DecodeError::Newer { .. },
@@ -283,14 +283,14 @@ fn restore_newest_checkpoint(
     match young {
         Some(source) => {
             let ledger = Ledger::new(source.incarnation);
-            Ok(Recovery::of(ledger, None, Vec::new(), "", problems))
+            Ok(Recovery::new(ledger, None, Vec::new(), "", problems))
         }
         None => Err(RecoveryError::NoState { problems }),
     }
 }
 
 impl Recovery {
-    fn of(
+    fn new(
         ledger: Ledger,
         last_log_id: Option<LogId>,
         note: Vec<u8>,

@@ -14,7 +14,7 @@ use ledger::model::Moment;
 /// The number of consecutive incarnations that get separate ranges of agenda IDs when restored from
 /// the same backup. After that the ranges repeat, so that a large jump in the incarnation number
 /// cannot exhaust the 32-bit IDs.
-const AGENDA_RANGES: u64 = 16;
+const AGENDA_ID_RANGES: u64 = 16;
 
 /// Starts the new incarnation of a ledger, and returns the number from which its revisions and IDs
 /// continue.
@@ -48,7 +48,7 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
 /// restores that use the same incarnation number.
 fn agenda_ids_to_skip(incarnations: u64, now: Moment) -> u32 {
     let range = u64::from(RESTORED_AGENDAS_SKIPPED);
-    let earlier = incarnations.saturating_sub(1) % AGENDA_RANGES;
+    let earlier = incarnations.saturating_sub(1) % AGENDA_ID_RANGES;
     let skipped = earlier * range + now.micros() / 1_000 % (range / 2);
     u32::try_from(skipped).expect("16 ranges fit in 32 bits")
 }

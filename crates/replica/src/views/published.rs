@@ -37,7 +37,7 @@ pub(crate) struct Position {
 }
 
 impl Position {
-    fn of(ledger: &Ledger, LastApplied { index, term }: LastApplied) -> Self {
+    fn new(ledger: &Ledger, LastApplied { index, term }: LastApplied) -> Self {
         Self {
             index,
             term,
@@ -83,7 +83,7 @@ impl PublishedState {
     pub fn new(ledger: Ledger, last: LastApplied, bounds: RingLimits) -> Self {
         let recent_events = EventRing::new(bounds, ledger.revision());
         Self {
-            position: watch::Sender::new(Position::of(&ledger, last)),
+            position: watch::Sender::new(Position::new(&ledger, last)),
             state: Mutex::new(LedgerWithCachedView { ledger, view: None }),
             recent_events,
             freshness: Mutex::default(),
@@ -124,7 +124,7 @@ impl PublishedState {
 
     /// Notifies waiters that all entries up to `last` have been applied.
     pub fn notify_applied(&self, last: LastApplied) {
-        let position = Position::of(&self.lock().ledger, last);
+        let position = Position::new(&self.lock().ledger, last);
         self.position.send_replace(position);
         let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
         freshness.resolve_pending(position.index);
@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn view_age_is_that_of_the_last_applied_confirmation() {
+    async fn staleness_counts_from_last_applied_leader_confirmation() {
         let bounds = RingLimits::default();
         let published = PublishedState::new(Ledger::new(1), LastApplied::default(), bounds);
         let start = Instant::now();

@@ -29,7 +29,7 @@ pub struct Watch {
     positions: watch::Receiver<crate::views::published::Position>,
     after: Revision,
     /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
-    catch_up: CatchUp,
+    catch_up: CatchUpState,
     /// Whether the watch has caught up to the in-memory buffer of recent events. If it later needs
     /// events that the buffer has evicted, the consumer is too slow and the watch fails.
     caught_up: bool,
@@ -38,7 +38,7 @@ pub struct Watch {
 
 /// The state of one watch's catch-up from the journal.
 #[derive(Default)]
-struct CatchUp {
+struct CatchUpState {
     /// The events of log entries that were read from the journal but not yet delivered to the
     /// watcher.
     entries: VecDeque<EventBatch>,
@@ -93,7 +93,7 @@ impl WatchRegistry {
             }
             RingLookup::Next(_) | RingLookup::UpToDate => true,
         };
-        let catch_up = CatchUp::default();
+        let catch_up = CatchUpState::default();
         Ok(Watch { registry: self.clone(), positions, after, catch_up, caught_up, _permit: permit })
     }
 
@@ -148,7 +148,7 @@ impl Watch {
         match self.registry.published.recent_events.batch_after(self.after) {
             RingLookup::UpToDate => Ok(None),
             RingLookup::Next(next) => {
-                self.catch_up = CatchUp::default();
+                self.catch_up = CatchUpState::default();
                 self.caught_up = true;
                 Ok(Some(events_after(next, self.after)))
             }

@@ -69,7 +69,7 @@ async fn skip_days(world: &mut World, days: i64) {
     world.leader().await;
 }
 
-async fn fill(world: &mut World, puts: usize) {
+async fn fill_journal(world: &mut World, puts: usize) {
     let leader = world.leader().await;
     for _ in 0..puts {
         // Send the command without a request ID, because the ID embeds a date, which would be too
@@ -105,22 +105,22 @@ async fn expired_journal_is_pruned_on_every_node() {
     let offline = world.follower().await;
     world.put(offline).await;
     world.crash(offline).await;
-    fill(&mut world, 59).await;
+    fill_journal(&mut world, 59).await;
     let (online, leader) = (world.nodes(), world.leader().await);
 
     // The entries are now 1,900 days old. Nothing is pruned without a policy, nor under a policy
     // that retains them for longer.
     skip_days(&mut world, 1_900).await;
-    fill(&mut world, 60).await;
+    fill_journal(&mut world, 60).await;
     pause(130_000).await;
     assert_eq!(first_revision(&world, leader), Revision(1), "nothing is pruned without a policy");
     set_retention(&mut world, 1_901, None).await;
-    fill(&mut world, 1).await;
+    fill_journal(&mut world, 1).await;
     pause(130_000).await;
     assert_eq!(first_revision(&world, leader), Revision(1), "one day of retention remains");
 
     set_retention(&mut world, 1_827, Some(1)).await;
-    fill(&mut world, 1).await;
+    fill_journal(&mut world, 1).await;
     pause(300_000).await;
     let first_retained = first_revision(&world, leader);
     assert!(first_retained > Revision(20) && first_retained <= Revision(61), "{first_retained:?}");

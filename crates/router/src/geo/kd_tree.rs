@@ -19,7 +19,7 @@ const QUEUE_CAPACITY: usize = 64;
 /// An item with a position.
 pub trait Positioned {
     /// Returns the item's position.
-    fn at(&self) -> &Point;
+    fn point(&self) -> &Point;
 }
 
 /// A k-d tree of items by position.
@@ -42,12 +42,13 @@ impl<T: Positioned> From<Vec<T>> for KdTree<T> {
         let mut nodes = Vec::new();
         for node in 0..if items.is_empty() { 0 } else { 2 * buckets - 1 } {
             let (first, end) = node_item_range(node, items.len());
-            let bounds = Bounds::around(&items[first..end]);
+            let bounds = Bounds::enclosing(&items[first..end]);
             if node + 1 < buckets {
                 let axis = bounds.longest_axis();
                 let middle = node_item_range(2 * node + 1, items.len()).1 - first;
-                items[first..end]
-                    .select_nth_unstable_by(middle, |a, b| a.at()[axis].total_cmp(&b.at()[axis]));
+                items[first..end].select_nth_unstable_by(middle, |a, b| {
+                    a.point()[axis].total_cmp(&b.point()[axis])
+                });
             }
             nodes.push(bounds);
         }
@@ -95,7 +96,7 @@ impl<T: Positioned> KdTree<T> {
                 Some(NodeContents::Items(items)) => {
                     queue.pop();
                     for item in items {
-                        let squared = chord_squared(item.at(), &from);
+                        let squared = chord_squared(item.point(), &from);
                         if let Some(one) = visit(item, squared) {
                             let number = self.nodes.len() + results.len();
                             queue.push(Reverse((squared.to_bits(), number)));
@@ -152,9 +153,9 @@ struct Bounds {
 }
 
 impl Bounds {
-    fn around<T: Positioned>(items: &[T]) -> Self {
+    fn enclosing<T: Positioned>(items: &[T]) -> Self {
         let empty = Self { min: [f64::INFINITY; 3], max: [f64::NEG_INFINITY; 3] };
-        items.iter().map(Positioned::at).fold(empty, |around, point| Self {
+        items.iter().map(Positioned::point).fold(empty, |around, point| Self {
             min: [0, 1, 2].map(|axis| around.min[axis].min(point[axis])),
             max: [0, 1, 2].map(|axis| around.max[axis].max(point[axis])),
         })
@@ -182,7 +183,7 @@ mod tests {
     use proptest::prelude::*;
 
     impl Positioned for Point {
-        fn at(&self) -> &Point {
+        fn point(&self) -> &Point {
             self
         }
     }

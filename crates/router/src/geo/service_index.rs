@@ -35,7 +35,7 @@ struct Town {
 }
 
 impl Positioned for Town {
-    fn at(&self) -> &Point {
+    fn point(&self) -> &Point {
         &self.at
     }
 }
@@ -72,7 +72,7 @@ impl IndexedService {
 }
 
 impl Positioned for IndexedService {
-    fn at(&self) -> &Point {
+    fn point(&self) -> &Point {
         &self.at
     }
 }
@@ -111,7 +111,7 @@ impl ServiceIndex {
 
     /// Adds measured travel times to the index.
     #[must_use]
-    pub fn with_measured(self, measured_times: Arc<MeasuredTravelTimes>) -> Self {
+    pub fn with_travel_times(self, measured_times: Arc<MeasuredTravelTimes>) -> Self {
         if measured_times.is_empty() {
             return self;
         }

@@ -6,10 +6,10 @@ use ledger::model::{Moment, Position, Routing};
 use std::collections::BTreeMap;
 
 /// The first part of a trip, driven at town speed, in metres.
-const TOWN_METRES: u64 = 10_000;
+const TOWN_LEG_METRES: u64 = 10_000;
 
 /// The next part of a trip, driven at country-road speed, in metres.
-const COUNTRY_ROAD_METRES: u64 = 50_000;
+const RURAL_LEG_METRES: u64 = 50_000;
 
 /// Returns how many seconds a bed stays reserved for a patient with this travel time. That is
 /// `ARRIVAL_SECONDS_DEFAULT` or, if longer, the travel time plus half of that default, capped at
@@ -97,8 +97,8 @@ impl<'a> TravelEstimator<'a> {
 
     fn drive_seconds(&self, metres: u32, detour_permille: u16) -> u64 {
         let road = u64::from(metres) * u64::from(detour_permille) / 1_000;
-        let town = road.min(TOWN_METRES);
-        let country = (road - town).min(COUNTRY_ROAD_METRES);
+        let town = road.min(TOWN_LEG_METRES);
+        let country = (road - town).min(RURAL_LEG_METRES);
         let highway = road - town - country;
         seconds_at_speed(town, self.routing.town_kmh)
             + seconds_at_speed(country, self.routing.country_kmh)
@@ -139,7 +139,7 @@ mod tests {
 
     const MEXICO_CITY: Position = Position { latitude_e6: 19_432_608, longitude_e6: -99_133_208 };
 
-    fn at(hour: u64) -> Moment {
+    fn at_utc_hour(hour: u64) -> Moment {
         Moment::from_seconds(1_800_000_000 / 86_400 * 86_400 + hour * 3_600)
     }
 
@@ -148,7 +148,7 @@ mod tests {
         #[track_caller]
         fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
             let routing = Routing::standard();
-            let roads = TravelEstimator::new(&routing, None, Some(MEXICO_CITY), at(hour));
+            let roads = TravelEstimator::new(&routing, None, Some(MEXICO_CITY), at_utc_hour(hour));
             assert_eq!(roads.travel_seconds(metres, municipality), expected);
         }
         // 18:00 UTC is noon in Mexico City, and 08:00 UTC is 02:00.
@@ -164,18 +164,20 @@ mod tests {
     fn measured_time_replaces_estimate_above_lower_bound() {
         let routing = Routing::standard();
         let times: MeasuredTravelTimes = [((9_001, 15_058), 2_000)].into_iter().collect();
-        let from = |town| TravelEstimator::new(&routing, Some((&times, town)), None, at(18));
+        let from =
+            |town| TravelEstimator::new(&routing, Some((&times, town)), None, at_utc_hour(18));
         assert_eq!(from(9_001).travel_seconds(20_000, 15_058), 2_000);
         assert_eq!(from(9_001).travel_seconds(80_000, 15_058), 3_600);
         assert_eq!(from(9_002).travel_seconds(20_000, 15_058), 1_200 + 1_020);
-        let estimated = TravelEstimator::new(&routing, None, None, at(18));
+        let estimated = TravelEstimator::new(&routing, None, None, at_utc_hour(18));
         assert_eq!(estimated.travel_seconds(20_000, 15_058), 1_200 + 1_020);
         assert_eq!((times.len(), times.is_empty()), (1, false));
     }
 
     #[test]
     fn night_follows_solar_time() {
-        let night: Vec<u64> = (0..24).filter(|hour| is_night(MEXICO_CITY, at(*hour))).collect();
+        let night: Vec<u64> =
+            (0..24).filter(|hour| is_night(MEXICO_CITY, at_utc_hour(*hour))).collect();
         assert_eq!(night, (3..=12).collect::<Vec<_>>(), "20:23 to 5:23 solar time");
     }
 
@@ -192,7 +194,7 @@ mod tests {
             let times: MeasuredTravelTimes =
                 [((9_001, municipality), measured)].into_iter().collect();
             for measured in [None, Some((&times, 9_001))] {
-                let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at(hour));
+                let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at_utc_hour(hour));
                 let least = roads.min_seconds(metres);
                 prop_assert!(least <= roads.travel_seconds(metres, municipality));
                 prop_assert!(least <= roads.min_seconds(metres + more));

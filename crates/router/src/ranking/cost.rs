@@ -55,7 +55,7 @@ impl Cost {
     /// Computes the cost. In an emergency only travel time counts, so the nearest hospital that can
     /// treat the patient wins regardless of institution or load (LGS art. 55).
     #[must_use]
-    pub fn of(inputs: &CostInputs, routing: &Routing, emergency: bool) -> Self {
+    pub fn compute(inputs: &CostInputs, routing: &Routing, emergency: bool) -> Self {
         let travel = inputs.travel_seconds;
         if emergency {
             return Self { travel, ..Self::default() };
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn each_component_follows_its_weight() {
-        let cost = Cost::of(&INPUTS, &Routing::standard(), false);
+        let cost = Cost::compute(&INPUTS, &Routing::standard(), false);
         let expected = Cost {
             travel: 1_410,
             wait: 1_728,
@@ -141,7 +141,7 @@ mod tests {
 
     #[test]
     fn emergency_cost_is_only_travel_time() {
-        let cost = Cost::of(&INPUTS, &Routing::standard(), true);
+        let cost = Cost::compute(&INPUTS, &Routing::standard(), true);
         assert_eq!(cost, Cost { travel: 1_410, ..Cost::default() });
     }
 
@@ -155,6 +155,6 @@ mod tests {
             bed_discrepancies: u32::MAX,
             ..INPUTS
         };
-        assert_eq!(Cost::of(&inputs, &Routing::standard(), false).total(), u32::MAX);
+        assert_eq!(Cost::compute(&inputs, &Routing::standard(), false).total(), u32::MAX);
     }
 }

@@ -107,7 +107,7 @@ impl<'a> Evaluator<'a> {
             facility: indexed.facility,
             distance_metres: metres,
             cost_inputs,
-            cost: Cost::of(&cost_inputs, self.routing, self.emergency),
+            cost: Cost::compute(&cost_inputs, self.routing, self.emergency),
             basis: basis.map(|basis| basis.kind),
             free_places: service.ward.as_ref().map_or(1, Ward::available),
             last_report: service.ward.as_ref().map(|ward| ward.last_heard),
@@ -125,7 +125,7 @@ impl<'a> Evaluator<'a> {
         let wait_seconds = saturate(opens.seconds_since(self.now));
         let cost_inputs =
             CostInputs { travel_seconds, wait_seconds, load_permille, ..CostInputs::default() };
-        Cost::of(&cost_inputs, self.routing, self.emergency).total()
+        Cost::compute(&cost_inputs, self.routing, self.emergency).total()
     }
 
     /// Returns a lower bound for the start of a service's next free slot. The stored bound ignores
@@ -149,7 +149,7 @@ impl<'a> Evaluator<'a> {
             NeedKind::Bed { .. } => {
                 let overcapacity = self.query.include_full && self.view.allows_overcapacity(id);
                 let capacity = View::check_bed_capacity(service, self.now, overcapacity);
-                capacity.map_err(|rejection| Exclusion::of(&rejection))?;
+                capacity.map_err(|rejection| Exclusion::from_rejection(&rejection))?;
                 let place = Place::Bed(id);
                 if !overcapacity && self.is_reserved_for_invitations(place) {
                     return Err(Exclusion::Full);
@@ -315,7 +315,7 @@ impl<'a> Evaluator<'a> {
             request_consent && !self.query.denied_institutions.contains(&at.institution);
         let found =
             self.view.basis_for_hold(&Requester { request_consent, ..self.query.requester }, at);
-        found.map_err(|rejection| match Exclusion::of(&rejection) {
+        found.map_err(|rejection| match Exclusion::from_rejection(&rejection) {
             reason @ Exclusion::NeedsPermission => reason,
             _ => Exclusion::NotPermitted,
         })

@@ -61,7 +61,7 @@ impl Exclusion {
     ];
 
     /// Returns the reason that corresponds to a ledger rejection.
-    pub(crate) const fn of(rejection: &Rejection) -> Self {
+    pub(crate) const fn from_rejection(rejection: &Rejection) -> Self {
         match rejection {
             Rejection::NeedsPermission { .. } => Self::NeedsPermission,
             rejection if rejection.denial().is_some() => Self::NotPermitted,

@@ -23,7 +23,7 @@ use ledger::model::{Moment, Need, NeedKind, Position, Routing, ServiceId};
 use std::cell::Cell;
 
 /// Initial capacity of the list of skipped services, sized for a typical search.
-const SKIPPED_CAPACITY: usize = 256;
+const SKIPPED_LIST_CAPACITY: usize = 256;
 
 /// The ranked places for a need, and the exclusion counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -156,7 +156,7 @@ impl<'a> Search<'a> {
     /// Visits services outward from the position until no farther one could rank among the best.
     fn search_outward(&mut self, index: &ServiceIndex, near: Position) {
         let (class, prefilter) = (self.evaluator.query.need.kind.class(), self.prefilter());
-        let mut skipped = Vec::with_capacity(SKIPPED_CAPACITY);
+        let mut skipped = Vec::with_capacity(SKIPPED_LIST_CAPACITY);
         let remaining = index.nearest(class, near, |entry, squared| match prefilter.check(entry) {
             Ok(load) => Some((entry, load)),
             Err(reason) => {

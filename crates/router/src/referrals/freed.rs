@@ -12,10 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of ended commitments (holds and bookings) scanned per pass. If more have ended,
 /// only the newest are scanned; regular planning later finds the places that the older ones freed.
-const ENDED_SCANNED_MAX: u64 = 1_024;
+const COMMITMENTS_SCANNED_MAX: u64 = 1_024;
 
 /// Maximum waiting referrals scanned per service and pass, in queue order.
-const SCANNED_MAX: usize = 256;
+const QUEUE_SCAN_MAX: usize = 256;
 
 /// Maximum waiting referrals checked for a freed place in one pass, across all services. Each check
 /// takes a few microseconds.
@@ -36,9 +36,10 @@ impl FreedPlaceScanner {
         now: Moment,
         served: &BTreeSet<ReferralId>,
     ) -> Vec<ReferralId> {
-        let ended = view.ended_total();
+        let ended = view.ended_commitment_total();
         let Some(seen) = self.0.replace(ended) else { return Vec::new() };
-        let newest = view.ended_commitments_from(seen.max(ended.saturating_sub(ENDED_SCANNED_MAX)));
+        let newest =
+            view.ended_commitments_from(seen.max(ended.saturating_sub(COMMITMENTS_SCANNED_MAX)));
         let mut free: BTreeMap<ServiceId, usize> = BTreeMap::new();
         for (_, id) in newest {
             if let Some(service) = freed_service(view, id, now) {
@@ -48,7 +49,7 @@ impl FreedPlaceScanner {
         let (mut next, mut checked) = (BTreeSet::new(), 0);
         for (service, places) in free {
             let waiting =
-                view.queue_for(service, SCANNED_MAX).take(REFERRALS_CHECKED_MAX - checked);
+                view.queue_for(service, QUEUE_SCAN_MAX).take(REFERRALS_CHECKED_MAX - checked);
             let others = waiting.inspect(|_| checked += 1);
             let others = others.filter(|(id, _)| !next.contains(id) && !served.contains(id));
             let eligible = others

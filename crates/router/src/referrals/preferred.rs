@@ -7,7 +7,7 @@ use crate::ranking::{is_suitable, rank, travel_seconds};
 use crate::referrals::plan::plan_initial_offers;
 use crate::referrals::search::{build_decision, current_query};
 use ledger::View;
-use ledger::limits::{DECISION_ROWS_MAX, OFFER_CANDIDATES_MAX};
+use ledger::limits::{DECISION_CANDIDATES_MAX, OFFER_CANDIDATES_MAX};
 use ledger::model::{Author, Moment, Place, ServiceId};
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral};
 use std::sync::Arc;
@@ -29,7 +29,7 @@ pub fn plan_preferred_ward(
     let usual = plan_initial_offers(index, view, request, author, now);
     let query = current_query(view, &request.build_referral(author, now), now).map(|query| Query {
         priority: None,
-        limit: DECISION_ROWS_MAX,
+        limit: DECISION_CANDIDATES_MAX,
         ..query
     });
     let Some(query) = query.filter(|query| is_suitable(index, view, query, ward, now)) else {

@@ -2,7 +2,7 @@
 
 use crate::geo::service_index::ServiceIndex;
 use crate::geo::travel_time;
-use crate::limits::{NO_PLACE_REPEAT_SECONDS, PLACES_CONSIDERED};
+use crate::limits::{EMPTY_RESULT_INTERVAL_SECONDS, PLACES_RANKED};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::CostInputs;
 use crate::ranking::exclusion::Exclusion;
@@ -10,7 +10,7 @@ use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
 use crate::referrals::overcapacity::OvercapacityRule;
 use crate::referrals::search_radius::SearchBoundary;
-use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_ROWS_MAX};
+use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_CANDIDATES_MAX};
 use ledger::model::{
     AddedField, Decision, Excluded, Moment, NeedKind, Offer, OfferAnswer, Place, RankedCandidate,
     Referral, ReferralTimes, Stage, Triage,
@@ -83,7 +83,7 @@ pub(crate) fn search(
     let offer_mode = offer_mode(triage, emergency);
     let max_candidates = match offer_mode {
         OfferMode::Invited => usize::from(referral_times.invitations),
-        OfferMode::Held | OfferMode::Notified => PLACES_CONSIDERED,
+        OfferMode::Held | OfferMode::Notified => PLACES_RANKED,
     };
     let chosen = ranking.candidates.iter().take(max_candidates.max(1));
     // In `Invited` mode every chosen candidate gets an offer. In the other modes only the first
@@ -148,7 +148,7 @@ fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool
     };
     let invited =
         referral_times(view).map_or(0, |referral_times| usize::from(referral_times.invitations));
-    let considered = PLACES_CONSIDERED.max(invited).min(DECISION_ROWS_MAX);
+    let considered = PLACES_RANKED.max(invited).min(DECISION_CANDIDATES_MAX);
     Query {
         // Do not request consent in an emergency, because the patient cannot wait for the answer.
         requester: Requester {
@@ -163,7 +163,7 @@ fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool
             .then(|| referral.queue_priority()),
         skipped_services,
         denied_institutions: declined.filter_map(institution).collect(),
-        known_at_facility: referral.known_at(),
+        known_at_facility: referral.known_at_facility(),
         ..Query::new(referral.need, considered)
     }
 }
@@ -182,7 +182,7 @@ fn may_offer_again(
 
 /// Returns whether a recent decision already found no place within this travel time (0 for the
 /// whole country), so that no new decision needs to be recorded. A decision counts as recent for
-/// `NO_PLACE_REPEAT_SECONDS`, or for the answer timeout if that is longer (after which facilities
+/// `EMPTY_RESULT_INTERVAL_SECONDS`, or for the answer timeout if that is longer (after which facilities
 /// that declined may get another offer).
 fn has_recent_empty_result(
     referral: &Referral,
@@ -190,7 +190,7 @@ fn has_recent_empty_result(
     answer_seconds: u64,
     now: Moment,
 ) -> bool {
-    let repeated = NO_PLACE_REPEAT_SECONDS.max(answer_seconds);
+    let repeated = EMPTY_RESULT_INTERVAL_SECONDS.max(answer_seconds);
     referral.decision.as_ref().is_some_and(|decision| {
         let searched = decision.radius_seconds.0;
         decision.rows.is_empty()
@@ -212,7 +212,12 @@ pub(crate) fn build_decision(
         moment: now,
         policy: view.policy().map(|(version, _)| version),
         emergency,
-        rows: ranking.candidates.iter().take(DECISION_ROWS_MAX).map(to_ranked_candidate).collect(),
+        rows: ranking
+            .candidates
+            .iter()
+            .take(DECISION_CANDIDATES_MAX)
+            .map(to_ranked_candidate)
+            .collect(),
         excluded: excluded
             .map(|(exclusion, count)| Excluded { reason: exclusion as u16, count })
             .collect(),

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A checkpoint being received.
-pub(super) struct Install {
+pub(super) struct PendingInstall {
     pub(super) manifest: Manifest,
     /// The hash and length of each chunk not yet received.
     missing: BTreeMap<Hash, u32>,
@@ -38,7 +38,7 @@ impl Checkpoints {
             let absent = decoded.chunks.iter().filter(|chunk| !state.contains(chunk));
             absent.map(|chunk| (chunk.hash, chunk.length)).collect()
         };
-        self.install = Some(Install { manifest: decoded, missing, pack: None });
+        self.install = Some(PendingInstall { manifest: decoded, missing, pack: None });
         Ok(self.missing_chunks())
     }
 
@@ -111,7 +111,7 @@ impl Checkpoints {
         self.commit_install(install).map_err(InstallError::from)
     }
 
-    fn commit_install(&mut self, install: Install) -> Result<Arc<Checkpoint>, StoreError> {
+    fn commit_install(&mut self, install: PendingInstall) -> Result<Arc<Checkpoint>, StoreError> {
         let committed = self.commit(install.manifest.clone());
         if committed.is_err() {
             self.install = Some(install);

@@ -20,20 +20,20 @@ pub use writer::CheckpointWriter;
 use crate::disk::{Disk, join, read_whole, write_atomically};
 use crate::error::StoreError;
 use crate::limits::MANIFEST_BYTES_MAX;
-use install::Install;
+use install::PendingInstall;
 use manifest::Manifest;
 use pack::{PackWriter, salvage, scan_pack};
-use reader::{Shared, State};
+use reader::{CheckpointIndex, SharedCheckpoints};
 use std::sync::{Arc, Weak};
 
 /// The checkpoints in one directory. Only one thread writes them at a time.
 pub struct Checkpoints {
     disk: Arc<dyn Disk>,
     directory: String,
-    shared: Arc<Shared>,
+    shared: Arc<SharedCheckpoints>,
     next_pack: u64,
     next_checkpoint: u64,
-    install: Option<Install>,
+    install: Option<PendingInstall>,
     /// Removed checkpoints that a reader may still hold. Their chunks are retained until the last
     /// reader drops the checkpoint.
     retired: Vec<Weak<Checkpoint>>,
@@ -49,7 +49,7 @@ impl Checkpoints {
     /// [`StoreError::Corrupt`] if a manifest fails verification or refers to a missing chunk.
     pub fn open(disk: Arc<dyn Disk>, directory: &str) -> Result<Self, StoreError> {
         disk.create_directory(directory)?;
-        let mut state = State::default();
+        let mut state = CheckpointIndex::default();
         let (mut next_pack, mut next_checkpoint) = (1, 1);
         let mut manifests = Vec::new();
         let names = disk.list(directory)?;
@@ -95,7 +95,7 @@ impl Checkpoints {
             }
             state.checkpoints.push(Arc::new(checkpoint));
         }
-        let shared = Arc::new(Shared::new(disk.clone(), directory, state));
+        let shared = Arc::new(SharedCheckpoints::new(disk.clone(), directory, state));
         let directory = directory.to_owned();
         let (install, retired, failed_sync_file) = (None, Vec::new(), None);
         Ok(Self {

@@ -7,7 +7,7 @@
 use super::manifest::Hash;
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
-use crate::limits::{BUFFER_BYTES, CHUNK_BYTES_MAX};
+use crate::limits::{CHUNK_BYTES_MAX, WRITE_BUFFER_BYTES};
 use crate::segments::{array_at, for_each_block};
 use sha2::{Digest, Sha256};
 
@@ -52,7 +52,7 @@ impl PackWriter {
     /// Adds a chunk. On a disk error, the chunk is not added.
     pub(super) fn add(&mut self, hash: Hash, bytes: &[u8]) -> Result<(), StoreError> {
         assert!(bytes.len() as u64 <= CHUNK_BYTES_MAX, "callers enforce the chunk size limit");
-        if self.buffer.len() >= BUFFER_BYTES {
+        if self.buffer.len() >= WRITE_BUFFER_BYTES {
             self.write()?;
         }
         let start = self.written + self.buffer.len() as u64;

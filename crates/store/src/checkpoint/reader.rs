@@ -8,22 +8,22 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 /// State shared by the writer and the readers.
-pub(super) struct Shared {
+pub(super) struct SharedCheckpoints {
     disk: Arc<dyn Disk>,
     directory: String,
-    state: RwLock<State>,
+    state: RwLock<CheckpointIndex>,
 }
 
-impl Shared {
-    pub(super) fn new(disk: Arc<dyn Disk>, directory: &str, state: State) -> Self {
+impl SharedCheckpoints {
+    pub(super) fn new(disk: Arc<dyn Disk>, directory: &str, state: CheckpointIndex) -> Self {
         Self { disk, directory: directory.to_owned(), state: RwLock::new(state) }
     }
 
-    pub(super) fn read(&self) -> RwLockReadGuard<'_, State> {
+    pub(super) fn read(&self) -> RwLockReadGuard<'_, CheckpointIndex> {
         self.state.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn write(&self) -> RwLockWriteGuard<'_, State> {
+    pub(super) fn write(&self) -> RwLockWriteGuard<'_, CheckpointIndex> {
         self.state.write().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -52,7 +52,7 @@ impl Shared {
 
 /// The in-memory index of the chunks, packs and checkpoints on disk.
 #[derive(Debug, Default)]
-pub(super) struct State {
+pub(super) struct CheckpointIndex {
     pub(super) locations: BTreeMap<Hash, ChunkLocation>,
     /// The total size of the chunks in each pack, referenced or not, in bytes.
     pub(super) pack_sizes: BTreeMap<u64, u64>,
@@ -67,7 +67,7 @@ pub(super) struct ChunkLocation {
     pub(super) frame: Frame,
 }
 
-impl State {
+impl CheckpointIndex {
     pub(super) fn add_pack(&mut self, pack: u64, frames: Vec<Frame>) {
         if frames.is_empty() {
             return;
@@ -89,11 +89,11 @@ impl State {
 /// stay readable, even after newer checkpoints replace it.
 #[derive(Clone)]
 pub struct CheckpointReader {
-    shared: Arc<Shared>,
+    shared: Arc<SharedCheckpoints>,
 }
 
 impl CheckpointReader {
-    pub(super) fn new(shared: Arc<Shared>) -> Self {
+    pub(super) fn new(shared: Arc<SharedCheckpoints>) -> Self {
         Self { shared }
     }
 

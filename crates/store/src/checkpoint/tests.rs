@@ -36,7 +36,7 @@ fn expect_latest(checkpoints: &Checkpoints, chunks: &[u64]) {
     assert_eq!(content(checkpoints, &latest), expected);
 }
 
-fn files(disk: &MemoryDisk, suffix: &str) -> usize {
+fn count_files(disk: &MemoryDisk, suffix: &str) -> usize {
     let names = disk.list("checkpoint").expect("the path exists");
     names.iter().filter(|name| name.ends_with(suffix)).count()
 }
@@ -49,10 +49,10 @@ fn unchanged_chunks_are_not_rewritten() {
     write(&mut checkpoints, &[1, 2, 3, 2]).expect("the disk has free space");
     let used = disk.used_bytes();
     write(&mut checkpoints, &[3, 1, 2]).expect("the disk has free space");
-    assert_eq!(files(&disk, ".pack"), 1);
+    assert_eq!(count_files(&disk, ".pack"), 1);
     assert!(disk.used_bytes() - used < 300, "only a manifest was written");
     write(&mut checkpoints, &[1, 4]).expect("the disk has free space");
-    assert_eq!(files(&disk, ".pack"), 2);
+    assert_eq!(count_files(&disk, ".pack"), 2);
     disk.power_cut();
     expect_latest(&open(&disk).expect("sound"), &[1, 4]);
 }
@@ -80,7 +80,7 @@ fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
     write(&mut checkpoints, &[1, 6]).expect("the disk has free space");
     write(&mut checkpoints, &[1, 7]).expect("the disk has free space");
     checkpoints.collect_garbage().expect("garbage collection succeeds");
-    assert_eq!(files(&disk, ".manifest"), 2);
+    assert_eq!(count_files(&disk, ".manifest"), 2);
     assert_eq!(content(&checkpoints, &held).len(), 5, "a held checkpoint stays readable");
     drop(held);
     assert!(checkpoints.collect_garbage().expect("garbage collection succeeds") > 1_000);

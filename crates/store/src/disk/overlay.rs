@@ -2,7 +2,7 @@
 
 use super::{Disk, DiskFile, MemoryDisk, join};
 use crate::error::StoreError;
-use crate::limits::BLOCK_BYTES;
+use crate::limits::READ_BLOCK_BYTES;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -50,7 +50,7 @@ impl OverlayDisk {
         let lower = self.layer_of(file)?;
         let size = lower.size(file)?;
         let mut copy = self.create_in_upper(file)?;
-        let (mut block, mut offset) = (vec![0; BLOCK_BYTES], 0);
+        let (mut block, mut offset) = (vec![0; READ_BLOCK_BYTES], 0);
         while offset < size {
             let read = lower.read_at(file, offset, &mut block)?;
             if read == 0 {

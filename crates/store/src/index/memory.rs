@@ -8,11 +8,11 @@ use std::sync::{PoisonError, RwLock};
 /// A sorted map behind a lock.
 #[derive(Debug)]
 pub struct MemoryIndex {
-    content: RwLock<Content>,
+    content: RwLock<IndexContents>,
 }
 
 #[derive(Debug)]
-struct Content {
+struct IndexContents {
     pairs: BTreeMap<Vec<u8>, Vec<u8>>,
     mark: IndexedPosition,
 }
@@ -21,7 +21,7 @@ impl MemoryIndex {
     /// An empty index at revision 0.
     pub fn new() -> Self {
         Self {
-            content: RwLock::new(Content {
+            content: RwLock::new(IndexContents {
                 pairs: BTreeMap::new(),
                 mark: IndexedPosition::GENESIS,
             }),

@@ -73,11 +73,11 @@ impl Index for SledIndex {
             }
         }
         batch.insert(&POSITION_KEY, mark.encode().as_slice());
-        self.database.apply_batch(batch).map_err(unusable)
+        self.database.apply_batch(batch).map_err(unusable_error)
     }
 
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
-        let entry = self.database.get(stored_key(key)).map_err(unusable)?;
+        let entry = self.database.get(stored_key(key)).map_err(unusable_error)?;
         Ok(entry.map(|value| value.to_vec()))
     }
 
@@ -95,7 +95,7 @@ impl Index for SledIndex {
         };
         let mut pairs = Vec::new();
         for entry in self.database.range((start, Bound::Unbounded)).take(limit) {
-            let (key, value) = entry.map_err(unusable)?;
+            let (key, value) = entry.map_err(unusable_error)?;
             if !key.starts_with(&prefix_stored) {
                 break;
             }
@@ -105,7 +105,7 @@ impl Index for SledIndex {
     }
 
     fn mark(&self) -> Result<IndexedPosition, IndexError> {
-        let entry = self.database.get(POSITION_KEY).map_err(unusable)?;
+        let entry = self.database.get(POSITION_KEY).map_err(unusable_error)?;
         // The journal position is written when the index is created, so an index without one has
         // lost its data.
         let bytes = entry.ok_or_else(|| IndexError::Unusable {
@@ -118,7 +118,7 @@ impl Index for SledIndex {
     /// Flushes sled and then syncs its file, because sled's own flush only hands the data to the
     /// operating system. Frequent flushes reduce the work to redo after a restart.
     fn flush(&self) -> Result<(), IndexError> {
-        self.database.flush().map_err(unusable)?;
+        self.database.flush().map_err(unusable_error)?;
         let file = self.path.join("db");
         let synced = File::open(&file).and_then(|file| file.sync_data());
         Ok(synced.map_err(|error| io_error(&file, "sync", error))?)
@@ -133,7 +133,7 @@ fn create(path: &Path) -> Result<(), IndexError> {
     index
         .database
         .insert(POSITION_KEY, IndexedPosition::GENESIS.encode().as_slice())
-        .map_err(unusable)?;
+        .map_err(unusable_error)?;
     index.flush()?;
     drop(index);
     fs::rename(&building, path).map_err(|error| io_error(path, "rename", error))?;
@@ -165,7 +165,7 @@ fn open_database(path: &Path) -> Result<SledIndex, IndexError> {
                 std::thread::sleep(LOCK_RETRY_DELAY);
                 waited += LOCK_RETRY_DELAY;
             }
-            opened => break opened.map_err(unusable)?,
+            opened => break opened.map_err(unusable_error)?,
         }
     };
     check_no_spilled_values(path)?;
@@ -223,7 +223,7 @@ fn io_error(path: &Path, operation: &'static str, error: std::io::Error) -> Stor
     StoreError::from_io(&path.display().to_string(), operation, error)
 }
 
-fn unusable(error: sled::Error) -> IndexError {
+fn unusable_error(error: sled::Error) -> IndexError {
     match error {
         sled::Error::Io(source) if source.kind() == std::io::ErrorKind::StorageFull => {
             StoreError::DiskFull { file: "the index".to_owned() }.into()

@@ -20,10 +20,10 @@ use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::limits::{RECORD_BYTES_MAX, SEGMENT_BYTES};
 use crate::segments::{
-    HEADER_BYTES, Header, ReplayScope, ScanOutcome, Scanner, Segments, Stream, Tag,
+    HEADER_BYTES, Header, HeaderTag, ReplayScope, ScanOutcome, Scanner, Segments, StreamConfig,
 };
 use batch::{BATCH_RECORD_KIND, PREFIX_BYTES, decode_batch, encode_prefix};
-use reader::{SegmentInfo, Shared, View};
+use reader::{DurableView, SegmentInfo, SharedJournal};
 use std::sync::Arc;
 
 /// The stream name stored in each segment.
@@ -56,12 +56,12 @@ pub struct JournalEnd {
 /// The writer of a journal, owned by one thread.
 pub struct Journal {
     disk: Arc<dyn Disk>,
-    stream: Stream,
+    stream: StreamConfig,
     segments: Segments,
     beginning: Arc<JournalStart>,
     end: JournalEnd,
     segment_infos: Arc<[SegmentInfo]>,
-    shared: Arc<Shared>,
+    shared: Arc<SharedJournal>,
 }
 
 impl Journal {
@@ -72,7 +72,7 @@ impl Journal {
         directory: &str,
         options: &JournalOptions,
     ) -> Result<Self, StoreError> {
-        let stream = Stream {
+        let stream = StreamConfig {
             name: STREAM_NAME,
             directory: directory.to_owned(),
             extra_file: start::FILE,
@@ -104,8 +104,8 @@ impl Journal {
         }
         start::check_first_segment(&beginning, &segments, &stream)?;
         check_segment_order(&segments, &stream)?;
-        let end = end.unwrap_or(base_of(active));
-        let shared = Arc::new(Shared::new(disk.clone(), stream.clone()));
+        let end = end.unwrap_or(segment_base(active));
+        let shared = Arc::new(SharedJournal::new(disk.clone(), stream.clone()));
         let segment_infos = Arc::from([]);
         let mut journal = Self { disk, stream, segments, beginning, end, segment_infos, shared };
         journal.publish_segments();
@@ -192,7 +192,7 @@ impl Journal {
         let file = self.stream.file(header.number);
         let size = self.disk.size(&file)?;
         let mut offset = HEADER_BYTES as u64;
-        let mut end = base_of(header);
+        let mut end = segment_base(header);
         let mut scanner =
             Scanner::new(self.disk.clone(), file.clone(), header.number, offset, size);
         while end.revision < revision {
@@ -239,7 +239,7 @@ impl Journal {
     fn publish_segments(&mut self) {
         let segment_info = |header: &Header| SegmentInfo {
             number: header.number,
-            base: base_of(header),
+            base: segment_base(header),
             previous_digest: previous_digest_of(header),
         };
         let active = std::iter::once(self.segments.active());
@@ -254,7 +254,7 @@ impl Journal {
         debug_assert!(!self.segments.is_dirty());
         let (segments, active_end) = (self.segment_infos.clone(), self.segments.written_bytes());
         let (beginning, end) = (self.beginning.clone(), self.end);
-        self.shared.publish(View { beginning, segments, active_end, end });
+        self.shared.publish(DurableView { beginning, segments, active_end, end });
     }
 }
 
@@ -262,7 +262,7 @@ const REWIND_TARGET_LABEL: &str = "the revision to rewind to";
 
 /// Checks that the segments' base revisions (the revision before each segment's first batch)
 /// increase from one segment to the next.
-fn check_segment_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
+fn check_segment_order(segments: &Segments, stream: &StreamConfig) -> Result<(), StoreError> {
     let headers: Vec<&Header> =
         segments.sealed().chain(std::iter::once(segments.active())).collect();
     for pair in headers.windows(2) {
@@ -278,14 +278,14 @@ fn check_segment_order(segments: &Segments, stream: &Stream) -> Result<(), Store
     Ok(())
 }
 
-fn segment_header_tag(head: &Head, previous_digest: &[u8; 32]) -> Tag {
+fn segment_header_tag(head: &Head, previous_digest: &[u8; 32]) -> HeaderTag {
     let mut tag = [0; 64];
     tag[..32].copy_from_slice(head);
     tag[32..].copy_from_slice(previous_digest);
     tag
 }
 
-fn base_of(header: &Header) -> JournalEnd {
+fn segment_base(header: &Header) -> JournalEnd {
     JournalEnd { revision: header.base, head: crate::segments::array_at(&header.tag, 0) }
 }
 

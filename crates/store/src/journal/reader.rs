@@ -5,15 +5,15 @@ use super::batch::{Batch, decode_batch};
 use super::{Head, JournalEnd, JournalStart};
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::segments::{HEADER_BYTES, ScanOutcome, Scanner, Stream};
+use crate::segments::{HEADER_BYTES, ScanOutcome, Scanner, StreamConfig};
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
 /// State shared by the writer and the readers.
-pub(super) struct Shared {
+pub(super) struct SharedJournal {
     pub(super) disk: Arc<dyn Disk>,
-    pub(super) stream: Stream,
-    view: RwLock<Arc<View>>,
+    pub(super) stream: StreamConfig,
+    view: RwLock<Arc<DurableView>>,
     /// The positions where recent reads ended, so that a reader can continue without rescanning the
     /// segment.
     read_positions: Mutex<VecDeque<ReadPosition>>,
@@ -33,7 +33,7 @@ struct ReadPosition {
 const READ_POSITIONS_MAX: usize = 32;
 
 /// A snapshot of the journal's durable state.
-pub(super) struct View {
+pub(super) struct DurableView {
     /// The point at which the journal starts. Earlier batches have been pruned.
     pub(super) beginning: Arc<JournalStart>,
     /// All segments, oldest first. The last is the active one.
@@ -53,11 +53,11 @@ pub(super) struct SegmentInfo {
     pub(super) previous_digest: [u8; 32],
 }
 
-impl Shared {
-    pub(super) fn new(disk: Arc<dyn Disk>, stream: Stream) -> Self {
+impl SharedJournal {
+    pub(super) fn new(disk: Arc<dyn Disk>, stream: StreamConfig) -> Self {
         let end = JournalEnd { revision: 0, head: super::GENESIS };
         let beginning = Arc::new(JournalStart::genesis());
-        let empty = View { beginning, segments: Arc::from([]), active_end: 0, end };
+        let empty = DurableView { beginning, segments: Arc::from([]), active_end: 0, end };
         Self { disk, stream, view: RwLock::new(Arc::new(empty)), read_positions: Mutex::default() }
     }
 
@@ -89,7 +89,7 @@ impl Shared {
 
     /// Turns a missing-file error into `Pruned` if segments in `view` have been pruned since the
     /// view was taken. Other errors are unchanged.
-    pub(super) fn map_pruned(&self, error: StoreError, view: &View) -> StoreError {
+    pub(super) fn map_pruned_error(&self, error: StoreError, view: &DurableView) -> StoreError {
         let now = self.view().beginning.clone();
         match error {
             StoreError::FileNotFound { .. } if now.segment > view.beginning.segment => {
@@ -99,11 +99,11 @@ impl Shared {
         }
     }
 
-    pub(super) fn publish(&self, view: View) {
+    pub(super) fn publish(&self, view: DurableView) {
         *self.view.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(view);
     }
 
-    pub(super) fn view(&self) -> Arc<View> {
+    pub(super) fn view(&self) -> Arc<DurableView> {
         self.view.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }
@@ -127,11 +127,11 @@ pub struct SealedSegment {
 /// A handle for reading from any thread; clones are cheap. It sees only durable batches.
 #[derive(Clone)]
 pub struct JournalReader {
-    pub(super) shared: Arc<Shared>,
+    pub(super) shared: Arc<SharedJournal>,
 }
 
 impl JournalReader {
-    pub(super) fn new(shared: Arc<Shared>) -> Self {
+    pub(super) fn new(shared: Arc<SharedJournal>) -> Self {
         Self { shared }
     }
 
@@ -180,8 +180,8 @@ impl JournalReader {
 /// An iterator over batches, from a given revision to where the journal ended when the iterator was
 /// created.
 pub struct Batches {
-    shared: Arc<Shared>,
-    view: Arc<View>,
+    shared: Arc<SharedJournal>,
+    view: Arc<DurableView>,
     next_segment: usize,
     scanner: Option<(Scanner, String)>,
     from: u64,
@@ -243,7 +243,7 @@ impl Iterator for Batches {
     type Item = Result<Batch, StoreError>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        let next = self.advance().map_err(|error| self.shared.map_pruned(error, &self.view));
+        let next = self.advance().map_err(|error| self.shared.map_pruned_error(error, &self.view));
         if next.is_err() {
             // Data after an error is not trusted, so the iteration ends here.
             self.scanner = None;

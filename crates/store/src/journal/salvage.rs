@@ -1,11 +1,11 @@
 //! Salvages a journal that has missing or corrupt segments.
 
 use super::{
-    Journal, JournalOptions, JournalStart, STREAM_NAME, base_of, previous_digest_of, start,
+    Journal, JournalOptions, JournalStart, STREAM_NAME, previous_digest_of, segment_base, start,
 };
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::segments::{Stream, list_segments, read_header, remove_segments_below};
+use crate::segments::{StreamConfig, list_segments, read_header, remove_segments_below};
 use std::sync::Arc;
 
 impl Journal {
@@ -20,7 +20,7 @@ impl Journal {
         directory: &str,
         options: &JournalOptions,
     ) -> Result<Option<Self>, StoreError> {
-        let stream = Stream {
+        let stream = StreamConfig {
             name: STREAM_NAME,
             directory: directory.to_owned(),
             extra_file: start::FILE,
@@ -50,7 +50,7 @@ impl Journal {
 }
 
 /// Makes the journal start at segment `first`. Returns whether anything changed.
-fn set_start(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, StoreError> {
+fn set_start(disk: &dyn Disk, stream: &StreamConfig, first: u64) -> Result<bool, StoreError> {
     let header = match read_header(disk, stream, first) {
         Err(StoreError::Corrupt { .. }) => {
             disk.remove(&stream.file(first))?;
@@ -64,7 +64,7 @@ fn set_start(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, Store
     }
     let beginning = JournalStart {
         segment: first,
-        base: base_of(&header),
+        base: segment_base(&header),
         previous_digest: previous_digest_of(&header),
         note: Vec::new(),
     };

@@ -10,14 +10,14 @@ use super::{Journal, JournalEnd};
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
 use crate::limits::NOTE_BYTES_MAX;
-use crate::segments::{Header, Segments, Stream, array_at, remove_segments_below};
+use crate::segments::{Header, Segments, StreamConfig, array_at, remove_segments_below};
 use std::sync::Arc;
 
 /// The file's name in the journal's directory.
-pub(super) const FILE: &str = "beginning";
+pub(super) const START_FILE: &str = "beginning";
 
 const MAGIC: [u8; 8] = *b"CUPOBEG\n";
-const FIXED_BYTES: usize = 8 + 8 + 8 + 32 + 32 + 4;
+const FIXED_FIELDS_BYTES: usize = 8 + 8 + 8 + 32 + 32 + 4;
 
 /// The start of a journal.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -61,7 +61,7 @@ impl JournalStart {
 
     fn decode(bytes: &[u8]) -> Option<Self> {
         let (content, crc) = bytes.split_last_chunk::<4>()?;
-        let (fixed, note) = content.split_first_chunk::<FIXED_BYTES>()?;
+        let (fixed, note) = content.split_first_chunk::<FIXED_FIELDS_BYTES>()?;
         let valid = crc32fast::hash(content) == u32::from_le_bytes(*crc)
             && fixed[..8] == MAGIC
             && u32::from_le_bytes(array_at(fixed, 88)) as usize == note.len();
@@ -74,13 +74,13 @@ impl JournalStart {
 
     /// Reads the file that records where the journal starts. If the file does not exist, the
     /// journal was never pruned, and the start is at revision 0.
-    pub(super) fn read(disk: &dyn Disk, stream: &Stream) -> Result<Self, StoreError> {
-        let file = join(&stream.directory, FILE);
+    pub(super) fn read(disk: &dyn Disk, stream: &StreamConfig) -> Result<Self, StoreError> {
+        let file = join(&stream.directory, START_FILE);
         let size = match disk.size(&file) {
             Err(StoreError::FileNotFound { .. }) => return Ok(Self::genesis()),
             size => size?,
         };
-        let max_bytes = (FIXED_BYTES + NOTE_BYTES_MAX + 4) as u64;
+        let max_bytes = (FIXED_FIELDS_BYTES + NOTE_BYTES_MAX + 4) as u64;
         let mut bytes = vec![0; usize::try_from(size.min(max_bytes)).unwrap_or_default()];
         let count = disk.read_at(&file, 0, &mut bytes)?;
         let beginning = Self::decode(&bytes[..count]);
@@ -89,8 +89,8 @@ impl JournalStart {
     }
 
     /// Writes this start atomically and durably.
-    pub(super) fn write(&self, disk: &dyn Disk, stream: &Stream) -> Result<(), StoreError> {
-        let file = join(&stream.directory, FILE);
+    pub(super) fn write(&self, disk: &dyn Disk, stream: &StreamConfig) -> Result<(), StoreError> {
+        let file = join(&stream.directory, START_FILE);
         let temporary = format!("{file}.tmp");
         let mut handle = disk.create(&temporary)?;
         handle.append(&self.encode())?;
@@ -103,7 +103,7 @@ impl JournalStart {
     pub(super) fn finish_pruning(
         &self,
         disk: &dyn Disk,
-        stream: &Stream,
+        stream: &StreamConfig,
     ) -> Result<(), StoreError> {
         remove_segments_below(disk, stream, self.segment)
     }
@@ -137,7 +137,7 @@ impl Journal {
         };
         let beginning = JournalStart {
             segment: first.number,
-            base: super::base_of(&first),
+            base: super::segment_base(&first),
             previous_digest: super::previous_digest_of(&first),
             note,
         };
@@ -196,7 +196,7 @@ impl Journal {
 pub(super) fn check_first_segment(
     beginning: &JournalStart,
     segments: &Segments,
-    stream: &Stream,
+    stream: &StreamConfig,
 ) -> Result<(), StoreError> {
     let first = segments.sealed().next().unwrap_or(segments.active());
     if *first == beginning.header() {

@@ -24,7 +24,7 @@ fn fill(journal: &mut Journal, batches: std::ops::Range<u64>) {
     journal.sync().expect("the disk syncs");
 }
 
-fn filled(batches: u64) -> MemoryDisk {
+fn filled_disk(batches: u64) -> MemoryDisk {
     let disk = MemoryDisk::new(1);
     fill(&mut open(&disk).expect("an empty disk opens"), 0..batches);
     disk
@@ -36,7 +36,7 @@ fn read(journal: &Journal, revision: u64) -> Vec<Batch> {
 
 #[test]
 fn batches_read_back_from_any_revision() {
-    let disk = filled(20);
+    let disk = filled_disk(20);
     let journal = open(&disk).expect("sound");
     assert!(journal.reader().sealed_segments().len() >= 2);
     let mut head = GENESIS;
@@ -66,7 +66,7 @@ fn readers_see_only_durable_batches() {
 
 #[test]
 fn out_of_order_batches_are_rejected() {
-    let disk = filled(3);
+    let disk = filled_disk(3);
     let mut journal = open(&disk).expect("sound");
     let end = journal.end();
     for (first, last) in [(6, 6), (8, 8), (7, 6), (0, 0), (7, u64::MAX)] {
@@ -79,7 +79,7 @@ fn out_of_order_batches_are_rejected() {
 #[test]
 fn truncating_and_reappending_gives_the_same_head() {
     for retained in 0..20_u64 {
-        let disk = filled(20);
+        let disk = filled_disk(20);
         let mut journal = open(&disk).expect("sound");
         let original_end = journal.end();
         let sealed = journal.reader().sealed_segments();
@@ -104,7 +104,7 @@ fn truncating_and_reappending_gives_the_same_head() {
 
 #[test]
 fn truncating_inside_a_batch_is_rejected() {
-    let disk = filled(10);
+    let disk = filled_disk(10);
     let mut journal = open(&disk).expect("sound");
     for revision in [1, 7, 19] {
         let result = journal.truncate_after(revision);
@@ -123,7 +123,7 @@ fn verify_detects_corruption_in_sealed_segments() {
         ("header of the second segment", "journal/00000002.seg", 50),
     ];
     for (name, file, offset) in rows {
-        let disk = filled(20);
+        let disk = filled_disk(20);
         let journal = open(&disk).expect("sound");
         disk.corrupt(file, offset, 4).expect("the path exists");
         let reopened = open(&disk).map(|journal| journal.reader().verify());
@@ -136,7 +136,7 @@ fn verify_detects_corruption_in_sealed_segments() {
 
 #[test]
 fn missing_first_segment_is_corruption() {
-    let disk = filled(20);
+    let disk = filled_disk(20);
     disk.remove("journal/00000001.seg").expect("the path exists");
     assert!(matches!(open(&disk).err(), Some(StoreError::Corrupt { .. })));
 }
@@ -150,7 +150,7 @@ proptest! {
         offset in 0_u64..700,
         mask in 1_u8..=255,
     ) {
-        let disk = filled(20);
+        let disk = filled_disk(20);
         let file = format!("journal/{segment:08}.seg");
         if offset < disk.size(&file).expect("the path exists") {
             let all_batches = read(&open(&disk).expect("sound"), 0);
@@ -168,7 +168,7 @@ proptest! {
 
 #[test]
 fn cached_read_positions_are_never_stale() {
-    let mut journal = open(&filled(40)).expect("the journal opens");
+    let mut journal = open(&filled_disk(40)).expect("the journal opens");
     let reader = journal.reader();
     let firsts = |from: u64, count: usize| -> Vec<u64> {
         reader.read_from(from).take(count).map(|batch| batch.expect("sound").first).collect()
@@ -197,7 +197,7 @@ fn remove(journal: &mut Journal, count: usize) -> Result<(), StoreError> {
 #[test]
 fn pruning_oldest_segments_keeps_the_rest_usable() {
     for count in 1..=3 {
-        let disk = filled(40);
+        let disk = filled_disk(40);
         let mut journal = open(&disk).expect("sound");
         let (end, sealed, batches) =
             (journal.end(), journal.reader().sealed_segments(), read(&journal, 0));
@@ -241,7 +241,7 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
 
 #[test]
 fn only_whole_sealed_segments_can_be_pruned() {
-    let mut journal = open(&filled(40)).expect("sound");
+    let mut journal = open(&filled_disk(40)).expect("sound");
     let sealed = journal.reader().sealed_segments();
     for revision in [0, 1, sealed[0].last - 2, sealed[1].last + 2, journal.end().revision, 900] {
         let result = journal.remove_through(revision, Vec::new());
@@ -265,7 +265,7 @@ fn missing_or_altered_start_record_is_corruption() {
         ("note altered", |disk| disk.corrupt("journal/beginning", 92, 1)),
     ];
     for (name, corrupt) in rows {
-        let disk = filled(40);
+        let disk = filled_disk(40);
         sealed(&disk);
         corrupt(&disk).expect("the path exists");
         let error = open(&disk).err();
@@ -277,10 +277,10 @@ fn missing_or_altered_start_record_is_corruption() {
 /// journal to a peer's start.
 #[test]
 fn lagging_journal_resets_to_a_peers_start() {
-    let mut source = open(&filled(60)).expect("sound");
+    let mut source = open(&filled_disk(60)).expect("sound");
     remove(&mut source, 4).expect("the segments are sealed");
     for existing_batches in [0, 1, 12] {
-        let disk = filled(existing_batches);
+        let disk = filled_disk(existing_batches);
         let mut joining = open(&disk).expect("sound");
         let beginning = JournalStart::clone(&source.reader().beginning());
         joining.reset_to(beginning.clone()).expect("the disk has free space");

@@ -2,7 +2,7 @@
 //! digest.
 
 use super::batch::{decode_batch, next_chain_head};
-use super::reader::{JournalReader, Shared, View};
+use super::reader::{DurableView, JournalReader, SharedJournal};
 use super::{Head, JournalEnd};
 use crate::disk::Disk;
 use crate::error::StoreError;
@@ -17,15 +17,18 @@ impl JournalReader {
     pub fn verify(&self) -> Result<JournalEnd, StoreError> {
         loop {
             let view = self.shared.view();
-            match self.verify_view(&view).map_err(|error| self.shared.map_pruned(error, &view)) {
+            match self
+                .verify_view(&view)
+                .map_err(|error| self.shared.map_pruned_error(error, &view))
+            {
                 Err(StoreError::Pruned { .. }) => {}
                 result => return result,
             }
         }
     }
 
-    fn verify_view(&self, view: &View) -> Result<JournalEnd, StoreError> {
-        let Shared { disk, stream, .. } = &*self.shared;
+    fn verify_view(&self, view: &DurableView) -> Result<JournalEnd, StoreError> {
+        let SharedJournal { disk, stream, .. } = &*self.shared;
         let mut end: Option<JournalEnd> = None;
         let mut previous_file: Option<String> = None;
         for (index, segment) in view.segments.iter().enumerate() {

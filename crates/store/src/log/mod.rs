@@ -18,10 +18,10 @@ pub use scanned::ScannedLog;
 
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::limits::{LOG_ENTRIES_MAX, RECORD_BYTES_MAX, SEGMENT_BYTES, TAIL_BYTES};
+use crate::limits::{LOG_CACHE_BYTES, LOG_ENTRIES_MAX, RECORD_BYTES_MAX, SEGMENT_BYTES};
 use crate::segments::Segments;
 use format::{INDEX_BYTES, Kind};
-use state::Shared;
+use state::SharedLog;
 use std::sync::Arc;
 
 /// Immutable bytes that are cheap to clone and to share between threads.
@@ -38,14 +38,14 @@ pub struct LogOptions {
 
 impl Default for LogOptions {
     fn default() -> Self {
-        Self { segment_bytes: SEGMENT_BYTES, tail_bytes: TAIL_BYTES }
+        Self { segment_bytes: SEGMENT_BYTES, tail_bytes: LOG_CACHE_BYTES }
     }
 }
 
 /// The writer of a log, owned by one thread.
 pub struct Log {
     segments: Segments,
-    shared: Arc<Shared>,
+    shared: Arc<SharedLog>,
 }
 
 impl Log {

@@ -2,7 +2,7 @@
 
 use super::Payload;
 use super::format::{Kind, split_index};
-use super::state::{Shared, State};
+use super::state::{LogIndex, SharedLog};
 use crate::error::StoreError;
 use crate::segments::{Position, ScanOutcome, Scanner};
 use std::ops::Range;
@@ -37,11 +37,11 @@ pub struct LogState {
 /// or not, and never wait for a sync.
 #[derive(Clone)]
 pub struct LogReader {
-    shared: Arc<Shared>,
+    shared: Arc<SharedLog>,
 }
 
 impl LogReader {
-    pub(super) fn new(shared: Arc<Shared>) -> Self {
+    pub(super) fn new(shared: Arc<SharedLog>) -> Self {
         Self { shared }
     }
 
@@ -70,7 +70,7 @@ impl LogReader {
             match self.read_stored(range.start, &plan.stored) {
                 // A segment was deleted after this read located its entries, because they were
                 // purged or overwritten. Locate them again.
-                Err(StoreError::FileNotFound { .. }) if self.has_moved(range.start, &plan) => {}
+                Err(StoreError::FileNotFound { .. }) if self.is_plan_stale(range.start, &plan) => {}
                 stored => break (plan, stored?),
             }
         };
@@ -84,7 +84,7 @@ impl LogReader {
     }
 
     /// Returns whether any entry of `plan` has moved or been removed.
-    fn has_moved(&self, first: u64, plan: &ReadPlan) -> bool {
+    fn is_plan_stale(&self, first: u64, plan: &ReadPlan) -> bool {
         let state = self.shared.read();
         let planned = (first..).zip(&plan.stored);
         planned.into_iter().any(|(index, position)| state.position(index) != Some(*position))
@@ -118,7 +118,7 @@ struct ReadPlan {
     cached: Vec<Payload>,
 }
 
-fn plan_read(state: &State, range: &Range<u64>, bytes_max: u64) -> Result<ReadPlan, StoreError> {
+fn plan_read(state: &LogIndex, range: &Range<u64>, bytes_max: u64) -> Result<ReadPlan, StoreError> {
     if let Some(file) = &state.failed_sync_file {
         return Err(StoreError::SyncFailed { file: file.clone() });
     }

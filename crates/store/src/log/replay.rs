@@ -5,13 +5,13 @@
 
 use super::Payload;
 use super::format::{Kind, split_index};
-use super::state::State;
+use super::state::LogIndex;
 use crate::limits::LOG_ENTRIES_MAX;
 use crate::segments::Position;
 
 /// Applies one record. The error describes what is invalid.
 pub(super) fn apply(
-    state: &mut State,
+    state: &mut LogIndex,
     position: Position,
     kind: u8,
     payload: &[u8],
@@ -25,14 +25,14 @@ pub(super) fn apply(
             if index == u64::MAX {
                 return Err("a log record with the maximum index");
             }
-            apply_indexed(state, position, kind, index, rest)?;
+            apply_record_with_index(state, position, kind, index, rest)?;
         }
     }
     Ok(())
 }
 
-fn apply_indexed(
-    state: &mut State,
+fn apply_record_with_index(
+    state: &mut LogIndex,
     position: Position,
     kind: Kind,
     index: u64,
@@ -56,7 +56,7 @@ fn apply_indexed(
 }
 
 /// Validates the state after the last record. `oldest` is the first segment's number.
-pub(super) fn validate_final_state(state: &mut State, oldest: u64) -> Result<(), &'static str> {
+pub(super) fn validate_final_state(state: &mut LogIndex, oldest: u64) -> Result<(), &'static str> {
     if oldest > 1 && state.purge.is_none() {
         return Err("the log's first segments are missing, but there is no purge mark");
     }

@@ -1,19 +1,19 @@
 //! A log that has been read but not modified.
 
 use super::reader::LogReader;
-use super::state::{Shared, State};
+use super::state::{LogIndex, SharedLog};
 use super::{Log, LogOptions, replay};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::limits::PREALLOCATE_BYTES;
-use crate::segments::{Header, ReplayScope, ScannedSegments, Stream};
+use crate::segments::{Header, ReplayScope, ScannedSegments, StreamConfig};
 use std::sync::Arc;
 
 /// A log that has been fully read and verified, without modifying the disk. The caller can inspect
 /// it and leave it untouched if it must not be used.
 pub struct ScannedLog {
     segments: ScannedSegments,
-    shared: Arc<Shared>,
+    shared: Arc<SharedLog>,
 }
 
 impl ScannedLog {
@@ -26,7 +26,7 @@ impl ScannedLog {
         directory: &str,
         options: &LogOptions,
     ) -> Result<Self, StoreError> {
-        let stream = Stream {
+        let stream = StreamConfig {
             name: "log",
             directory: directory.to_owned(),
             segment_bytes: options.segment_bytes,
@@ -34,7 +34,7 @@ impl ScannedLog {
             preallocate_bytes: PREALLOCATE_BYTES,
             extra_file: "",
         };
-        let mut state = State::new(options.tail_bytes);
+        let mut state = LogIndex::new(options.tail_bytes);
         let mut visit =
             |position, kind, payload: &[u8]| replay::apply(&mut state, position, kind, payload);
         let segments = ScannedSegments::read(
@@ -47,7 +47,7 @@ impl ScannedLog {
         replay::validate_final_state(&mut state, oldest)
             .map_err(|reason| StoreError::corrupt(&stream.file(oldest), 0, reason))?;
         state.assert_invariants();
-        Ok(Self { segments, shared: Arc::new(Shared::new(disk, stream, state)) })
+        Ok(Self { segments, shared: Arc::new(SharedLog::new(disk, stream, state)) })
     }
 
     /// Returns a handle for reading.

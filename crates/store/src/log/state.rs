@@ -4,27 +4,27 @@
 
 use super::Payload;
 use crate::disk::Disk;
-use crate::segments::{Position, Stream};
+use crate::segments::{Position, StreamConfig};
 use std::collections::VecDeque;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 /// State shared by the writer and the readers.
-pub(super) struct Shared {
+pub(super) struct SharedLog {
     pub(super) disk: Arc<dyn Disk>,
-    pub(super) stream: Stream,
-    state: RwLock<State>,
+    pub(super) stream: StreamConfig,
+    state: RwLock<LogIndex>,
 }
 
-impl Shared {
-    pub(super) fn new(disk: Arc<dyn Disk>, stream: Stream, state: State) -> Self {
+impl SharedLog {
+    pub(super) fn new(disk: Arc<dyn Disk>, stream: StreamConfig, state: LogIndex) -> Self {
         Self { disk, stream, state: RwLock::new(state) }
     }
 
-    pub(super) fn read(&self) -> RwLockReadGuard<'_, State> {
+    pub(super) fn read(&self) -> RwLockReadGuard<'_, LogIndex> {
         self.state.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn write(&self) -> RwLockWriteGuard<'_, State> {
+    pub(super) fn write(&self) -> RwLockWriteGuard<'_, LogIndex> {
         self.state.write().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -32,7 +32,7 @@ impl Shared {
 /// A log's in-memory state. The live entries start at `first_index` and have no gaps. `positions`
 /// locates each of them on disk, and `tail` caches the newest.
 #[derive(Debug)]
-pub(super) struct State {
+pub(super) struct LogIndex {
     first_index: u64,
     positions: VecDeque<Position>,
     tail: VecDeque<Payload>,
@@ -48,7 +48,7 @@ pub(super) struct State {
     pub(super) failed_sync_file: Option<String>,
 }
 
-impl State {
+impl LogIndex {
     pub(super) fn new(tail_bytes_max: u64) -> Self {
         Self {
             first_index: 0,

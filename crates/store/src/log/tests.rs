@@ -355,9 +355,9 @@ proptest! {
     fn arbitrary_records_never_panic(
         records in prop::collection::vec((0_u8..8, any::<[u8; 2]>(), 0_usize..12), 0..40),
     ) {
-        use crate::segments::{Header, ReplayScope, Segments, Stream};
+        use crate::segments::{Header, ReplayScope, Segments, StreamConfig};
         let disk: Arc<dyn Disk> = Arc::new(MemoryDisk::new(1));
-        let stream = Stream {
+        let stream = StreamConfig {
             name: "log",
             directory: "log".to_owned(),
             segment_bytes: 500,

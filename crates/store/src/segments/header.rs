@@ -9,7 +9,7 @@ const MAGIC: [u8; 8] = *b"CUPOSEG\n";
 const FORMAT: u32 = 1;
 
 /// Bytes in a segment's header whose meaning is up to the log or journal that owns the segment.
-pub(crate) type Tag = [u8; 64];
+pub(crate) type HeaderTag = [u8; 64];
 
 /// The decoded header of a segment file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub(crate) struct Header {
     pub(crate) base: u64,
     /// Stream-specific data. The journal stores its chain head and the previous segment's SHA-256
     /// here; the log stores zeros.
-    pub(crate) tag: Tag,
+    pub(crate) tag: HeaderTag,
 }
 
 impl Header {

@@ -12,7 +12,7 @@ mod preallocate;
 mod record;
 mod scan;
 
-pub(crate) use header::{HEADER_BYTES, Header, Tag, array_at, segment_format};
+pub(crate) use header::{HEADER_BYTES, Header, HeaderTag, array_at, segment_format};
 pub(crate) use open::{
     ReplayScope, ScannedSegments, digest_of_file, for_each_block, list_segments, read_header,
     remove_segments_below, replay_segment,
@@ -22,7 +22,7 @@ pub(crate) use scan::{ScanOutcome, Scanner};
 
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
-use crate::limits::{APPEND_BYTES_MAX, BUFFER_BYTES, SEGMENT_BYTES_MAX};
+use crate::limits::{APPEND_BYTES_MAX, SEGMENT_BYTES_MAX, WRITE_BUFFER_BYTES};
 use record::{encode_record, to_u32};
 use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
@@ -30,7 +30,7 @@ use std::sync::Arc;
 
 /// The configuration of a stream: the sequence of segment files that stores one log or journal.
 #[derive(Debug, Clone)]
-pub(crate) struct Stream {
+pub(crate) struct StreamConfig {
     /// The stream name stored in each segment, at most 16 bytes.
     pub(crate) name: &'static str,
     /// The directory that holds the segments.
@@ -46,7 +46,7 @@ pub(crate) struct Stream {
     pub(crate) preallocate_bytes: u64,
 }
 
-impl Stream {
+impl StreamConfig {
     /// Returns the path of segment `number`.
     pub(crate) fn file(&self, number: u64) -> String {
         join(&self.directory, &file_name(number))
@@ -74,7 +74,7 @@ impl Position {
 /// Appends records to the segment files of one log or journal.
 pub(crate) struct Segments {
     disk: Arc<dyn Disk>,
-    stream: Stream,
+    stream: StreamConfig,
     /// The headers of the sealed (completed) segments, oldest first.
     sealed: VecDeque<Header>,
     active: ActiveSegment,
@@ -152,7 +152,7 @@ impl Segments {
     pub(crate) fn flush_if_full(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         self.check_usable()?;
         StoreError::check_limit("the payload of one append", payload_bytes, APPEND_BYTES_MAX)?;
-        if self.active.buffer.len() >= BUFFER_BYTES {
+        if self.active.buffer.len() >= WRITE_BUFFER_BYTES {
             self.write()?;
         }
         Ok(())
@@ -193,7 +193,7 @@ impl Segments {
         }
         active.written += active.buffer.len() as u64;
         active.buffer.clear();
-        active.buffer.shrink_to(2 * BUFFER_BYTES);
+        active.buffer.shrink_to(2 * WRITE_BUFFER_BYTES);
         Ok(())
     }
 
@@ -216,7 +216,7 @@ impl Segments {
     pub(crate) fn roll(
         &mut self,
         base: u64,
-        tag: Tag,
+        tag: HeaderTag,
         opening: &[(u8, &[&[u8]])],
     ) -> Result<(), StoreError> {
         self.sync()?;
@@ -283,7 +283,7 @@ impl Segments {
         self.active.file.sync()?;
         self.active.written = offset;
         self.active.synced = offset;
-        self.active.digest = open::digest_of(&*self.disk, &self.stream, &file, offset)?;
+        self.active.digest = open::running_digest(&*self.disk, &self.stream, &file, offset)?;
         self.failed_sync_file = None;
         Ok(())
     }
@@ -303,7 +303,7 @@ impl Segments {
 /// Creates a segment, which gets its final name only once its header and first records are durable.
 fn create_segment(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     header: Header,
     opening: &[(u8, &[&[u8]])],
 ) -> Result<ActiveSegment, StoreError> {

@@ -3,10 +3,12 @@
 
 use super::header::{HEADER_BYTES, Header};
 use super::scan::{ScanOutcome, Scanner, bytes_before_zeros, later_record_proves_corruption};
-use super::{ActiveSegment, Position, Segments, Stream, create_segment, parse_segment_number};
+use super::{
+    ActiveSegment, Position, Segments, StreamConfig, create_segment, parse_segment_number,
+};
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
-use crate::limits::{BLOCK_BYTES, SEGMENT_BYTES_MAX};
+use crate::limits::{READ_BLOCK_BYTES, SEGMENT_BYTES_MAX};
 use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -27,7 +29,7 @@ impl Segments {
     /// Opens the stream. If it has no segments, creates one with the header `first`.
     pub(crate) fn open(
         disk: Arc<dyn Disk>,
-        stream: Stream,
+        stream: StreamConfig,
         first: Header,
         replay: ReplayScope,
         visit: &mut RecordVisitor<'_>,
@@ -39,7 +41,7 @@ impl Segments {
 /// A stream that has been read and verified, but not modified.
 pub(crate) struct ScannedSegments {
     disk: Arc<dyn Disk>,
-    stream: Stream,
+    stream: StreamConfig,
     /// The sealed segments, oldest first.
     sealed: VecDeque<Header>,
     /// The last segment's header and the offset at which its last intact record ends. `None` if
@@ -50,13 +52,13 @@ pub(crate) struct ScannedSegments {
 impl ScannedSegments {
     pub(crate) fn read(
         disk: Arc<dyn Disk>,
-        stream: Stream,
+        stream: StreamConfig,
         replay: ReplayScope,
         visit: &mut RecordVisitor<'_>,
     ) -> Result<Self, StoreError> {
         StoreError::check_limit("the segment size", stream.segment_bytes, SEGMENT_BYTES_MAX)?;
         disk.create_directory(&stream.directory)?;
-        let mut numbers = find_segments(&*disk, &stream)?;
+        let mut numbers = list_contiguous_segments(&*disk, &stream)?;
         let last = numbers.pop();
         let mut sealed = VecDeque::with_capacity(numbers.len());
         for number in numbers {
@@ -99,7 +101,10 @@ impl ScannedSegments {
 }
 
 /// Returns the numbers of the existing segments, in order.
-pub(crate) fn list_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
+pub(crate) fn list_segments(
+    disk: &dyn Disk,
+    stream: &StreamConfig,
+) -> Result<Vec<u64>, StoreError> {
     let names = disk.list(&stream.directory)?;
     let mut numbers: Vec<u64> =
         names.iter().filter_map(|name| parse_segment_number(name)).collect();
@@ -108,7 +113,10 @@ pub(crate) fn list_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>
 }
 
 /// Returns the numbers of the stream's segments, in order. Fails if there is a gap.
-fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
+fn list_contiguous_segments(
+    disk: &dyn Disk,
+    stream: &StreamConfig,
+) -> Result<Vec<u64>, StoreError> {
     let mut numbers = Vec::new();
     for name in disk.list(&stream.directory)? {
         if let Some(number) = parse_segment_number(&name) {
@@ -132,7 +140,7 @@ fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreErro
 /// Deletes the segments before `number`, oldest first, each durably before the next.
 pub(crate) fn remove_segments_below(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     number: u64,
 ) -> Result<(), StoreError> {
     for older in list_segments(disk, stream)?.into_iter().filter(|older| *older < number) {
@@ -144,7 +152,7 @@ pub(crate) fn remove_segments_below(
 
 pub(crate) fn read_header(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     number: u64,
 ) -> Result<Header, StoreError> {
     let (file, mut bytes) = (stream.file(number), [0; HEADER_BYTES]);
@@ -227,7 +235,7 @@ fn is_torn(
 /// together.
 fn rewrite_last_segment(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     header: Header,
     end: u64,
 ) -> Result<ActiveSegment, StoreError> {
@@ -251,7 +259,7 @@ fn rewrite_last_segment(
 /// Opens an existing segment for appending.
 pub(super) fn reopen(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     header: Header,
 ) -> Result<ActiveSegment, StoreError> {
     let name = stream.file(header.number);
@@ -262,9 +270,9 @@ pub(super) fn reopen(
 }
 
 /// Returns the running SHA-256 of the first `size` bytes of `file`, if the stream is hashed.
-pub(super) fn digest_of(
+pub(super) fn running_digest(
     disk: &dyn Disk,
-    stream: &Stream,
+    stream: &StreamConfig,
     file: &str,
     size: u64,
 ) -> Result<Option<Sha256>, StoreError> {
@@ -295,7 +303,7 @@ pub(crate) fn for_each_block(
     size: u64,
     consume: &mut dyn FnMut(&[u8]) -> Result<(), StoreError>,
 ) -> Result<(), StoreError> {
-    let mut block = vec![0; BLOCK_BYTES];
+    let mut block = vec![0; READ_BLOCK_BYTES];
     let mut offset = 0;
     while offset < size {
         let wanted = block.len().min(usize::try_from(size - offset).unwrap_or(usize::MAX));

@@ -3,7 +3,7 @@
 use super::record::{RECORD_HEADER_BYTES, RecordHeader};
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::limits::BLOCK_BYTES;
+use crate::limits::READ_BLOCK_BYTES;
 use std::sync::Arc;
 
 /// The result of reading at the scanner's position.
@@ -110,7 +110,8 @@ impl Scanner {
         self.block.drain(..start);
         self.block_offset = self.offset;
         let buffered = self.block.len();
-        let wanted = count.max(BLOCK_BYTES).min(usize::try_from(remaining).unwrap_or(usize::MAX));
+        let wanted =
+            count.max(READ_BLOCK_BYTES).min(usize::try_from(remaining).unwrap_or(usize::MAX));
         self.block.resize(wanted, 0);
         let at = self.offset + buffered as u64;
         let read = self.disk.read_at(&self.file, at, &mut self.block[buffered..])?;
@@ -130,7 +131,7 @@ pub(crate) fn later_record_proves_corruption(
     end: u64,
 ) -> Result<bool, StoreError> {
     let mut offset = bad + 1;
-    let mut block = vec![0; BLOCK_BYTES];
+    let mut block = vec![0; READ_BLOCK_BYTES];
     while offset + RECORD_HEADER_BYTES as u64 <= end {
         let read = disk.read_at(file, offset, &mut block)?;
         let windows = block[..read].windows(RECORD_HEADER_BYTES);
@@ -157,7 +158,7 @@ pub(crate) fn bytes_before_zeros(
     offset: u64,
 ) -> Result<u64, StoreError> {
     let (mut read_to, mut zeros_from) = (offset, offset);
-    let mut block = vec![0; BLOCK_BYTES];
+    let mut block = vec![0; READ_BLOCK_BYTES];
     loop {
         let read = disk.read_at(file, read_to, &mut block)?;
         if read == 0 {

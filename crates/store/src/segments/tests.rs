@@ -1,14 +1,16 @@
 //! Tests segment rolling, torn tails and corruption.
 
-use super::{HEADER_BYTES, Header, Position, RECORD_HEADER_BYTES, ReplayScope, Segments, Stream};
+use super::{
+    HEADER_BYTES, Header, Position, RECORD_HEADER_BYTES, ReplayScope, Segments, StreamConfig,
+};
 use crate::disk::{Disk, MemoryDisk};
 use crate::error::StoreError;
 use proptest::prelude::*;
 use std::sync::Arc;
 
-fn stream() -> Stream {
+fn stream() -> StreamConfig {
     let directory = "log".to_owned();
-    Stream {
+    StreamConfig {
         name: "log",
         directory,
         segment_bytes: 400,
@@ -18,10 +20,10 @@ fn stream() -> Stream {
     }
 }
 
-type Seen = Vec<(u8, Vec<u8>)>;
+type ReplayedRecords = Vec<(u8, Vec<u8>)>;
 
-fn open(disk: &MemoryDisk) -> Result<(Segments, Seen), StoreError> {
-    let mut seen = Seen::new();
+fn open(disk: &MemoryDisk) -> Result<(Segments, ReplayedRecords), StoreError> {
+    let mut seen = ReplayedRecords::new();
     let mut visit = |_: Position, kind: u8, payload: &[u8]| {
         seen.push((kind, payload.to_vec()));
         Ok(())
@@ -42,7 +44,7 @@ fn push(segments: &mut Segments, payload: &[u8]) -> Result<(), StoreError> {
 }
 
 /// Returns a disk with ten 50-byte records in two segments, synced in groups of two.
-fn filled() -> MemoryDisk {
+fn filled_disk() -> MemoryDisk {
     let disk = MemoryDisk::new(1);
     let (mut segments, _) = open(&disk).expect("an empty disk opens");
     for number in 0..10_u8 {
@@ -56,9 +58,9 @@ fn filled() -> MemoryDisk {
 
 #[test]
 fn records_replay_in_order_across_segments() {
-    let disk = filled();
+    let disk = filled_disk();
     let (segments, seen) = open(&disk).expect("a valid stream opens");
-    let expected: Seen = (0..10_u8).map(|number| (1, vec![number; 50])).collect();
+    let expected: ReplayedRecords = (0..10_u8).map(|number| (1, vec![number; 50])).collect();
     assert_eq!(seen, expected);
     assert_eq!(segments.sealed().count(), 1);
     assert_eq!(segments.active().number, 2);
@@ -91,7 +93,7 @@ fn bit_flip_is_corruption_unless_in_the_last_group() {
         ("payload in the last group", two, first + 4 * record + 20, OpenResult::Records(9)),
     ];
     for (name, file, offset, expected) in rows {
-        let disk = filled();
+        let disk = filled_disk();
         disk.corrupt(file, offset, 0x10).expect("the file exists");
         let result = match open(&disk) {
             Ok((_, seen)) => OpenResult::Records(seen.len()),
@@ -104,7 +106,7 @@ fn bit_flip_is_corruption_unless_in_the_last_group() {
 
 #[test]
 fn missing_segment_is_corruption() {
-    let disk = filled();
+    let disk = filled_disk();
     let (mut segments, _) = open(&disk).expect("sound");
     segments.roll(0, [0; 64], &[]).expect("the write succeeds");
     drop(segments);
@@ -114,7 +116,7 @@ fn missing_segment_is_corruption() {
 
 #[test]
 fn full_disk_rejects_sync_until_space_is_freed() {
-    let disk = filled();
+    let disk = filled_disk();
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, 30, 66] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
@@ -132,7 +134,7 @@ fn full_disk_rejects_sync_until_space_is_freed() {
 
 #[test]
 fn roll_on_full_disk_fails_without_data_loss() {
-    let disk = filled();
+    let disk = filled_disk();
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, HEADER_BYTES as u64 - 1] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
@@ -148,7 +150,7 @@ fn roll_on_full_disk_fails_without_data_loss() {
 
 #[test]
 fn failed_sync_stops_all_work() {
-    let disk = filled();
+    let disk = filled_disk();
     let (mut segments, _) = open(&disk).expect("sound");
     push(&mut segments, &[9; 50]).expect("the write succeeds");
     disk.fail_sync_after(0);
@@ -170,7 +172,7 @@ fn read_only_disk_is_reported() {
 
 #[test]
 fn truncate_can_reopen_a_sealed_segment() {
-    let disk = filled();
+    let disk = filled_disk();
     let (mut segments, _) = open(&disk).expect("sound");
     let offset = HEADER_BYTES as u64 + 2 * (RECORD_HEADER_BYTES as u64 + 50);
     segments.truncate(1, offset).expect("the disk operation succeeds");
@@ -194,7 +196,7 @@ proptest! {
         noise in prop::collection::vec(any::<u8>(), 0..600),
         overwrite_at in 0_u64..700,
     ) {
-        let disk = if header { filled() } else { MemoryDisk::new(3) };
+        let disk = if header { filled_disk() } else { MemoryDisk::new(3) };
         disk.create_directory("log").expect("memory");
         if header {
             for (index, mask) in noise.iter().take(40).enumerate() {

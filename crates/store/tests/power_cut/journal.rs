@@ -1,6 +1,6 @@
 //! Power-cut tests for a journal that is appended to, truncated, pruned and reset.
 
-use super::{OPERATIONS_MAX, Random, RecordingDisk, Subject};
+use super::{OPERATIONS_MAX, Random, RecordingDisk, StorageUnderTest};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use store::StoreError;
@@ -21,7 +21,7 @@ fn open_journal(disk: Arc<dyn Disk>) -> Result<Journal, StoreError> {
     Journal::open(disk, "journal", &JournalOptions { segment_bytes: 5_000 })
 }
 
-impl Subject for JournalSubject {
+impl StorageUnderTest for JournalSubject {
     type Guarantee = JournalGuarantee;
 
     fn run_workload(

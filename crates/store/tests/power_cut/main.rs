@@ -16,14 +16,14 @@ use store::log::{Log, LogOptions, Payload};
 
 /// The default number of power cuts per storage structure under test. Each is followed by another
 /// cut during recovery.
-const CUTS: u64 = 200;
+const DEFAULT_POWER_CUTS: u64 = 200;
 
 /// The maximum number of operations before a power cut.
 const OPERATIONS_MAX: u64 = 40;
 
-fn cuts() -> u64 {
+fn power_cut_count() -> u64 {
     let configured = std::env::var("CUPO_POWER_CUTS").ok();
-    configured.and_then(|text| text.parse().ok()).unwrap_or(CUTS)
+    configured.and_then(|text| text.parse().ok()).unwrap_or(DEFAULT_POWER_CUTS)
 }
 
 /// The same RNG as the simulated disk's, so that a seed determines the whole run.
@@ -41,7 +41,7 @@ impl Random {
 
 /// A storage structure under test (log, journal or checkpoints): its workload, and the check to run
 /// after a power cut.
-trait Subject {
+trait StorageUnderTest {
     /// The data that had been confirmed durable at some point.
     type Guarantee: Clone + Default;
 
@@ -60,7 +60,7 @@ trait Subject {
 }
 
 /// Runs rounds of: workload, power cut, recovery interrupted by further cuts, and a check.
-fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
+fn run<S: StorageUnderTest>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     let mut rng = Random(seed);
     let empty = MemoryDisk::new(seed);
     empty.set_fake_syncs(fake_syncs);
@@ -101,8 +101,8 @@ fn crash_after(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<Mem
     image.map_err(|error| error.to_string())
 }
 
-fn expect_no_loss<S: Subject>() {
-    for seed in 0..cuts() {
+fn expect_no_loss<S: StorageUnderTest>() {
+    for seed in 0..power_cut_count() {
         if let Err(error) = run::<S>(seed, false) {
             panic!("seed {seed}: {error}");
         }
@@ -110,7 +110,7 @@ fn expect_no_loss<S: Subject>() {
 }
 
 /// The negative control: the test must detect data loss on a disk whose syncs do nothing.
-fn expect_loss<S: Subject>() {
+fn expect_loss<S: StorageUnderTest>() {
     let lost = (0..40).filter(|seed| run::<S>(*seed, true).is_err()).count();
     assert!(lost >= 10, "data loss was detected in only {lost} of 40 runs with fake syncs");
 }
@@ -138,7 +138,7 @@ fn open_log(disk: Arc<dyn Disk>) -> Result<Log, StoreError> {
     Log::open(disk, "log", &LogOptions { segment_bytes: 6_000, tail_bytes: 2_000 })
 }
 
-fn number(bytes: Option<Payload>) -> u64 {
+fn decode_u64(bytes: Option<Payload>) -> u64 {
     bytes.and_then(|bytes| bytes[..].try_into().ok()).map_or(0, u64::from_le_bytes)
 }
 
@@ -152,7 +152,7 @@ fn log_state(log: &Log) -> Result<LogGuarantee, StoreError> {
         entries.into_iter().map(|entry| (entry.index, entry.payload)).collect();
     let purged = state.purge.map(|(index, _)| index);
     let next = state.last.or(purged).map_or(0, |last| last + 1);
-    let (vote, committed) = (number(state.vote), number(state.committed));
+    let (vote, committed) = (decode_u64(state.vote), decode_u64(state.committed));
     Ok(LogGuarantee { entries, purged, vote, committed, next, ..LogGuarantee::default() })
 }
 
@@ -203,7 +203,7 @@ fn log_step(log: &mut Log, state: &mut LogGuarantee, rng: &mut Random) -> Result
     }
 }
 
-impl Subject for LogSubject {
+impl StorageUnderTest for LogSubject {
     type Guarantee = LogGuarantee;
 
     fn run_workload(
@@ -275,7 +275,7 @@ impl Subject for LogSubject {
 /// An append-only log, in which every confirmed entry must survive.
 struct AppendSubject;
 
-impl Subject for AppendSubject {
+impl StorageUnderTest for AppendSubject {
     type Guarantee = u64;
 
     fn run_workload(
@@ -330,8 +330,8 @@ fn open_checkpoints(disk: Arc<dyn Disk>) -> Result<Checkpoints, StoreError> {
     Checkpoints::open(disk, "checkpoint")
 }
 
-fn newest(checkpoints: &Checkpoints) -> u64 {
-    number(checkpoints.reader().latest().map(|latest| latest.meta.clone()))
+fn newest_number(checkpoints: &Checkpoints) -> u64 {
+    decode_u64(checkpoints.reader().latest().map(|latest| latest.meta.clone()))
 }
 
 /// Returns the bytes of chunk `slot` in checkpoint `newest`. Some chunks change often, others
@@ -343,7 +343,7 @@ fn chunk(newest: u64, slot: u64) -> Vec<u8> {
     bytes
 }
 
-impl Subject for CheckpointSubject {
+impl StorageUnderTest for CheckpointSubject {
     type Guarantee = CheckpointGuarantee;
 
     fn run_workload(
@@ -352,7 +352,7 @@ impl Subject for CheckpointSubject {
         rng: &mut Random,
     ) -> Result<Vec<(usize, CheckpointGuarantee)>, StoreError> {
         let mut checkpoints = open_checkpoints(Arc::new(disk.clone()))?;
-        let mut newest = newest(&checkpoints);
+        let mut newest = newest_number(&checkpoints);
         let mut guarantees = vec![(disk.step_count(), CheckpointGuarantee { newest })];
         for _ in 0..rng.below(OPERATIONS_MAX / 4) {
             if rng.below(3) == 0 {
@@ -373,7 +373,7 @@ impl Subject for CheckpointSubject {
     fn check(disk: Arc<dyn Disk>, guarantee: &CheckpointGuarantee) -> Result<(), String> {
         let checkpoints =
             open_checkpoints(disk).map_err(|error| format!("failed to open: {error}"))?;
-        let recovered = newest(&checkpoints);
+        let recovered = newest_number(&checkpoints);
         if recovered < guarantee.newest {
             return Err(format!(
                 "checkpoint {} was confirmed, but {recovered} was recovered",
@@ -452,8 +452,8 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
             });
             synced > 0 && (read < bytes.len() || !intact)
         };
-        (0..cuts()).filter(|seed| cut(*seed)).count() as u64
+        (0..power_cut_count()).filter(|seed| cut(*seed)).count() as u64
     };
     assert_eq!(lost(false), 0);
-    assert!(lost(true) > cuts() / 2);
+    assert!(lost(true) > power_cut_count() / 2);
 }

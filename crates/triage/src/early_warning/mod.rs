@@ -46,7 +46,7 @@ impl Score {
     pub const PARAMETERS: u8 = 7;
 
     /// Computes the score from the findings.
-    pub fn of(findings: &Findings) -> Self {
+    pub fn from_findings(findings: &Findings) -> Self {
         let mut score = Self::default();
         for (measure, bands) in BANDS {
             score.add(findings.value_of(measure).map(|value| points(bands, value)));

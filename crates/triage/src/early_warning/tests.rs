@@ -3,7 +3,7 @@
 use crate::early_warning::Score;
 use crate::findings::{Consciousness, Findings, Measure};
 
-fn with(measure: Measure, value: i16) -> Findings {
+fn findings_with(measure: Measure, value: i16) -> Findings {
     let mut findings = Findings::default();
     let field = match measure {
         Measure::RespiratoryRate => &mut findings.respiratory_rate,
@@ -94,7 +94,7 @@ fn measures_score_as_in_the_chart() {
     ];
     for (measure, values) in chart {
         for (value, points) in values {
-            let score = Score::of(&with(measure, *value));
+            let score = Score::from_findings(&findings_with(measure, *value));
             let expected =
                 Score { total: *points, highest_points: *points, recorded_parameters: 1 };
             assert_eq!(score, expected, "{measure:?} {value}");
@@ -132,11 +132,11 @@ fn hypercapnia_uses_saturation_scale_two() {
     ];
     for (oxygen, values) in chart {
         for (value, points) in values {
-            let mut findings = with(Measure::OxygenSaturation, *value);
+            let mut findings = findings_with(Measure::OxygenSaturation, *value);
             (findings.hypercapnia, findings.supplemental_oxygen) = (true, oxygen);
             let oxygen_points = if oxygen == Some(true) { 2 } else { 0 };
             assert_eq!(
-                Score::of(&findings).total,
+                Score::from_findings(&findings).total,
                 points + oxygen_points,
                 "{value} % with {oxygen:?}"
             );
@@ -148,7 +148,11 @@ fn hypercapnia_uses_saturation_scale_two() {
 fn missing_parameters_score_no_points() {
     let score_for = |oxygen, consciousness| {
         let (supplemental_oxygen, consciousness) = (oxygen, consciousness);
-        Score::of(&Findings { supplemental_oxygen, consciousness, ..Findings::default() })
+        Score::from_findings(&Findings {
+            supplemental_oxygen,
+            consciousness,
+            ..Findings::default()
+        })
     };
     let score = |total, highest_points, recorded_parameters| Score {
         total,

@@ -1,7 +1,7 @@
 //! The table of rules.
 
 use crate::findings::{Consciousness, Measure, Sign};
-use crate::limits::{ADULT_MONTHS, RULES_MAX};
+use crate::limits::{ADULT_AGE_MONTHS, RULES_MAX};
 use crate::rule::{Condition, PatientGroup, Rule, Source};
 use i18n::{Message, t};
 use ledger::model::Triage;
@@ -18,7 +18,7 @@ const ALL_PATIENTS: PatientGroup = PatientGroup::All;
 const ADULT: PatientGroup = PatientGroup::Adult;
 const OBSTETRIC: PatientGroup = PatientGroup::Obstetric;
 /// The patients covered by paediatric emergency triage.
-const CHILD: PatientGroup = PatientGroup::Child { from: 0, below: ADULT_MONTHS };
+const CHILD: PatientGroup = PatientGroup::Child { from: 0, below: ADULT_AGE_MONTHS };
 /// Infants under two months. Every sign is more serious at this age.
 const YOUNG_INFANT: PatientGroup = PatientGroup::Child { from: 0, below: 2 };
 const INFANT: PatientGroup = PatientGroup::Child { from: 2, below: 12 };
@@ -50,12 +50,12 @@ const fn rule(
     Rule { level, group, condition, source, is_reference, description }
 }
 
-const fn measured(measure: Measure, from: i16, to: i16) -> Condition {
+const fn in_range(measure: Measure, from: i16, to: i16) -> Condition {
     Condition::Measured { measure, from, to }
 }
 
 const fn at_least(measure: Measure, from: i16) -> Condition {
-    measured(measure, from, i16::MAX)
+    in_range(measure, from, i16::MAX)
 }
 
 const fn outside(measure: Measure, from: i16, to: i16) -> Condition {
@@ -63,7 +63,7 @@ const fn outside(measure: Measure, from: i16, to: i16) -> Condition {
 }
 
 const fn at_most(measure: Measure, to: i16) -> Condition {
-    measured(measure, i16::MIN, to)
+    in_range(measure, i16::MIN, to)
 }
 
 /// The rules, indexed by number.
@@ -117,7 +117,7 @@ pub static RULES: [Rule; 64] = {
             t!("triage-open-displaced-fracture")),
         rule(Yellow, ALL_PATIENTS, at_least(Pain, 8), Source::Pain,
             t!("triage-pain-8-10")),
-        rule(Green, ALL_PATIENTS, measured(Pain, 4, 7), Source::Pain,
+        rule(Green, ALL_PATIENTS, in_range(Pain, 4, 7), Source::Pain,
             t!("triage-pain-4-7")),
 
         rule(Red, ADULT, Score { from: 7 }, EarlyWarning,
@@ -187,8 +187,8 @@ pub static RULES: [Rule; 64] = {
             t!("triage-pregnant-postpartum-blood")),
         rule(Yellow, OBSTETRIC,
             Any(&[
-                measured(Systolic, 131, 159), measured(Diastolic, 91, 109),
-                measured(Systolic, 90, 99), measured(Diastolic, 51, 59),
+                in_range(Systolic, 131, 159), in_range(Diastolic, 91, 109),
+                in_range(Systolic, 90, 99), in_range(Diastolic, 51, 59),
             ]),
             ObstetricTriage,
             t!("triage-pregnant-postpartum-blood-pressure")),
@@ -200,7 +200,7 @@ pub static RULES: [Rule; 64] = {
             t!("triage-pregnant-postpartum-heart")),
         rule(Red, OBSTETRIC, outside(Temperature, 350, 390), ObstetricTriage,
             t!("triage-pregnant-postpartum-above")),
-        rule(Yellow, OBSTETRIC, measured(Temperature, 375, 390), ObstetricTriage,
+        rule(Yellow, OBSTETRIC, in_range(Temperature, 375, 390), ObstetricTriage,
             t!("triage-pregnant-postpartum-37")),
         rule(Yellow, ALL_PATIENTS, HasSign(Sign::VaginalBleeding), ObstetricTriage,
             t!("triage-light-moderate-bleeding")),

@@ -276,7 +276,7 @@ fn colour_of(level: Option<Triage>) -> Triage {
     }
 }
 
-fn with(mut findings: Findings, finding: &Finding) -> Findings {
+fn add_finding(mut findings: Findings, finding: &Finding) -> Findings {
     match *finding {
         Has(sign) => findings.signs.push(sign),
         Awake(level) => findings.consciousness = Some(level),

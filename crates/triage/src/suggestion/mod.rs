@@ -10,7 +10,7 @@ use ledger::model::Suggestion;
 /// if no rule matches.
 #[must_use]
 pub fn suggest(findings: &Findings) -> Option<Suggestion> {
-    let score = findings.is_adult().then(|| Score::of(findings));
+    let score = findings.is_adult().then(|| Score::from_findings(findings));
     let matching = (0..).zip(&RULES).filter(|(_, rule)| rule_matches(rule, findings, score));
     matching.fold(None, |so_far: Option<Suggestion>, (number, rule)| {
         let (level, reasons) =

@@ -37,7 +37,7 @@ fn pregnant() -> Findings {
     Findings { pregnancy: Some(Pregnancy::Pregnant), ..Findings::default() }
 }
 
-fn aged(age_months: i16) -> Findings {
+fn patient_aged(age_months: i16) -> Findings {
     Findings { age_months: Some(age_months), ..Findings::default() }
 }
 
@@ -75,29 +75,37 @@ fn findings_give_the_expected_level() {
         ("three points in one parameter", breaths(healthy_adult(), 25), Some(Yellow)),
         ("confused", awake(adult(), Consciousness::Confused), Some(Yellow)),
         ("unresponsive", awake(nothing(), Consciousness::Unresponsive), Some(Red)),
-        ("sixteen years", breaths(aged(192), 25), Some(Yellow)),
-        ("one month under sixteen years", breaths(aged(191), 25), None),
+        ("sixteen years", breaths(patient_aged(192), 25), Some(Yellow)),
+        ("one month under sixteen years", breaths(patient_aged(191), 25), None),
         // Children.
-        ("a child in a coma", awake(aged(191), Consciousness::Pain), Some(Red)),
-        ("a child who responds to voice", awake(aged(60), Consciousness::Voice), Some(Orange)),
-        ("a child at 90 %", saturation(aged(30), 90), None),
-        ("a child at 89 %", saturation(aged(30), 89), Some(Red)),
-        ("one month, no other findings", aged(1), None),
-        ("one month, 59 breaths", breaths(aged(1), 59), Some(Orange)),
-        ("one month, 60 breaths", breaths(aged(1), 60), Some(Orange)),
-        ("two months, 49 breaths", breaths(aged(2), 49), None),
-        ("two months, 50 breaths", breaths(aged(2), 50), Some(Yellow)),
-        ("eleven months, 50 breaths", breaths(aged(11), 50), Some(Yellow)),
-        ("a year, 39 breaths", breaths(aged(12), 39), None),
-        ("a year, 40 breaths", breaths(aged(12), 40), Some(Yellow)),
-        ("four years, 40 breaths", breaths(aged(59), 40), Some(Yellow)),
-        ("five years, 40 breaths", breaths(aged(60), 40), None),
-        ("one month, 35.4 °C", tenths(aged(1), 354), Some(Orange)),
-        ("one month, 37.5 °C", tenths(aged(1), 375), Some(Orange)),
-        ("two months, 38.4 °C", tenths(aged(2), 384), None),
-        ("two months, 38.5 °C", tenths(aged(2), 385), Some(Yellow)),
-        ("chest indrawing", signs(aged(2), &[Sign::ChestIndrawing]), Some(Yellow)),
-        ("the same under two months", signs(aged(1), &[Sign::ChestIndrawing]), Some(Orange)),
+        ("a child in a coma", awake(patient_aged(191), Consciousness::Pain), Some(Red)),
+        (
+            "a child who responds to voice",
+            awake(patient_aged(60), Consciousness::Voice),
+            Some(Orange),
+        ),
+        ("a child at 90 %", saturation(patient_aged(30), 90), None),
+        ("a child at 89 %", saturation(patient_aged(30), 89), Some(Red)),
+        ("one month, no other findings", patient_aged(1), None),
+        ("one month, 59 breaths", breaths(patient_aged(1), 59), Some(Orange)),
+        ("one month, 60 breaths", breaths(patient_aged(1), 60), Some(Orange)),
+        ("two months, 49 breaths", breaths(patient_aged(2), 49), None),
+        ("two months, 50 breaths", breaths(patient_aged(2), 50), Some(Yellow)),
+        ("eleven months, 50 breaths", breaths(patient_aged(11), 50), Some(Yellow)),
+        ("a year, 39 breaths", breaths(patient_aged(12), 39), None),
+        ("a year, 40 breaths", breaths(patient_aged(12), 40), Some(Yellow)),
+        ("four years, 40 breaths", breaths(patient_aged(59), 40), Some(Yellow)),
+        ("five years, 40 breaths", breaths(patient_aged(60), 40), None),
+        ("one month, 35.4 °C", tenths(patient_aged(1), 354), Some(Orange)),
+        ("one month, 37.5 °C", tenths(patient_aged(1), 375), Some(Orange)),
+        ("two months, 38.4 °C", tenths(patient_aged(2), 384), None),
+        ("two months, 38.5 °C", tenths(patient_aged(2), 385), Some(Yellow)),
+        ("chest indrawing", signs(patient_aged(2), &[Sign::ChestIndrawing]), Some(Yellow)),
+        (
+            "the same under two months",
+            signs(patient_aged(1), &[Sign::ChestIndrawing]),
+            Some(Orange),
+        ),
         // Pregnancy.
         ("pregnant, 90 mmHg", systolic(pregnant(), 90), Some(Yellow)),
         ("pregnant, 89 mmHg", systolic(pregnant(), 89), Some(Red)),

@@ -37,7 +37,7 @@ pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
     ];
     let overview = match error {
         Some(_) => html! {},
-        None => view::or_alert(context, overview(context).await),
+        None => view::markup_or_alert(context, overview(context).await),
     };
     let body = html! {
         div.split {

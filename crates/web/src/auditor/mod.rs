@@ -25,7 +25,7 @@ routes! {
     GET "accesses.csv" => reports::export_accesses;
     GET "findings" => findings::page;
     POST "findings" => findings::review;
-    GET "owed" => worklists::unjustified;
+    GET "owed" => worklists::unjustified_page;
     GET "disputes" => worklists::disputes;
     POST "disputes" => worklists::close_dispute;
     GET "receipt" => receipt::download;

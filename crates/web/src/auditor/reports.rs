@@ -31,7 +31,7 @@ pub fn page(
         @if coverage.is_some() { p.hint { (filter::period(context, coverage.as_ref())) } }
         (filter::form(context, fields, coverage.as_ref()))
         (filter::warning(context, coverage.as_ref()))
-        (view::or_alert(context, report.map(|(_, content)| content)))
+        (view::markup_or_alert(context, report.map(|(_, content)| content)))
     };
     view::page(context, title, &body)
 }
@@ -63,7 +63,7 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
         )?;
         let older = Some(list.next_page_token).filter(|token| !token.is_empty());
         let older = older.map(|token| context.fields.only(filter::FIELDS).with("from", token));
-        let count = number(context, ACCESSES_EXPORTED_MAX.unsigned_abs());
+        let count = format_count(context, ACCESSES_EXPORTED_MAX.unsigned_abs());
         let content = html! {
             (export_link(context, &t!(context, "web-auditor-export-limit", count)))
             (view::event_table(context, &list.events, older).await?)
@@ -73,7 +73,7 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
     page(context, t!(context, "web-auditor-accesses"), filter::FIELDS, report.await)
 }
 
-fn number(context: &RequestContext<'_>, count: u32) -> String {
+fn format_count(context: &RequestContext<'_>, count: u32) -> String {
     context.cell_text(Cell::Count(count.into()))
 }
 
@@ -86,7 +86,7 @@ pub fn totals(context: &RequestContext<'_>, summary: &v1::GetAccessSummaryRespon
         (t!(context, "web-auditor-rejected"), summary.rejected),
     ];
     html! { dl.totals { @for (label, count) in all {
-        div.card { dt { (label) } dd { (number(context, count)) } }
+        div.card { dt { (label) } dd { (format_count(context, count)) } }
     } } }
 }
 
@@ -136,15 +136,15 @@ fn viewer_row(
             }
         } }
         td.share data-label=(people) {
-            strong { (number(context, row.people)) }
+            strong { (format_count(context, row.people)) }
             svg.bar aria-hidden="true" { rect width={ (share) "%" } height="100%" {} }
         }
-        td data-label=(reads) { (number(context, row.reads)) }
-        td data-label=(rejected) { (number(context, row.rejected)) }
+        td data-label=(reads) { (format_count(context, row.reads)) }
+        td data-label=(rejected) { (format_count(context, row.rejected)) }
         td { @for entry in &row.bases {
             span.tag.plain[entry.basis() == v1::AccessBasis::Duties] {
                 (context.cell_title(accesses::basis(entry.basis)))
-                " · " (number(context, entry.count))
+                " · " (format_count(context, entry.count))
             } " "
         } }
         td data-label=(last) { (context.short_time(row.last_time, NO_FACILITY)) }

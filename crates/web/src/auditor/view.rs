@@ -35,7 +35,7 @@ pub fn page(context: &RequestContext<'_>, title: &str, body: &Markup) -> PageRes
 }
 
 /// Returns the rendered `part` of a page or, if it failed, an alert with the error.
-pub fn or_alert(context: &RequestContext<'_>, part: Result<Markup, PageError>) -> Markup {
+pub fn markup_or_alert(context: &RequestContext<'_>, part: Result<Markup, PageError>) -> Markup {
     part.unwrap_or_else(|failure| forms::alert(&failure.message(context)))
 }
 

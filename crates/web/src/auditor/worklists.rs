@@ -10,7 +10,7 @@ use i18n::t;
 use maud::html;
 use output::tables::NO_FACILITY;
 
-pub async fn unjustified(context: &RequestContext<'_>) -> PageResult {
+pub async fn unjustified_page(context: &RequestContext<'_>) -> PageResult {
     let page = rpc!(
         context,
         Policies.list_justifications(ListJustificationsRequest {

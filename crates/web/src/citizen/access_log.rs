@@ -18,14 +18,14 @@ use wire::v1::list_booking_history_request::By;
 use wire::v1::{self, CommitmentStatus, Role, event::Happening};
 
 /// An action, which one viewer took one or more times on one day.
-struct Line {
+struct LogEntry {
     /// The latest of those events.
     event: v1::Event,
     description: String,
     count: usize,
 }
 
-impl Line {
+impl LogEntry {
     /// Identifies the viewer by their login, because only some events name their facility.
     fn viewer(&self) -> (Option<v1::Author>, &str) {
         let Self { event, .. } = self;
@@ -43,9 +43,9 @@ impl Line {
 
 /// Merges repeated actions, newest first, until a page is full. Returns the lines and, if actions
 /// are left over, the revision below which they are. A revision is never split between pages.
-fn summarise(mut all: Vec<Line>) -> (Vec<Line>, Option<u64>) {
+fn summarise(mut all: Vec<LogEntry>) -> (Vec<LogEntry>, Option<u64>) {
     all.sort_by_key(|line| Reverse(line.event.revision));
-    let (mut lines, mut revision) = (Vec::<Line>::new(), 0);
+    let (mut lines, mut revision) = (Vec::<LogEntry>::new(), 0);
     for line in all {
         let is_full = lines.len() >= ACCESS_LINES_SHOWN && line.event.revision < revision;
         let repeated = lines.iter().position(|shown| shown.repeats(&line));
@@ -97,7 +97,7 @@ const fn commitment_change(event: &v1::Event) -> Option<&v1::CommitmentChange> {
 
 /// Fetches the corrections of the patient's bookings, such as an undone cancellation. The journal
 /// files them under the booking only, so `WhoSaw` does not return them.
-async fn fetch_corrections(context: &RequestContext<'_>) -> Result<Vec<Line>, PageError> {
+async fn fetch_corrections(context: &RequestContext<'_>) -> Result<Vec<LogEntry>, PageError> {
     let by = Some(By::Person(context.caller.person.clone()));
     let histories = rpc_list!(
         context,
@@ -115,7 +115,7 @@ async fn fetch_corrections(context: &RequestContext<'_>) -> Result<Vec<Line>, Pa
                     true => t!(context, "web-citizen-undid-cancellation", id = history.id),
                     false => describe(context, &event),
                 };
-                lines.push(Line { event, description, count: 1 });
+                lines.push(LogEntry { event, description, count: 1 });
             }
         }
     }
@@ -147,7 +147,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     };
     all.retain(|line| is_shown(&line.event));
     for event in log.events.iter().filter(|event| is_shown(event) && !is_correction(event)) {
-        all.push(Line { event: event.clone(), description: describe(context, event), count: 1 });
+        all.push(LogEntry {
+            event: event.clone(),
+            description: describe(context, event),
+            count: 1,
+        });
     }
     let (lines, rest) = summarise(all);
     let older = rest.or(log.complete_from).and_then(|before| {
@@ -159,7 +163,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let staff = shown.iter().filter_map(|event| event.author.as_ref());
     let staff = staff.filter(|author| author.role() != Role::Citizen).map(login_resource);
     let names = context.fetch_staff_names(staff.collect()).await;
-    let mut viewers: Vec<Vec<&Line>> = Vec::new();
+    let mut viewers: Vec<Vec<&LogEntry>> = Vec::new();
     for line in &lines {
         match viewers.iter_mut().find(|viewer| viewer[0].viewer() == line.viewer()) {
             Some(viewer) => viewer.push(line),
@@ -185,7 +189,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// Renders one viewer: who they are, how often and when they last appear, and what they did.
 fn viewer_card(
     context: &RequestContext<'_>,
-    lines: &[&Line],
+    lines: &[&LogEntry],
     directory: &FacilityDirectory,
     names: &StaffNames,
 ) -> Markup {
@@ -207,7 +211,7 @@ fn viewer_card(
                 @if count == 1 { (t!(context, "web-citizen-one-access", day)) }
                 @else { (t!(context, "web-citizen-accesses", count, day)) }
             }
-            ul { @for Line { event, description, count } in lines { li {
+            ul { @for LogEntry { event, description, count } in lines { li {
                 (description)
                 small {
                     (capitalize(&context.day_of(event.time, zone))) ", "
@@ -226,14 +230,14 @@ fn viewer_card(
 mod tests {
     use super::*;
 
-    fn line(revision: u64, principal: u64, day: i64) -> Line {
+    fn line(revision: u64, principal: u64, day: i64) -> LogEntry {
         let event = v1::Event {
             revision,
             author: Some(v1::Author { principal, role: Role::Desk.into() }),
             time: Some(prost_types::Timestamp { seconds: (20_000 + day) * 86_400, nanos: 0 }),
             ..Default::default()
         };
-        Line { event, description: "read".to_owned(), count: 1 }
+        LogEntry { event, description: "read".to_owned(), count: 1 }
     }
 
     #[test]
@@ -245,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_page_ends_between_revisions() {
+    fn page_break_does_not_split_a_revision() {
         let count = ACCESS_LINES_SHOWN as u64;
         let mut all: Vec<_> = (1..=count + 2).map(|revision| line(revision, revision, 0)).collect();
         all.push(line(3, 0, 0));

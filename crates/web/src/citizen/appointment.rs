@@ -44,7 +44,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             @let label = t!(context, "web-booking-see-new-appointment-number", successor = new.id);
             p { a.button.main href=(booking::url(new.id)) { (label) } }
         }
-        @if commitment.undecided_time.is_some() { (keep_or_release(context, &booking)) }
+        @if commitment.undecided_time.is_some() { (keep_or_release_form(context, &booking)) }
         @if is_confirmed && !booking.is_from_home() {
             (booking.slip_with_number(context, &number_with_code(context, commitment.id)))
         } @else { (booking.slip(context)) }
@@ -94,7 +94,7 @@ pub async fn qr_code(context: &RequestContext<'_>) -> PageResult {
     Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
 }
 
-fn keep_or_release(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+fn keep_or_release_form(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let (commitment, id) = (&booking.commitment, with("id", booking.commitment.id));
     let times = [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
     let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
@@ -173,20 +173,20 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                     (t!(context, "web-citizen-reschedule-appointment"))
                 }
             }
-            @if let Some(search) = book::search_near(&booking.facility, &commitment.service) {
+            @if let Some(search) = book::nearby_search_fields(&booking.facility, &commitment.service) {
                 @let start = datetime::moment(commitment.slot_start_time).seconds();
                 @let search = search.with("move", commitment.id).with("before", start);
                 a.button href=(search.to_url("book")) {
                     (t!(context, "web-citizen-look-earlier-date"))
                 }
             }
-            (booking.print_cancel_buttons(context))
+            (booking.common_buttons(context))
         }
     }
 }
 
 /// Keeps or releases a booking whose legal basis has ended.
-pub async fn decide(context: &RequestContext<'_>) -> PageResult {
+pub async fn submit_keep_or_release(context: &RequestContext<'_>) -> PageResult {
     let disposal =
         if context.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
     let (name, given) =
@@ -196,7 +196,7 @@ pub async fn decide(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Confirms the patient's attendance.
-pub async fn attend(context: &RequestContext<'_>) -> PageResult {
+pub async fn confirm_attendance(context: &RequestContext<'_>) -> PageResult {
     let (name, attending) = (booking::requested_booking_name(context)?, Some(true));
     rpc_write!(context, Bookings.confirm_attendance(ConfirmAttendanceRequest { name, attending }))?;
     layout::redirect(&booking::url(context.fields.text("id")))

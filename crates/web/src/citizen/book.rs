@@ -96,7 +96,7 @@ async fn location_page(context: &RequestContext<'_>) -> PageResult {
             @let to = next_url(context, "near", location::format_position(position));
             p { a.button.wide href=(to) { (t!(context, "web-citizen-near-usual-clinic")) } }
         }
-        (location::question(context, "book", &answers(context), &details.postcode))
+        (location::location_form(context, "book", &answers(context), &details.postcode))
     };
     context.page(t!(context, "web-citizen-where-should-we-search"), body)
 }
@@ -294,7 +294,7 @@ fn candidate_card(
 }
 
 /// Returns the answers of a search for the same kind of appointment near a service's facility.
-pub fn search_near(facility: &v1::Facility, service: &str) -> Option<Fields> {
+pub fn nearby_search_fields(facility: &v1::Facility, service: &str) -> Option<Fields> {
     let (specialty, remote) = match places::service_kind(facility, service)?.kind? {
         service_kind::Kind::Bed(_) => return None,
         service_kind::Kind::Outpatient(specialty) => (specialty, ""),

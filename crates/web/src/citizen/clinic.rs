@@ -80,8 +80,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let title = t!(context, "web-citizen-which-clinic");
     if !context.fields.has("near") {
         let postcode = details::fetch_own(context).await.postcode;
-        return context
-            .page(title, location::question(context, "clinic", &with("choose", 1), &postcode));
+        return context.page(
+            title,
+            location::location_form(context, "clinic", &with("choose", 1), &postcode),
+        );
     }
     let from = location::requested_position(context)?;
     let (state, mut all) = location::own_facilities_near(context, from).await?;

@@ -91,7 +91,7 @@ fn from_fields(fields: &Fields) -> PersonDetails {
 
 /// Compares a submitted form with the stored values. Returns the fields that have a new value, and
 /// the names of those that were emptied.
-fn changes(stored: &Fields, form: &Fields) -> (Fields, Vec<String>) {
+fn changed_fields(stored: &Fields, form: &Fields) -> (Fields, Vec<String>) {
     let (mut changed, mut emptied) = (Fields::default(), Vec::new());
     for name in FIELDS {
         match form.text(name).trim() {
@@ -112,7 +112,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let stored = fetch(context).await?;
     let stored_fields = stored.details.as_ref().map(to_fields).unwrap_or_default();
-    let (changed, emptied) = changes(&stored_fields, &context.fields);
+    let (changed, emptied) = changed_fields(&stored_fields, &context.fields);
     if changed.iter().next().is_none() && emptied.is_empty() {
         return layout::redirect(SAVED_URL);
     }
@@ -166,7 +166,7 @@ async fn render(
         div.card { (forms::form("details", Fields::default(), form.render())) }
         (clinic_card(context, clinic.as_ref()))
         h2 { (t!(context, "web-citizen-how-long-kept")) }
-        p { (retention(context, stored.expire_time)) }
+        p { (retention_text(context, stored.expire_time)) }
         p { a href="seen" { (t!(context, "web-citizen-accessed-data")) } }
         @if details != PersonDetails::default() { details {
             summary { (t!(context, "web-citizen-clear-details")) }
@@ -177,7 +177,7 @@ async fn render(
     context.page(context.translate(title(context)), body)
 }
 
-fn retention(context: &RequestContext<'_>, expiry: Option<prost_types::Timestamp>) -> String {
+fn retention_text(context: &RequestContext<'_>, expiry: Option<prost_types::Timestamp>) -> String {
     let date = Zone::MEXICO_CITY.to_local(datetime::moment(expiry)).date;
     match expiry {
         Some(_) => t!(context, "web-citizen-kept-until", day = context.format_day(date)),
@@ -277,7 +277,7 @@ mod tests {
     fn only_edited_fields_are_sent() {
         let stored = Fields::read(b"full_name=Ana&phone=%2B525500000001&email=a%40example.org");
         let form = Fields::read(b"full_name=Ana+&phone=%2B525500000001&email=+&sex=1&request=7");
-        let (changed, emptied) = changes(&stored, &form);
+        let (changed, emptied) = changed_fields(&stored, &form);
         assert_eq!((changed.to_string(), emptied), ("sex=1".to_owned(), vec!["email".to_owned()]));
     }
 

@@ -27,7 +27,7 @@ const VERIFIED_PAGES: [&str; 8] =
 
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.
-pub async fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
+pub async fn act_as_representative(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation = context
         .caller
         .represents

@@ -118,7 +118,7 @@ fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 } }
                 @if booking.is_from_home() { p {
                     (capitalize(&context.zone_label(zone)))
-                    (teleconsultation::in_other_zones(context, start, zone))
+                    (teleconsultation::other_zone_times(context, start, zone))
                 } }
                 strong { (context.kind_label(booking.kind())) }
                 small { (booking.destination().display_name) }

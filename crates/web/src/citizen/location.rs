@@ -33,7 +33,7 @@ pub fn requested_position(context: &RequestContext<'_>) -> Result<Position, Page
 
 /// Renders the controls that add `near` to these fields and open `page`. The towns of the
 /// postcode's state are one tap away.
-pub fn question(
+pub fn location_form(
     context: &RequestContext<'_>,
     page: &str,
     fields: &Fields,

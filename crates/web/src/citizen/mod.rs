@@ -17,7 +17,7 @@ mod phone;
 mod times;
 mod waiting;
 
-pub use family::act_for;
+pub use family::act_as_representative;
 
 use crate::components::{booking, consent, receipt};
 use crate::request::calls::reference_by_id;
@@ -37,13 +37,13 @@ routes! {
     GET "wait" => waiting::nearby_facilities;
     POST "wait" => waiting::join_or_leave;
     GET "waiting" => waiting::my_lists;
-    POST "attend" => appointment::attend;
+    POST "attend" => appointment::confirm_attendance;
     GET "booking" => appointment::page;
     GET "slip.png" => appointment::qr_code;
     GET "calendar" => calendar_entry::download;
     GET "subscription" => crate::components::subscription::page;
     POST "subscription" => crate::components::subscription::create_or_revoke;
-    POST "decide" => appointment::decide;
+    POST "decide" => appointment::submit_keep_or_release;
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;
     POST "release" => booking::release;

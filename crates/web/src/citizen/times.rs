@@ -46,7 +46,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (context.kind_label(places::service_kind(&facility, &service)))
             " · " (facility.display_name)
         }
-        (hours::taken_notice(context, &query))
+        (hours::slot_taken_notice(context, &query))
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
         (dates::day_picker(context, &these_days, &free.days, day))
         p.row {
@@ -154,7 +154,7 @@ fn render_times(
 /// Renders what else a patient can do when no time suits them.
 fn alternatives(context: &RequestContext<'_>, facility: &v1::Facility, query: &Fields) -> Markup {
     let service = query.text("service");
-    let search = book::search_near(facility, service);
+    let search = book::nearby_search_fields(facility, service);
     let mut links = Vec::new();
     if hours::preferred_hours(context).is_some() {
         let to = query.clone().with("part", "").to_url("hours");
@@ -177,6 +177,6 @@ fn alternatives(context: &RequestContext<'_>, facility: &v1::Facility, query: &F
                     t!(context, "web-citizen-join-this-waiting-list")))
             } }
         }
-        (waiting::call_facility(context, facility))
+        (waiting::call_suggestion(context, facility))
     }
 }

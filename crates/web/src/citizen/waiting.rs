@@ -96,7 +96,7 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
             @for card in cards { (card) }
             h2 { (t!(context, "web-citizen-how-offer-arrives")) }
             p { (t!(context, "web-citizen-when-slot-frees-up")) }
-            (offer_channels(context, &details))
+            (offer_delivery_notice(context, &details))
         }
         p { a href=(HOME) { (t!(context, "web-citizen-back-my-appointments")) } }
     };
@@ -109,23 +109,23 @@ fn next_steps(context: &RequestContext<'_>, facility: &v1::Facility, service: &s
         li { a href=(with("service", service).to_url("hours")) {
             (t!(context, "web-citizen-see-free-days"))
         } }
-        @if let Some(search) = book::search_near(facility, service) {
+        @if let Some(search) = book::nearby_search_fields(facility, service) {
             li { a href=(search.to_url("book")) {
                 (t!(context, "web-citizen-search-nearby-facilities"))
             } }
         }
-    } (call_facility(context, facility)) }
+    } (call_suggestion(context, facility)) }
 }
 
 /// Renders the suggestion to call a facility, if it has a telephone.
-pub fn call_facility(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+pub fn call_suggestion(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
     html! { @if !facility.telephone.is_empty() { p {
         (t!(context, "web-citizen-call-facility")) " " (forms::telephone_link(&facility.telephone))
     } } }
 }
 
 /// Says where a message about an offer goes, or that there is nowhere to send one.
-fn offer_channels(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
+fn offer_delivery_notice(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
     let has_contact = !details.phone.is_empty() || !details.email.is_empty();
     html! {
         @if !details.phone.is_empty() {

@@ -119,7 +119,7 @@ pub fn summary(
 }
 
 /// Returns when the consent that a hold requests would end.
-pub fn requested_until(context: &RequestContext<'_>, hold: &BookingView) -> Moment {
+pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Moment {
     let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
     let last = context
         .acting_for
@@ -133,7 +133,7 @@ pub fn requested_until(context: &RequestContext<'_>, hold: &BookingView) -> Mome
 /// that a stray key press cannot give consent.
 pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
-    let until = requested_until(context, hold);
+    let until = requested_expiry(context, hold);
     let day = context.day_of(timestamp(until), &hold.commitment.time_zone);
     let all: BTreeSet<_> = hold
         .awaiting_consent()

@@ -128,7 +128,7 @@ pub async fn page(
         moving.as_ref().and_then(BookingView::home_facility).map_or(zone, |unit| &unit.time_zone);
     let hour = |time| time_label(context, time, zone, display_zone);
     let body = html! {
-        (taken_notice(context, &query))
+        (slot_taken_notice(context, &query))
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
         p {
             (context.kind_label(places::service_kind(&facility, &parent)))
@@ -175,7 +175,7 @@ pub fn time_label(
 }
 
 /// Renders an alert if someone else has taken the slot that the user chose.
-pub fn taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
+pub fn slot_taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
     html! {
         @if context.fields.has("taken") {
             (forms::alert(t!(context, "web-time-no-longer-available")))

@@ -1,6 +1,6 @@
 //! The map of the states, coloured by occupancy.
 
-use crate::components::occupancy::{STEPS, colour_class};
+use crate::components::occupancy::{COLOUR_THRESHOLDS, colour_class};
 use crate::request::context::RequestContext;
 use geography::{MAP_SIZE, Outline};
 use i18n::t;
@@ -84,15 +84,15 @@ fn label(outline: &Outline, percent: Option<u32>) -> Markup {
 pub fn legend(context: &RequestContext<'_>) -> Markup {
     html! {
         ul.legend aria-hidden="true" {
-            @for (index, from) in STEPS.iter().enumerate().rev() {
+            @for (index, from) in COLOUR_THRESHOLDS.iter().enumerate().rev() {
                 li class=(colour_class(*from)) {
-                    @match STEPS.get(index + 1) {
+                    @match COLOUR_THRESHOLDS.get(index + 1) {
                         Some(next) => { (from) "–" (next - 1) " %" },
                         None => { "≥ " (from) " %" },
                     }
                 }
             }
-            li class=(colour_class(0)) { "< " (STEPS[0]) " %" }
+            li class=(colour_class(0)) { "< " (COLOUR_THRESHOLDS[0]) " %" }
             li { (t!(context, "web-front-no-data")) }
         }
     }

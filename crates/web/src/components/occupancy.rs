@@ -4,7 +4,7 @@
 use maud::{Markup, html};
 
 /// The percentages at which the colour of an occupancy changes.
-pub const STEPS: [u32; 4] = [60, 70, 80, 90];
+pub const COLOUR_THRESHOLDS: [u32; 4] = [60, 70, 80, 90];
 
 /// Returns `part` as a rounded percentage of `total`, or `None` if the total is zero.
 pub fn percent(part: u32, total: u32) -> Option<u32> {
@@ -14,7 +14,8 @@ pub fn percent(part: u32, total: u32) -> Option<u32> {
 
 /// Returns the CSS class for the colour of an occupancy percentage, from `o1` (lowest) to `o5`.
 pub fn colour_class(percent: u32) -> &'static str {
-    ["o1", "o2", "o3", "o4", "o5"][STEPS.iter().filter(|step| percent >= **step).count()]
+    ["o1", "o2", "o3", "o4", "o5"]
+        [COLOUR_THRESHOLDS.iter().filter(|step| percent >= **step).count()]
 }
 
 /// Renders an occupancy bar. Screen readers skip it, so the caller must show the percentage beside

@@ -17,7 +17,7 @@ const ZONES: [&str; 4] =
 
 /// Renders `time` in each Mexican zone whose clock differs from `own_zone`, since a patient who
 /// attends from home could be in any of them.
-pub fn in_other_zones(
+pub fn other_zone_times(
     context: &RequestContext<'_>,
     time: Option<Timestamp>,
     own_zone: &str,

@@ -51,7 +51,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     let mark = match &person {
         Person::Curp(curp) => format!("CURP {}…", &curp[..4]),
         Person::Number(_) if generation > 0 => t!(context, "web-desk-credential").to_owned(),
-        Person::Number(number) => patient::mark(context, number),
+        Person::Number(number) => patient::fallback_name(context, number),
         Person::Temporary(_) => t!(context, "web-desk-unidentified-patient").to_owned(),
     };
     let (number, revision) = match person {
@@ -117,7 +117,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     };
     let details = patient::fetch_details(context, &case.person()).await;
-    let known = Box::pin(need::Known::fetch(context, &case, details.as_ref())).await;
+    let known = Box::pin(need::PatientFacts::fetch(context, &case, details.as_ref())).await;
     let text = need::typed_text(context, &case);
     // Show a failed search as an error on the input, so that the clerk can enter another need.
     let searched = async || {
@@ -135,7 +135,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         error: error.as_deref(),
         has_focus: results.is_none() && made.is_none(),
     };
-    let header = patient::Header::of_case(context, &case, details.as_ref());
+    let header = patient::Header::from_case(context, &case, details.as_ref());
     let body = html! {
         div.card {
             (header.render(&render_links(context, &case)))
@@ -149,7 +149,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         @if let Some(results) = results { (results) }
     };
-    worklists::frame(context, t!(context, "web-desk-new-request"), Layout::default(), body).await
+    worklists::page_with_counts(
+        context,
+        t!(context, "web-desk-new-request"),
+        Layout::default(),
+        body,
+    )
+    .await
 }
 
 /// Renders the patient's coverage, and any doubt about their credential.

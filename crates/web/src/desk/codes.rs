@@ -13,7 +13,7 @@ use wire::v1::send_code_request::Use;
 
 /// Renders a button that sends a code with the fields `send`, and a form that submits the code to
 /// `action` with `fields`.
-pub fn forms(
+pub fn code_forms(
     context: &RequestContext<'_>,
     send: Fields,
     (action, fields): (&str, Fields),
@@ -47,14 +47,14 @@ pub fn consent_card(
     html! { div.card.screen {
         h3 { (t!(context, "web-desk-consent-by-code")) }
         p.hint { (t!(context, "web-desk-consent-by-code-hint")) }
-        (forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
+        (code_forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
     } }
 }
 
 /// Renders the way to answer a hold's consent request with a code, while it has one.
 pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let id = with("id", hold.commitment.id);
-    let until = consent::requested_until(context, hold).seconds();
+    let until = consent::requested_expiry(context, hold).seconds();
     html! { div id="request-code" data-live {
         @if let Some(number) = hold.pending_consent_request() {
             @let fields = id.clone().with("question", number).with("until", until);

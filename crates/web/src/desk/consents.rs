@@ -45,7 +45,7 @@ pub async fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str
             (codes::consent_card(context, case.query(), "consent", case.query()))
         }
     };
-    worklists::frame(context, title, Layout::default(), body).await
+    worklists::page_with_counts(context, title, Layout::default(), body).await
 }
 
 /// Records a consent for this desk's institution.

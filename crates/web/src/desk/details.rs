@@ -45,7 +45,7 @@ async fn render(
         }
         @if !case.0.has("covered") { p.hint { (t!(context, "web-desk-details-need-basis")) } }
     };
-    worklists::frame(context, title, Layout::default(), body).await
+    worklists::page_with_counts(context, title, Layout::default(), body).await
 }
 
 fn inputs(
@@ -110,7 +110,7 @@ fn phone_card(context: &RequestContext<'_>, case: &Case, stored: &v1::PersonDeta
         @if stored.phone_verified { p { span.tag { (t!(context, "web-desk-phone-verified")) } } }
         @else {
             p.hint { (t!(context, "web-desk-verify-phone-hint")) }
-            (codes::forms(context, case.query().with("verify", 1), ("phone", case.query()),
+            (codes::code_forms(context, case.query().with("verify", 1), ("phone", case.query()),
                 t!(context, "web-desk-verify-phone")))
         }
     } }

@@ -14,7 +14,7 @@ const RADIUS: f64 = 128.0;
 const PIN_SPACING: f64 = 25.0;
 
 /// The distances that a ring can mark, in kilometres.
-const RINGS: [u32; 11] = [1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 3_500];
+const RING_DISTANCES_KM: [u32; 11] = [1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 3_500];
 
 type Point = (f64, f64);
 
@@ -36,10 +36,10 @@ pub fn render(
         .map(|place| {
             let to = place.position.unwrap_or(from);
             let east = (to.longitude - from.longitude) * from.latitude.to_radians().cos();
-            polar(scale(kilometres(place)), east.atan2(to.latitude - from.latitude))
+            polar_point(scale(kilometres(place)), east.atan2(to.latitude - from.latitude))
         })
         .collect();
-    let (title, pins) = (t!(context, "web-desk-map"), spread(&points));
+    let (title, pins) = (t!(context, "web-desk-map"), spread_pins(&points));
     html! { figure.card.nearby {
         svg viewBox="-150 -150 300 300" role="img" aria-label=(title) {
             @for ring in rings {
@@ -66,29 +66,29 @@ pub fn render(
 
 /// Returns three rings, of which the last contains the farthest place.
 fn rings(farthest: f64) -> [u32; 3] {
-    let last = RINGS.iter().position(|ring| f64::from(*ring) >= farthest);
-    let last = last.unwrap_or(RINGS.len() - 1).max(3);
-    [RINGS[last - 3], RINGS[last - 1], RINGS[last]]
+    let last = RING_DISTANCES_KM.iter().position(|ring| f64::from(*ring) >= farthest);
+    let last = last.unwrap_or(RING_DISTANCES_KM.len() - 1).max(3);
+    [RING_DISTANCES_KM[last - 3], RING_DISTANCES_KM[last - 1], RING_DISTANCES_KM[last]]
 }
 
 /// Returns the point at a distance and a bearing, in radians clockwise from north.
-fn polar(distance: f64, bearing: f64) -> Point {
+fn polar_point(distance: f64, bearing: f64) -> Point {
     ((distance * bearing.sin()).round(), (-distance * bearing.cos()).round())
 }
 
-fn is_apart(one: Point, other: Point) -> bool {
+fn are_pins_apart(one: Point, other: Point) -> bool {
     let (right, down) = (one.0 - other.0, one.1 - other.1);
     right * right + down * down >= PIN_SPACING * PIN_SPACING
 }
 
 /// Places each pin at its point, or as near to it as the centre and the earlier pins leave room.
-fn spread(points: &[Point]) -> Vec<Point> {
+fn spread_pins(points: &[Point]) -> Vec<Point> {
     let mut taken = vec![(0.0, 0.0)];
     for &(x, y) in points {
-        let spiral = (0..200).map(|step| polar(f64::from(step) * 0.7, f64::from(step) * 0.9));
+        let spiral = (0..200).map(|step| polar_point(f64::from(step) * 0.7, f64::from(step) * 0.9));
         let free = spiral.map(|(right, down)| (x + right, y + down)).find(|(x, y)| {
             x.abs().max(y.abs()) <= RADIUS + 8.0
-                && taken.iter().all(|other| is_apart((*x, *y), *other))
+                && taken.iter().all(|other| are_pins_apart((*x, *y), *other))
         });
         taken.push(free.unwrap_or((x, y)));
     }
@@ -108,9 +108,9 @@ mod tests {
     #[test]
     fn pins_at_one_point_do_not_overlap() {
         for point in [(0.0, 0.0), (0.0, -RADIUS)] {
-            let pins = spread(&[point; 6]);
+            let pins = spread_pins(&[point; 6]);
             for (nth, pin) in pins.iter().enumerate() {
-                assert!(pins[..nth].iter().all(|other| is_apart(*pin, *other)));
+                assert!(pins[..nth].iter().all(|other| are_pins_apart(*pin, *other)));
             }
         }
     }

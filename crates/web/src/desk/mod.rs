@@ -35,7 +35,7 @@ routes! {
     POST "keep" => take::hold;
     POST "move" => reservation::move_to;
     GET "several" => multi_booking::page;
-    POST "series" => multi_booking::series;
+    POST "series" => multi_booking::submit_series;
     POST "modality" => teleconsultation::set_modality;
     POST "refer" => take::refer;
     GET "booking" => reservation::page;

@@ -126,7 +126,7 @@ async fn local_resources(
 }
 
 /// Books a series, and lists its visits.
-pub async fn series(context: &RequestContext<'_>) -> PageResult {
+pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
     let response = match book(context).await {
         Ok(response) => response,
         Err(failure) => return Box::pin(render(context, Some(&failure.message(context)))).await,

@@ -8,7 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use i18n::t;
-use input::values::need::{NEED_CHARACTERS_MAX, TypedNeed};
+use input::values::need::{NEED_CHARACTERS_MAX, ParsedNeed};
 use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1::{self, AgeGroup, BedArea, Triage};
@@ -32,30 +32,34 @@ impl CaseNeed {
     pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let case = case::require_case(context)?;
         let details = patient::fetch_details(context, &case.person()).await;
-        let known = Box::pin(Known::fetch(context, &case, details.as_ref())).await;
+        let known = Box::pin(PatientFacts::fetch(context, &case, details.as_ref())).await;
         Self::new(context, case, &known)
     }
 
     /// Reads the need that the request names, completed with what is known.
-    pub fn new(context: &RequestContext<'_>, case: Case, known: &Known) -> Result<Self, PageError> {
+    pub fn new(
+        context: &RequestContext<'_>,
+        case: Case,
+        known: &PatientFacts,
+    ) -> Result<Self, PageError> {
         let invalid = |error| context.invalid_input(&error);
-        let typed = TypedNeed::parse(&typed_text(context, &case)).map_err(invalid)?;
+        let typed = ParsedNeed::parse(&typed_text(context, &case)).map_err(invalid)?;
         let contradicted = typed.contradicts(&known.details).then(|| known.details.clone());
-        let typed = known.complete(typed);
+        let typed = known.fill_missing(typed);
         let need = typed.to_need().map_err(invalid)?;
         Ok(Self { case, need, triage: typed.triage, summary: typed.summary, contradicted })
     }
 }
 
 /// What is stored about a case's patient, as far as the clerk may see it.
-pub struct Known {
+pub struct PatientFacts {
     /// The age and sex in the patient's details.
     details: v1::CaseSummary,
     /// The summary of the case's referral for a bed.
     referral: v1::CaseSummary,
 }
 
-impl Known {
+impl PatientFacts {
     /// Fetches the summary of the case's referral, if it has one for a bed.
     pub async fn fetch(
         context: &RequestContext<'_>,
@@ -73,7 +77,7 @@ impl Known {
     }
 
     /// Fills in the age, sex and reason that the clerk did not type. Only a bed keeps the reason.
-    fn complete(&self, mut typed: TypedNeed) -> TypedNeed {
+    fn fill_missing(&self, mut typed: ParsedNeed) -> ParsedNeed {
         let summary = &mut typed.summary;
         for known in [&self.referral, &self.details] {
             summary.age_years = summary.age_years.or(known.age_years);
@@ -112,7 +116,7 @@ pub fn typed_text(context: &RequestContext<'_>, case: &Case) -> String {
 pub fn save(context: &RequestContext<'_>, case: &Case, text: &str) -> String {
     // Keep enough of an overlong text for the page to reject it.
     let text: String = text.trim().chars().take(NEED_CHARACTERS_MAX + 1).collect();
-    let need = TypedNeed::parse(&text).ok().filter(|typed| typed.unclear_triage().is_none());
+    let need = ParsedNeed::parse(&text).ok().filter(|typed| typed.unclear_triage().is_none());
     let need = need.map(|typed| typed.without_summary().to_text(context.language));
     let case = case.with_need(&need.unwrap_or_default(), &text);
     case.save(context);
@@ -125,14 +129,15 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         return Box::pin(case::page(context)).await;
     };
     let text = context.fields.text("need");
-    let changed = TypedNeed::parse(text).ok().and_then(|typed| press(&context.fields, typed));
+    let changed =
+        ParsedNeed::parse(text).ok().and_then(|typed| apply_button(&context.fields, typed));
     let changed = changed.map(|typed| typed.to_text(context.language));
     layout::redirect(&save(context, &case, changed.as_deref().unwrap_or(text)))
 }
 
 /// Applies the pressed button. Returns `None` if there is none, or if rewriting the text would lose
 /// an unclear word.
-fn press(fields: &Fields, mut typed: TypedNeed) -> Option<TypedNeed> {
+fn apply_button(fields: &Fields, mut typed: ParsedNeed) -> Option<ParsedNeed> {
     if let Some(area) = fields.parsed::<i32>("area") {
         typed.set_area(area.try_into().ok()?);
     } else if let Some(level) = fields.parsed::<i32>("triage") {
@@ -153,7 +158,7 @@ fn press(fields: &Fields, mut typed: TypedNeed) -> Option<TypedNeed> {
 /// The form for a need.
 pub struct Form<'a> {
     pub text: &'a str,
-    pub known: &'a Known,
+    pub known: &'a PatientFacts,
     pub error: Option<&'a str>,
     pub has_focus: bool,
 }
@@ -166,12 +171,12 @@ impl Form<'_> {
                 .map(|text| context.translate(text));
         let (value, error) = (self.text, self.error);
         let line = TextInput { name: "need", label, hint, value, error, button };
-        let parsed = TypedNeed::parse(self.text).ok().filter(|_| !self.text.is_empty());
-        let typed = self.known.complete(parsed.clone().unwrap_or_default());
+        let parsed = ParsedNeed::parse(self.text).ok().filter(|_| !self.text.is_empty());
+        let typed = self.known.fill_missing(parsed.clone().unwrap_or_default());
         let content = html! { div.need {
             div {
                 (line.render_with_focus(self.has_focus))
-                @if parsed.is_some() { (understood(context, &typed)) }
+                @if parsed.is_some() { (render_parsed_need(context, &typed)) }
             }
             div { (buttons(context, &typed)) }
         } };
@@ -179,7 +184,7 @@ impl Form<'_> {
     }
 }
 
-fn buttons(context: &RequestContext<'_>, typed: &TypedNeed) -> Markup {
+fn buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
     let bed = typed.bed;
     let is_child = typed.age_group() == AgeGroup::Paediatric;
     let toggles = [
@@ -224,7 +229,7 @@ fn buttons(context: &RequestContext<'_>, typed: &TypedNeed) -> Markup {
     }
 }
 
-fn understood(context: &RequestContext<'_>, typed: &TypedNeed) -> Markup {
+fn render_parsed_need(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
     let (need, reason) = (typed.to_need().ok(), &typed.summary.reason);
     let parts = [
         context.need_label(need.as_ref()),

@@ -45,7 +45,7 @@ fn age_on(birth: &str, today: &str) -> Option<u32> {
 }
 
 /// Returns how to refer to a patient without a name: as they were identified at this computer.
-pub fn mark(context: &RequestContext<'_>, person: &[u8]) -> String {
+pub fn fallback_name(context: &RequestContext<'_>, person: &[u8]) -> String {
     let case = Case::of_person(context, person);
     let mark = case.as_ref().map(|case| case.0.text("mark"));
     mark.unwrap_or(t!(context, "web-desk-name-unavailable")).to_owned()
@@ -66,7 +66,7 @@ pub struct Header {
 
 impl Header {
     /// Describes the patient at the desk.
-    pub fn of_case(
+    pub fn from_case(
         context: &RequestContext<'_>,
         case: &Case,
         details: Option<&v1::PersonDetails>,
@@ -78,7 +78,7 @@ impl Header {
     }
 
     /// Describes the patient of the hold, booking or referral `item`, whose number is `number`.
-    pub fn of_item(
+    pub fn from_item(
         context: &RequestContext<'_>,
         patients: &Patients,
         item: &str,
@@ -88,7 +88,7 @@ impl Header {
         let summary = patients.summary(item).cloned().unwrap_or_default();
         let phone = patients.details(item).map(|details| details.phone.clone());
         Self {
-            name: patients.name(item).map_or_else(|| mark(context, person), str::to_owned),
+            name: patients.name(item).map_or_else(|| fallback_name(context, person), str::to_owned),
             facts: vec![
                 number.to_owned(),
                 context.age_and_sex(&summary),
@@ -121,7 +121,7 @@ pub fn render_case_card(
     details: Option<&v1::PersonDetails>,
 ) -> Markup {
     let back = html! { a.button href=(case.url()) { (t!(context, "web-desk-back-patient")) } };
-    html! { div.card { (Header::of_case(context, case, details).render(&back)) } }
+    html! { div.card { (Header::from_case(context, case, details).render(&back)) } }
 }
 
 #[cfg(test)]

@@ -23,8 +23,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let commitment = &booking.commitment;
     let patients = context.fetch_patients(vec![&commitment.name]).await;
     let number = case_number(context, &commitment.referral, commitment.id);
-    let header =
-        patient::Header::of_item(context, &patients, &commitment.name, &commitment.person, &number);
+    let header = patient::Header::from_item(
+        context,
+        &patients,
+        &commitment.name,
+        &commitment.person,
+        &number,
+    );
     let remote = teleconsultation::details(context, &booking).await?;
     let links = html! { @if !commitment.referral.is_empty() {
         a.button href=(referral::url(last_segment(&commitment.referral))) {
@@ -64,7 +69,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // that goes into the patient's access log.
     let stream = booking.pending_consent_request().map(|_| stream);
     let layout = Layout { stream: stream.as_deref(), ..Layout::default() };
-    worklists::frame(context, &number, layout, body).await
+    worklists::page_with_counts(context, &number, layout, body).await
 }
 
 /// Returns a case's one number: its referral's, or else its booking's.
@@ -121,7 +126,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 @let query = with("service", &commitment.service).with("move", commitment.id);
                 a.button href=(query.to_url("hours")) { (t!(context, "web-desk-change-day-time")) }
             }
-            @if is_booked { (booking.print_cancel_buttons(context)) }
+            @if is_booked { (booking.common_buttons(context)) }
         } }
         @if is_booked && !commitment.referral.is_empty() {
             p.hint.screen { (t!(context, "web-desk-cancelling-searches-again")) }
@@ -169,7 +174,8 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
             (forms::counted_list(t!(context, "web-desk-consents-staff-recorded"), links))
         }
     };
-    worklists::frame(context, t!(context, "web-desk-bookings"), Layout::default(), body).await
+    worklists::page_with_counts(context, t!(context, "web-desk-bookings"), Layout::default(), body)
+        .await
 }
 
 /// Renders a pending justification as a row. `referral` is empty if its booking has none.

@@ -15,7 +15,7 @@ use output::tables::labels;
 use wire::v1::{self, BasisKind};
 
 /// What the rows of one search share.
-struct Rows<'a> {
+struct RowRenderer<'a> {
     context: &'a RequestContext<'a>,
     origin: v1::Facility,
     /// A row names its kind of place only if it differs from this.
@@ -48,7 +48,7 @@ pub async fn render(
     let has_focus =
         case::created_item_url(&case_need.case).is_none() && case_need.contradicted.is_none();
     let need_label = context.need_label(Some(&case_need.need));
-    let rows = Rows { context, origin, need_label, is_emergency, has_focus };
+    let rows = RowRenderer { context, origin, need_label, is_emergency, has_focus };
     let order = match is_emergency {
         true => t!(context, "web-desk-ordered-by-travel"),
         false => t!(context, "web-desk-ordered-by-cost"),
@@ -88,7 +88,7 @@ pub async fn render(
     } })
 }
 
-impl Rows<'_> {
+impl RowRenderer<'_> {
     /// Renders the best places that a less demanding search finds.
     async fn alternatives(&self, remedies: &v1::Remedies) -> Markup {
         let context = self.context;

@@ -44,7 +44,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let other = granted.in_the_way.first().map_or("", |name| last_segment(name));
     let grant = granted.grants.first().cloned().unwrap_or_default();
     let query = with("id", grant.id).with("other", other);
-    finish(context, &case_need, &grant.name, query, "booking").await
+    send_summary_and_open(context, &case_need, &grant.name, query, "booking").await
 }
 
 /// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
@@ -79,7 +79,7 @@ async fn move_bed(
             return layout::redirect(&query.with("kept", 1).to_url("referral"));
         }
     }
-    finish(context, case_need, &item.name, query, "referral").await
+    send_summary_and_open(context, case_need, &item.name, query, "referral").await
 }
 
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.
@@ -122,12 +122,12 @@ async fn create_referral(
             && item.offers.iter().all(|offer| offer.service != ward)
     });
     let query = with("id", created.id).with("missed", if is_missed { "1" } else { "" });
-    finish(context, case_need, &created.name, query, "referral").await
+    send_summary_and_open(context, case_need, &created.name, query, "referral").await
 }
 
 /// Sends the case's summary to the facility, and opens the page of `item`. The patient has the
 /// place even if the summary fails, so that is only a warning.
-async fn finish(
+async fn send_summary_and_open(
     context: &RequestContext<'_>,
     case_need: &CaseNeed,
     item: &str,

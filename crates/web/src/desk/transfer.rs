@@ -10,7 +10,7 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use i18n::t;
-use input::values::need::TypedNeed;
+use input::values::need::ParsedNeed;
 use maud::{Markup, html};
 use output::tables::labels;
 use wire::names::last_segment;
@@ -29,7 +29,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let author = item.author.as_ref().map(staff::login_resource).unwrap_or_default();
     let staff = context.fetch_staff_names(vec![author.clone()]).await;
     let number = t!(context, "web-desk-referral-id", id = item.id);
-    let header = patient::Header::of_item(context, &patients, &item.name, &item.person, &number);
+    let header = patient::Header::from_item(context, &patients, &item.name, &item.person, &number);
     let body = html! {
         div.card { (header.render(&reopen_button(context, &item, &patients))) }
         @if context.fields.has("missed") {
@@ -59,7 +59,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     };
     let stream = with("of", "referral").with("id", item.id).to_url("live");
     let layout = Layout { stream: Some(&stream), ..Layout::default() };
-    worklists::frame(context, &number, layout, body).await
+    worklists::page_with_counts(context, &number, layout, body).await
 }
 
 /// Replaces the legal basis of the offer that has the place with that of its hold or booking. An
@@ -80,7 +80,7 @@ async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
 /// who takes over can thus correct the patient's details or choose another place.
 fn reopen_button(context: &RequestContext<'_>, item: &v1::Referral, patients: &Patients) -> Markup {
     let stored = item.need.clone().unwrap_or_default();
-    let mut need = TypedNeed::from_need(&stored, item.urgency);
+    let mut need = ParsedNeed::from_need(&stored, item.urgency);
     need.summary = patients.summary(&item.name).cloned().unwrap_or_default();
     let text = need.to_text(context.language);
     html! { @if context.subject_key.is_empty() && item.stage() != Stage::Closed {

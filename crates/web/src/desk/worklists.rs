@@ -17,7 +17,7 @@ use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1::{self, ReferralStage as Stage};
 
-/// The referral lists, with their anchors. [`list_of`] returns an index into them.
+/// The referral lists, with their anchors. [`worklist_index`] returns an index into them.
 const LISTS: [(&str, Message); 5] = [
     ("overdue", t!("web-desk-overdue-2")),
     ("triage", t!("web-desk-waiting-triage")),
@@ -26,7 +26,7 @@ const LISTS: [(&str, Message); 5] = [
     ("arrived", t!("web-desk-arrived")),
 ];
 
-fn list_of(referral: &v1::Referral) -> usize {
+fn worklist_index(referral: &v1::Referral) -> usize {
     match referral.stage() {
         _ if referral.escalate_time.is_some() => 0,
         Stage::Requested => 1,
@@ -64,11 +64,11 @@ impl Worklists {
             Policies.list_justifications(ListJustificationsRequest {}).justifications
         );
         let mut lists = Self { referrals: Default::default(), unjustified };
-        all.into_iter().for_each(|entry| lists.referrals[list_of(&entry)].push(entry));
+        all.into_iter().for_each(|entry| lists.referrals[worklist_index(&entry)].push(entry));
         Ok(lists)
     }
 
-    fn shown(&self) -> impl Iterator<Item = &v1::Referral> {
+    fn visible_referrals(&self) -> impl Iterator<Item = &v1::Referral> {
         self.referrals.iter().flat_map(|list| list.iter().take(ROWS_MAX))
     }
 
@@ -93,7 +93,8 @@ impl Worklists {
         let cases = Case::all(context);
         let justification = |entry: &v1::Justification| {
             let booking = entry.commitment_id.to_string();
-            let referral = self.shown().find(|item| last_segment(&item.commitment) == booking);
+            let referral =
+                self.visible_referrals().find(|item| last_segment(&item.commitment) == booking);
             let referral = referral.map_or("", |referral| &referral.name);
             reservation::justification_row(context, entry, referral, zone)
         };
@@ -104,7 +105,7 @@ impl Worklists {
                     (forms::counted_list(context.translate(title), rows))
                 }
             }
-            @if self.shown().next().is_none() { p.card { (t!(context, "web-desk-no-referrals")) } }
+            @if self.visible_referrals().next().is_none() { p.card { (t!(context, "web-desk-no-referrals")) } }
             section id="list-justify" hidden[self.unjustified.is_empty()] {
                 (forms::counted_list(t!(context, "web-desk-emergencies-justify"),
                     self.unjustified.iter().map(justification)))
@@ -151,7 +152,7 @@ fn row(
 }
 
 /// Renders a page beside the worklists' counts, or without them if they cannot be read.
-pub async fn frame(
+pub async fn page_with_counts(
     context: &RequestContext<'_>,
     title: &str,
     layout: Layout<'_>,
@@ -159,10 +160,10 @@ pub async fn frame(
 ) -> PageResult {
     let lists = Box::pin(Worklists::fetch(context)).await;
     let counts = lists.map(|lists| lists.render_counts(context)).unwrap_or_default();
-    Ok(context.render_layout(title, &framed(layout), &with_counts(context, &counts, &body)))
+    Ok(context.render_layout(title, &framed_layout(layout), &with_counts(context, &counts, &body)))
 }
 
-fn framed(layout: Layout<'_>) -> Layout<'_> {
+fn framed_layout(layout: Layout<'_>) -> Layout<'_> {
     Layout { class: "framed", hides_title: true, ..layout }
 }
 
@@ -183,10 +184,11 @@ pub async fn home(context: &RequestContext<'_>) -> PageResult {
 pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
     let (lists, cases) = (Box::pin(Worklists::fetch(context)).await?, Case::all(context));
-    let directory =
-        context.fetch_directory(lists.shown().map(|entry| &entry.owner_facility).collect()).await?;
+    let directory = context
+        .fetch_directory(lists.visible_referrals().map(|entry| &entry.owner_facility).collect())
+        .await?;
     let made: Vec<_> = cases.iter().map(created_item).collect();
-    let items = lists.shown().map(|entry| &entry.name).chain(&made);
+    let items = lists.visible_referrals().map(|entry| &entry.name).chain(&made);
     let patients = context.fetch_patients(items.collect()).await;
     let (need, zone) = (context.fields.only(&["need"]), &facility.time_zone);
     let recent = cases.iter().map(|case| render_recent_case(context, case, &patients, zone));
@@ -218,7 +220,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         }
     };
     let header = card::search_box(context, true);
-    let layout = framed(Layout { stream: Some("live"), header, ..Layout::default() });
+    let layout = framed_layout(Layout { stream: Some("live"), header, ..Layout::default() });
     let body = with_counts(context, &lists.render_counts(context), &body);
     Ok(context.render_layout(&facility.display_name, &layout, &body))
 }

@@ -14,7 +14,8 @@ use wire::v1;
 
 /// Renders the town picker, and the rooms near the `near` field if there is one.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let rooms = if context.fields.has("near") { Some(nearest(context).await) } else { None };
+    let rooms =
+        if context.fields.has("near") { Some(fetch_nearest_rooms(context).await) } else { None };
     let body = html! {
         p.urgent {
             (t!(context, "web-front-life-at-risk")) " "
@@ -33,12 +34,14 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 h2 { (t!(context, "web-front-elsewhere")) }
             },
         }
-        (picker(context))
+        (location_picker(context))
     };
     context.page(t!(context, "web-front-emergency"), body)
 }
 
-async fn nearest(context: &RequestContext<'_>) -> Result<Vec<v1::RegionOccupancy>, PageError> {
+async fn fetch_nearest_rooms(
+    context: &RequestContext<'_>,
+) -> Result<Vec<v1::RegionOccupancy>, PageError> {
     let near = input::location::parse_position(context.fields.text("near"));
     let near = near.map_err(|error| context.invalid_input(&error))?;
     let found = rpc!(
@@ -82,7 +85,7 @@ fn render_room(context: &RequestContext<'_>, room: &v1::RegionOccupancy) -> Mark
     }
 }
 
-fn picker(context: &RequestContext<'_>) -> Markup {
+fn location_picker(context: &RequestContext<'_>) -> Markup {
     let position = |town: &Town| {
         let degrees = |hundredths| f64::from(hundredths) / 100.0;
         format!("{:.2},{:.2}", degrees(town.north_centidegrees), degrees(-town.west_centidegrees))

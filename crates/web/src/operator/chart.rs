@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn axis_holds_the_values_and_stays_within_a_hundred() {
+    fn axis_covers_values_and_is_capped_at_100() {
         assert_eq!(axis(71, 77), [70, 80]);
         for most in 0..=100 {
             for least in 0..=most {

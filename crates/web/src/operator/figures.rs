@@ -1,7 +1,7 @@
 //! The figures of a region that the wall and the detail pages share.
 
 use crate::components::map::percent_text;
-use crate::components::occupancy::STEPS;
+use crate::components::occupancy::COLOUR_THRESHOLDS;
 use crate::request::context::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
@@ -32,7 +32,7 @@ pub fn bed_tiles(context: &RequestContext<'_>, title: &str, total: &v1::RegionOc
             && now != before
         {
             " " span {
-                (t!(context, "web-operator-points", change = change(now, before)))
+                (t!(context, "web-operator-points", change = format_change(now, before)))
                 small { (t!(context, "web-operator-in-day")) }
             }
         }
@@ -49,7 +49,7 @@ pub fn bed_tiles(context: &RequestContext<'_>, title: &str, total: &v1::RegionOc
 }
 
 /// Formats a change as `▲ 3` or `▼ 3`, or as nothing if there is none.
-pub fn change(now: u32, before: u32) -> String {
+pub fn format_change(now: u32, before: u32) -> String {
     match now.abs_diff(before) {
         0 => String::new(),
         size => format!("{}\u{a0}{size}", if now < before { '▼' } else { '▲' }),
@@ -57,20 +57,20 @@ pub fn change(now: u32, before: u32) -> String {
 }
 
 /// Formats a state's range for three days from now.
-pub fn range(state: &v1::RegionOccupancy) -> String {
+pub fn format_forecast(state: &v1::RegionOccupancy) -> String {
     let outlook = state.outlook.unwrap_or_default();
     let high = percent_text(outlook.high_percent);
     outlook.low_percent.map_or_else(|| high.clone(), |low| format!("{low}–{high}"))
 }
 
 /// Renders a state's mark, if it is near a limit or has reached one.
-pub fn mark(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
+pub fn limit_badge(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
     let outlook = state.outlook.unwrap_or_default();
     html! {
         @if let Some(limit) = outlook.near_limit_percent {
             span.tag.warn { (t!(context, "web-operator-near-limit", limit)) }
         } @else if let Some(limit) = outlook.reached_limit_percent {
-            @let is_fullest = percent(state) >= STEPS.last().copied();
+            @let is_fullest = percent(state) >= COLOUR_THRESHOLDS.last().copied();
             span.tag.warn[is_fullest].plain[!is_fullest] {
                 (t!(context, "web-operator-reached-limit", limit))
             }

@@ -12,7 +12,7 @@ use output::tables::labels;
 use wire::v1;
 
 /// The number of referrals that fit on the wall.
-const ON_WALL: usize = 3;
+const WALL_ROWS_MAX: usize = 3;
 
 /// Fetches the overdue referrals of a state, or of the country if it is empty, most urgent first.
 async fn fetch(context: &RequestContext<'_>, state: &str) -> Result<Vec<v1::Referral>, PageError> {
@@ -45,7 +45,7 @@ fn age(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
 /// Renders the most urgent ones in the country, one line each.
 pub async fn summary(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let all = fetch(context, "").await?;
-    let shown = &all[..all.len().min(ON_WALL)];
+    let shown = &all[..all.len().min(WALL_ROWS_MAX)];
     let directory =
         context.fetch_directory(shown.iter().map(|item| &item.origin).collect()).await?;
     Ok(html! {

@@ -19,7 +19,8 @@ use wire::v1::{self, RegionOccupancy};
 
 /// Renders a region's page.
 pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
-    let (found, history) = (selection.current(context).await?, selection.history(context).await?);
+    let (found, history) =
+        (selection.fetch_current(context).await?, selection.fetch_history(context).await?);
     let total = found.total.clone().unwrap_or_default();
     let (health, is_hospital) = (health::render(context).await?, total.position.is_some());
     let overdue = match is_hospital {
@@ -40,7 +41,7 @@ pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageRe
                 section.card { (chart::render(context, Period::Day, &history.recent)) }
             }
         }
-        div id="beds" data-live { (parts(context, &found, is_hospital)) }
+        div id="beds" data-live { (breakdown_tables(context, &found, is_hospital)) }
         @if let Some(overdue) = overdue { div id="late" data-live { (overdue) } }
         div.hint id="health" data-live { (health) }
     };
@@ -83,7 +84,7 @@ fn tiles(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
         (figures::tile(t!(context, "web-operator-stale"), &stale,
             t!(context, "web-operator-stale-hint")))
         @if let Some(outlook) = total.outlook {
-            @let range = html! { b { (figures::range(total)) } (figures::mark(context, total)) };
+            @let range = html! { b { (figures::format_forecast(total)) } (figures::limit_badge(context, total)) };
             @let note = match outlook.low_percent {
                 Some(_) => t!(context, "web-operator-range-hint"),
                 None => t!(context, "web-operator-no-history"),
@@ -94,7 +95,11 @@ fn tiles(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
 }
 
 /// Renders the tables of a region's states or hospitals, its institutions and its areas.
-fn parts(context: &RequestContext<'_>, found: &v1::GetOccupancyResponse, is_leaf: bool) -> Markup {
+fn breakdown_tables(
+    context: &RequestContext<'_>,
+    found: &v1::GetOccupancyResponse,
+    is_leaf: bool,
+) -> Markup {
     let link = |item: &RegionOccupancy| {
         html! {
             a href=(region_url(context, &item.name)) { (item.display_name) }
@@ -155,14 +160,14 @@ fn table(
         td {
             span.late[u64::from(beds.free) * 10 < beds.reporting.into()] { (number(beds.free)) }
             @if let Some(before) = region.day_before {
-                " " small.change { (figures::change(beds.free, before.free)) }
+                " " small.change { (figures::format_change(beds.free, before.free)) }
             }
         }
         td { (number(beds.reporting)) }
         @for value in [beds.stale, region.late_wards, region.overcommitted] {
             td { span.late[value > 0] { (number(value)) } }
         }
-        @if has_outlook { td { (figures::range(region)) } td { (figures::mark(context, region)) } }
+        @if has_outlook { td { (figures::format_forecast(region)) } td { (figures::limit_badge(context, region)) } }
     } } };
     html! { @if !regions.is_empty() { (forms::table(context.translate(title), &headings, rows)) } }
 }
@@ -170,7 +175,7 @@ fn table(
 /// Exports the current figures of the country's states, a state's hospitals or a hospital's areas.
 pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
     let selection = Selection::parse(context)?;
-    let found = selection.current(context).await?;
+    let found = selection.fetch_current(context).await?;
     let parts = match context.fields.has("hospital") {
         true => found.areas,
         false => [found.states, found.hospitals].concat(),
@@ -182,7 +187,7 @@ pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
 /// Exports a region's daily history.
 pub async fn export_history(context: &RequestContext<'_>) -> PageResult {
     let selection = Selection::parse(context)?;
-    let daily = selection.history(context).await?.daily;
+    let daily = selection.fetch_history(context).await?.daily;
     let rows = tables::SAMPLE.with_rows(daily.iter().map(tables::sample));
     download(context, "occupancy-history", &selection.region, &rows)
 }

@@ -40,7 +40,7 @@ impl Selection {
     }
 
     /// Fetches the current figures.
-    pub async fn current(
+    pub async fn fetch_current(
         &self,
         context: &RequestContext<'_>,
     ) -> Result<v1::GetOccupancyResponse, PageError> {
@@ -56,7 +56,7 @@ impl Selection {
     }
 
     /// Fetches the history.
-    pub async fn history(
+    pub async fn fetch_history(
         &self,
         context: &RequestContext<'_>,
     ) -> Result<v1::GetOccupancyHistoryResponse, PageError> {

@@ -55,7 +55,7 @@ async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result
     {
         return Err(PageError::InvalidInput(conflict.into_language(context.language)));
     }
-    let facilities = vec![catalogue::with_service(facility, service)];
+    let facilities = vec![catalogue::record_with_service(facility, service)];
     let response =
         rpc_write!(context, Catalogue.import_facilities(ImportFacilitiesRequest { facilities }))?;
     match response.outcomes.iter().find_map(tables::rejection_text) {

@@ -21,7 +21,8 @@ const LARGEST_INSTITUTIONS: usize = 3;
 
 /// Renders the wall.
 pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
-    let (country, history) = (selection.current(context).await?, selection.history(context).await?);
+    let (country, history) =
+        (selection.fetch_current(context).await?, selection.fetch_history(context).await?);
     let (health, overdue) = (health::render(context).await?, overdue::summary(context).await?);
     let (total, area) = (country.total.clone().unwrap_or_default(), selection.area);
     let stale = total.beds.unwrap_or_default().stale;
@@ -91,8 +92,8 @@ fn fullest_states(context: &RequestContext<'_>, states: &[v1::RegionOccupancy]) 
                 }
                 td { b { (percent_text(percent(state))) } }
                 td { (count(context, state.beds.unwrap_or_default().free)) }
-                td { (figures::range(state)) }
-                td { (figures::mark(context, state)) }
+                td { (figures::format_forecast(state)) }
+                td { (figures::limit_badge(context, state)) }
             } } }
         }
     }

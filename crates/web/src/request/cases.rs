@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typed_text_needs_the_key_and_the_same_need() {
+    fn typed_text_decrypts_only_with_same_key_and_need() {
         let case = Case(with("case", "1")).with_need("UCI", "UCI infarto");
         assert!(!case.0.to_string().contains("infarto") && !case.url().contains("infarto"));
         assert_eq!(case.typed_text("UCI").as_deref(), Some("UCI infarto"));

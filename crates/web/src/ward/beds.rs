@@ -114,7 +114,7 @@ pub async fn move_bed(context: &RequestContext<'_>) -> PageResult {
 /// Undoes a move or a count by reporting the previous numbers, which are in the `was` field.
 pub async fn restore(context: &RequestContext<'_>) -> PageResult {
     change_counts(context, |count| {
-        Some((count.restored(context.fields.text("was"))?, with("beds", "restored")))
+        Some((count.restore_snapshot(context.fields.text("was"))?, with("beds", "restored")))
     })
     .await
 }
@@ -197,7 +197,7 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
         return retry(&t!(
             context,
             "web-ward-arrival-another-count",
-            entered = count.recounted(by_state).version_token()
+            entered = count.after_recount(by_state).version_token()
         ));
     } else if by_state[BedState::Occupied as usize] < count.booked {
         return retry(&t!(context, "web-ward-patients-booking", booked = count.booked));
@@ -207,7 +207,7 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     let can_undo = ward.is_reporting() && count.unplaced_arrivals == 0;
     let was = if can_undo { count.snapshot() } else { String::new() };
     let notice = with("beds", "counted").with("was", was);
-    report_and_redirect(context, Some(count.recounted(by_state)), notice)
+    report_and_redirect(context, Some(count.after_recount(by_state)), notice)
         .await
         .or_else(|failure| retry(&failure.message(context)))
 }

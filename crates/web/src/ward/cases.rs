@@ -141,7 +141,7 @@ impl CaseDetails {
 
 /// Returns the number by which staff refer to a patient's case: the referral's ID or, without a
 /// referral, the booking's ID.
-pub fn number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
+pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
     match last_segment(referral) {
         "" => format!("{} {booking}", t!(context, "web-booking-number")),
         id => t!(context, "web-ward-referral-id", id),

@@ -54,7 +54,7 @@ pub struct BedCounts {
 }
 
 /// Returns whether a ward's last report already accounts for this booking's patient.
-pub fn is_counted(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
+pub fn is_in_last_report(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
     booking.number <= ward.accounted_through && !ward.exceptions.contains(&booking.number)
 }
 
@@ -71,7 +71,7 @@ impl BedCounts {
         };
         let admitted = bookings.iter().filter(is_admitted);
         let arrived_since =
-            admitted.clone().filter(|entry| !is_counted(ward, entry)).count() as u32;
+            admitted.clone().filter(|entry| !is_in_last_report(ward, entry)).count() as u32;
         let (left, occupied) = (free.saturating_sub(arrived_since), beds.occupied + arrived_since);
         Self {
             by_state: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
@@ -98,7 +98,7 @@ impl BedCounts {
     }
 
     /// Returns the counts after a full recount.
-    pub const fn recounted(self, by_state: [u32; 6]) -> Self {
+    pub const fn after_recount(self, by_state: [u32; 6]) -> Self {
         Self { by_state, not_offered: 0, closed: 0, ..self }
     }
 
@@ -108,7 +108,7 @@ impl BedCounts {
         self.by_state.map(|beds| beds.to_string()).join("-")
     }
 
-    /// Encodes all the counts that a new report would overwrite, so that [`BedCounts::restored`]
+    /// Encodes all the counts that a new report would overwrite, so that [`BedCounts::restore_snapshot`]
     /// can bring them back for an undo.
     pub fn snapshot(&self) -> String {
         format!("{}-{}-{}-{}", self.version_token(), self.not_offered, self.surge, self.closed)
@@ -116,7 +116,7 @@ impl BedCounts {
 
     /// Returns the counts of a snapshot, or `None` if it is malformed or leaves an admitted patient
     /// without a bed.
-    pub fn restored(self, snapshot: &str) -> Option<Self> {
+    pub fn restore_snapshot(self, snapshot: &str) -> Option<Self> {
         let parse = |part: &str| part.parse().ok().filter(|beds| *beds <= BEDS_PER_SERVICE_MAX);
         let numbers: Vec<u32> = snapshot.split('-').map(parse).collect::<Option<_>>()?;
         let [by_state @ .., not_offered, surge, closed]: [u32; 9] = numbers.try_into().ok()?;
@@ -204,11 +204,11 @@ mod tests {
         let (free, occupied, open, surge, closed) = (5, 2, 4, 2, 1);
         let beds = v1::BedCount { free, occupied, open, surge, closed, ..Default::default() };
         let before = BedCounts::from_report(&ward(beds, 2), &[]);
-        let after = before.recounted([9, 0, 0, 0, 0, 0]);
-        assert_eq!(after.restored(&before.snapshot()), Some(before));
-        assert_eq!(BedCounts { booked: 3, ..after }.restored(&before.snapshot()), None);
+        let after = before.after_recount([9, 0, 0, 0, 0, 0]);
+        assert_eq!(after.restore_snapshot(&before.snapshot()), Some(before));
+        assert_eq!(BedCounts { booked: 3, ..after }.restore_snapshot(&before.snapshot()), None);
         for malformed in ["", "1-2-3", "1-1-1-1-1-1-1-1-x", "4294967295-1-1-1-1-1-1-1-1"] {
-            assert_eq!(after.restored(malformed), None, "{malformed}");
+            assert_eq!(after.restore_snapshot(malformed), None, "{malformed}");
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::cases::{self, CaseDetails, Cases};
 use super::notice;
-use super::record::{self, Step};
+use super::record::{self, BookingAction};
 use crate::components::{datetime, forms, places};
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
@@ -22,7 +22,7 @@ pub fn render_all(context: &RequestContext<'_>, cases: &Cases, details: &CaseDet
     let rows = beds.iter().map(|bed| render_patient(context, bed, &cases.facility, details));
     html! {
         (forms::counted_list(t!(context, "web-ward-way"), rows))
-        @if beds.is_empty() { (notice::empty(t!(context, "web-ward-no-incoming"))) }
+        @if beds.is_empty() { (notice::empty_state(t!(context, "web-ward-no-incoming"))) }
     }
 }
 
@@ -49,12 +49,12 @@ fn render_patient(
             @else if bed.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
                 span.late { (t!(context, "web-ward-emergency")) } " "
             }
-            strong { (cases::number(context, &bed.referral, bed.id)) }
+            strong { (cases::case_number(context, &bed.referral, bed.id)) }
         }
         p.timer { (render_arrival(context, bed, announced_time(bed, details))) }
         @if !is_held { div.steps {
-            (record::button(context, bed, Step::Arrival))
-            @if bed.overdue { (record::button(context, bed, Step::NoShow)) }
+            (record::button(context, bed, BookingAction::Arrival))
+            @if bed.overdue { (record::button(context, bed, BookingAction::NoShow)) }
         } }
         p.whole {
             (context.kind_label(places::service_kind(facility, &bed.service)))

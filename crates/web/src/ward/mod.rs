@@ -28,7 +28,7 @@ routes! {
     POST "same" => beds::report_unchanged;
     GET "count" => beds::form;
     POST "count" => beds::submit_count;
-    GET "patients" => patients::admitted;
+    GET "patients" => patients::admitted_page;
     POST "record" => record::submit;
     GET "booking" => clinic::appointments::page;
     GET "cancel" => crate::components::booking::confirm_cancellation;
@@ -49,7 +49,7 @@ routes! {
     GET "week" => clinic::week::page;
     GET "day" => clinic::day::page;
     POST "day" => clinic::day::filter;
-    GET "practitioner" => clinic::day::of_practitioner;
+    GET "practitioner" => clinic::day::redirect_practitioner;
     POST "visit" => clinic::visits::record;
     GET "check-in" => clinic::check_in::page;
     POST "check-in" => clinic::check_in::submit;

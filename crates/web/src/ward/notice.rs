@@ -20,6 +20,6 @@ pub fn render(context: &RequestContext<'_>, text: &str, remedy: Markup) -> Marku
 }
 
 /// Renders the placeholder of an empty list.
-pub fn empty(text: &str) -> Markup {
+pub fn empty_state(text: &str) -> Markup {
     html! { p.card.hint.empty { (text) } }
 }

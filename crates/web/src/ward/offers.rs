@@ -33,7 +33,7 @@ pub fn render_all(
     });
     html! {
         (forms::counted_list(t!(context, "web-ward-requests-place"), cards))
-        @if requests.is_empty() { (notice::empty(t!(context, "web-ward-no-requests"))) }
+        @if requests.is_empty() { (notice::empty_state(t!(context, "web-ward-no-requests"))) }
     }
 }
 
@@ -50,7 +50,7 @@ fn render_patient(
         div.request {
             p {
                 (context.triage_label(asked.urgency)) " "
-                strong { (cases::number(context, &asked.referral, 0)) }
+                strong { (cases::case_number(context, &asked.referral, 0)) }
             }
             h3 { @if patient.is_empty() { (need) } @else { (capitalize(&patient)) } }
         }
@@ -157,17 +157,17 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let is_unanswered = |offer: &v1::Offer| offer.answer() == v1::OfferAnswer::Open;
     let is_placed = !referral.commitment.is_empty() && !referral.offers.iter().any(is_unanswered);
     let notice = match last {
-        Some(done) if accepted => acceptance(&done.commitment).with("at", done.revision),
+        Some(done) if accepted => acceptance_fields(&done.commitment).with("at", done.revision),
         Some(done) => {
             with("answer", "declined").with("origin", &referral.origin).with("at", done.revision)
         }
-        None if is_placed => acceptance(&referral.commitment).with("again", 1),
+        None if is_placed => acceptance_fields(&referral.commitment).with("again", 1),
         None => with("answer", "over"),
     };
     layout::redirect(&notice.with("referral", id).to_url(HOME))
 }
 
-fn acceptance(commitment: &str) -> Fields {
+fn acceptance_fields(commitment: &str) -> Fields {
     match commitment.strip_prefix("bookings/") {
         Some(id) => with("answer", "accepted").with("id", id),
         None => with("answer", "agreed"),

@@ -1,7 +1,7 @@
 //! Admitted patients.
 
 use super::cases::{self, Cases};
-use super::record::{self, Step};
+use super::record::{self, BookingAction};
 use super::{board, notice};
 use crate::components::patients::Patients;
 use crate::components::{forms, places};
@@ -18,13 +18,13 @@ pub fn booking_label(
     facility: &v1::Facility,
 ) -> Markup {
     html! {
-        strong { (cases::number(context, &commitment.referral, commitment.id)) }
+        strong { (cases::case_number(context, &commitment.referral, commitment.id)) }
         " · " (context.kind_label(places::service_kind(facility, &commitment.service)))
     }
 }
 
 /// Lists the admitted patients who have a booking, by name.
-pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
+pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
     let cases = Cases::fetch(context).await?;
     let mut all: Vec<_> = cases.beds().filter(|bed| bed.status() == Status::Arrived).collect();
     let patients = context.fetch_patients(all.iter().map(|bed| &bed.name).collect()).await;
@@ -39,9 +39,9 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
         (record::render_notice(context))
         div id="admitted" data-live {
             (forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows))
-            @if all.is_empty() { (notice::empty(t!(context, "web-ward-no-admitted"))) }
+            @if all.is_empty() { (notice::empty_state(t!(context, "web-ward-no-admitted"))) }
         }
-        div id="endings" data-live { (record::render_endings(context, &cases.facility.time_zone)) }
+        div id="endings" data-live { (record::render_recently_ended(context, &cases.facility.time_zone)) }
     };
     board::live_page(context, &cases.facility, &body)
 }
@@ -61,7 +61,7 @@ fn render_admitted(
         details id={ "booking-" (bed.id) } {
             summary { (t!(context, "web-ward-discharge-correction")) }
             div.actions {
-                (record::button(context, bed, Step::Discharge))
+                (record::button(context, bed, BookingAction::Discharge))
                 (record::mistaken_arrival_button(context, bed))
             }
         }

@@ -1,6 +1,6 @@
 //! Recording what happened to a booking, and undoing it.
 
-use super::count::{BedCounts, BedState, is_counted};
+use super::count::{BedCounts, BedState, is_in_last_report};
 use super::{beds, cases, endings, notice, patients};
 use crate::components::{booking, datetime, forms, layout};
 use crate::request::calls::linearizable;
@@ -17,7 +17,7 @@ use wire::v1::{self, CommitmentStatus as Status};
 
 /// Something that staff record about a booking.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Step {
+pub enum BookingAction {
     Arrival,
     NoShow,
     Seen,
@@ -29,7 +29,7 @@ pub enum Step {
 /// the `undo` field set.
 const MISTAKEN_ARRIVAL: &str = "mistake";
 
-impl Step {
+impl BookingAction {
     fn from_code(code: &str) -> Option<Self> {
         let all = [Self::Arrival, Self::NoShow, Self::Seen, Self::Discharge, Self::Withdrawal];
         all.into_iter().find(|step| step.code() == code)
@@ -68,7 +68,11 @@ impl Step {
 }
 
 /// Renders the button that records a step and returns to the current page.
-pub fn button(context: &RequestContext<'_>, booking: &v1::Commitment, step: Step) -> Markup {
+pub fn button(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    step: BookingAction,
+) -> Markup {
     let fields = with("id", booking.id).with("what", step.code()).with("page", &context.page);
     forms::button("record", fields, context.translate(step.texts().0))
 }
@@ -81,9 +85,10 @@ pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitmen
 
 /// Returns the text of the notice in `fields`, and the button that undoes its step.
 fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
-    let (step, id) = (Step::from_code(fields.text("done"))?, fields.parsed("id")?);
+    let (step, id) = (BookingAction::from_code(fields.text("done"))?, fields.parsed("id")?);
     let referral = fields.parsed::<u64>("referral").map(|id| id.to_string()).unwrap_or_default();
-    let (case, what) = (cases::number(context, &referral, id), context.translate(step.texts().1));
+    let (case, what) =
+        (cases::case_number(context, &referral, id), context.translate(step.texts().1));
     if fields.has("undo") {
         let remedy = html! {
             @if context.page == "count" { span { (t!(context, "web-ward-recount-after-undo")) } }
@@ -104,7 +109,7 @@ pub fn render_notice(context: &RequestContext<'_>) -> Markup {
 }
 
 /// Lists the discharges, no-shows and cancellations that can still be undone from this browser.
-pub fn render_endings(context: &RequestContext<'_>, zone: &str) -> Markup {
+pub fn render_recently_ended(context: &RequestContext<'_>, zone: &str) -> Markup {
     let row = |ending: &Fields| {
         let (text, undo) = describe(context, ending)?;
         let time = Some(Timestamp { seconds: ending.parsed("time")?, nanos: 0 });
@@ -128,7 +133,7 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
     let (booking, _) = fetch_booking(context).await?;
     let facility = context.facility(&booking.service).await?;
     let names = context.fetch_patients(vec![&booking.name]).await;
-    let fields = with("id", booking.id).with("what", Step::Withdrawal.code());
+    let fields = with("id", booking.id).with("what", BookingAction::Withdrawal.code());
     let body = html! {
         p.card {
             @if let Some(name) = names.name(&booking.name) { strong.patient { (name) } br; }
@@ -140,7 +145,7 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
             @else { (t!(context, "web-ward-withdraw-referral")) }
         }
         div.actions {
-            (forms::main_button("record", fields, context.translate(Step::Withdrawal.texts().0)))
+            (forms::main_button("record", fields, context.translate(BookingAction::Withdrawal.texts().0)))
             a.button href=(HOME) { (t!(context, "web-ward-change-nothing")) }
         }
     };
@@ -154,8 +159,10 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
 /// the form first took effect, the user is asked whether to repeat the step.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let (step, is_undo) = match context.fields.text("what") {
-        MISTAKEN_ARRIVAL => (Step::Arrival, true),
-        code => (Step::from_code(code).ok_or(PageError::NotFound)?, context.fields.has("undo")),
+        MISTAKEN_ARRIVAL => (BookingAction::Arrival, true),
+        code => {
+            (BookingAction::from_code(code).ok_or(PageError::NotFound)?, context.fields.has("undo"))
+        }
     };
     let (booking, read_at) = fetch_booking(context).await?;
     let notice = with("done", step.code())
@@ -164,18 +171,20 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         .with("undo", if is_undo { "1" } else { "" });
     let (before, after) = step.statuses();
     if booking.status() == if is_undo { before } else { after } {
-        return go_back(context, &notice.with("again", 1).with("at", read_at));
+        return redirect_back(context, &notice.with("again", 1).with("at", read_at));
     }
     let count = match (step, is_undo) {
-        (Step::Discharge, false) => Box::pin(prepare_discharge(context, &booking)).await?,
-        (Step::Discharge, true) => Box::pin(prepare_readmission(context, &booking)).await?,
+        (BookingAction::Discharge, false) => Box::pin(prepare_discharge(context, &booking)).await?,
+        (BookingAction::Discharge, true) => {
+            Box::pin(prepare_readmission(context, &booking)).await?
+        }
         _ => None,
     };
     let revision = write(context, &booking, step, is_undo).await.map_err(|error| {
         // Undoing a discharge needs a free bed, and the patient's former bed counts as dirty, so
         // the undo can fail although nobody else took that bed.
         match (step, error.reason()) {
-            (Step::Discharge, Some(v1::ErrorReason::GivenAway)) => {
+            (BookingAction::Discharge, Some(v1::ErrorReason::GivenAway)) => {
                 PageError::InvalidInput(t!(context, "web-ward-no-bed-to-return-to").to_owned())
             }
             _ => error,
@@ -184,24 +193,24 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     // A revision no newer than the read above means that the form was resubmitted: the services
     // returned the original response for its request ID and changed nothing.
     if revision <= read_at {
-        return confirm_repetition(context, &booking, step, is_undo);
+        return confirm_resubmit(context, &booking, step, is_undo);
     }
     let mut notice = notice.with("at", revision);
     if let Some(count) = count {
         let revision = beds::report(context, &booking.service, Some(count)).await?;
         notice = notice.with("at", revision).with("left", count.version_token());
     }
-    if booking.number > 0 && step != Step::Arrival {
+    if booking.number > 0 && step != BookingAction::Arrival {
         endings::update(context, &notice);
     }
     if is_undo && count.is_none() && Box::pin(needs_recount(context, &booking, step)).await? {
         return layout::redirect(&notice.with("ward", &booking.service).to_url("count"));
     }
-    go_back(context, &notice)
+    redirect_back(context, &notice)
 }
 
 /// Redirects to the page that the form came from.
-fn go_back(context: &RequestContext<'_>, notice: &Fields) -> PageResult {
+fn redirect_back(context: &RequestContext<'_>, notice: &Fields) -> PageResult {
     let page = context.fields.text("page");
     let separator = if page.contains('?') { '&' } else { '?' };
     layout::redirect(&format!("{HOME}{page}{separator}{notice}"))
@@ -211,7 +220,7 @@ fn go_back(context: &RequestContext<'_>, notice: &Fields) -> PageResult {
 async fn write(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
-    step: Step,
+    step: BookingAction,
     is_undo: bool,
 ) -> Result<u64, PageError> {
     let name = format!("bookings/{}", booking.id);
@@ -224,17 +233,19 @@ async fn write(
                 Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
             )
         }
-        Step::Arrival => {
+        BookingAction::Arrival => {
             rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))
         }
-        Step::NoShow => rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name })),
-        Step::Seen => {
+        BookingAction::NoShow => {
+            rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name }))
+        }
+        BookingAction::Seen => {
             rpc_write!(context, Bookings.record_fulfilment(RecordFulfilmentRequest { name }))
         }
-        Step::Discharge => {
+        BookingAction::Discharge => {
             rpc_write!(context, Bookings.record_discharge(RecordDischargeRequest { name }))
         }
-        Step::Withdrawal => {
+        BookingAction::Withdrawal => {
             rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))
         }
     };
@@ -243,10 +254,10 @@ async fn write(
 
 /// Tells the user that this form was already submitted, and offers to repeat the step with a new
 /// request ID.
-fn confirm_repetition(
+fn confirm_resubmit(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
-    step: Step,
+    step: BookingAction,
     is_undo: bool,
 ) -> PageResult {
     let what = context.translate(step.texts().1);
@@ -264,7 +275,7 @@ fn confirm_repetition(
         }
     };
     let mut response =
-        context.page(&cases::number(context, &booking.referral, booking.id), body)?;
+        context.page(&cases::case_number(context, &booking.referral, booking.id), body)?;
     *response.status_mut() = StatusCode::CONFLICT;
     Ok(response)
 }
@@ -303,12 +314,12 @@ async fn prepare_readmission(
 async fn needs_recount(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
-    step: Step,
+    step: BookingAction,
 ) -> Result<bool, PageError> {
     Ok(match step {
-        Step::Discharge => true,
-        Step::Arrival if booking.number > 0 => {
-            is_counted(&beds::fetch_ward(context, &booking.service).await?.capacity, booking)
+        BookingAction::Discharge => true,
+        BookingAction::Arrival if booking.number > 0 => {
+            is_in_last_report(&beds::fetch_ward(context, &booking.service).await?.capacity, booking)
         }
         _ => false,
     })

@@ -108,7 +108,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
         @if context.fields.text("open") == last_segment(facility) {
             (notice::render(context, t!(context, "web-ward-done-same"), html! {}))
         }
-        (patterns())
+        (svg_fill_patterns())
         // Each row repeats these labels for screen readers.
         div.figures.legend aria-hidden="true" {
             span { (t!(context, "web-ward-service")) }
@@ -124,7 +124,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
 }
 
 /// Defines the SVG fill patterns that distinguish a bar's segments without relying on colour.
-fn patterns() -> Markup {
+fn svg_fill_patterns() -> Markup {
     html! { svg.unseen aria-hidden="true" {
         @for (id, path) in [
             ("stripes", "M-1 1l2-2M0 6l6-6M5 7l2-2"),

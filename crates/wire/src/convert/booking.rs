@@ -19,7 +19,7 @@ pub fn parse_hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, In
         arrival_seconds: input.arrival_seconds,
         person: request::parse_person_id("person", &input.person)?,
         overcapacity: overcapacity(&input.overcapacity_reason)?,
-        triage: request::triage("triage", input.triage)?,
+        triage: request::parse_triage("triage", input.triage)?,
         request_consent: input.ask_person,
         allow_conflict: allow_conflict_flag(view, input.another),
     })
@@ -36,7 +36,7 @@ pub fn parse_book_request(view: &View, input: &v1::BookRequest) -> Result<Hold, 
         arrival_seconds: input.arrival_seconds,
         person: request::parse_person_id("person", &input.person)?,
         overcapacity: overcapacity(&input.overcapacity_reason)?,
-        triage: request::triage("triage", input.triage)?,
+        triage: request::parse_triage("triage", input.triage)?,
         request_consent: false,
         allow_conflict: allow_conflict_flag(view, input.another),
     })
@@ -59,7 +59,7 @@ pub fn parse_transfer(
 ) -> Result<Transfer, InputError> {
     Ok(Transfer {
         commitment: names::commitment("name", &input.name)?,
-        candidates: candidates(view, &input.candidates)?,
+        candidates: parse_candidates(view, &input.candidates)?,
         arrival_seconds: input.arrival_seconds,
     })
 }
@@ -67,14 +67,14 @@ pub fn parse_transfer(
 /// Parses the justification for exceeding capacity. An empty string means that overcapacity is not
 /// allowed.
 pub(crate) fn overcapacity(input: &str) -> Result<Option<Text<REASON_BYTES_MAX>>, FieldError> {
-    if input.is_empty() { Ok(None) } else { reason("overcapacity_reason", input).map(Some) }
+    if input.is_empty() { Ok(None) } else { parse_reason("overcapacity_reason", input).map(Some) }
 }
 
 /// Parses a free-text reason.
 ///
 /// # Errors
 /// Fails if it is empty, is too long, or contains control characters or a personal identifier.
-pub fn reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, FieldError> {
+pub fn parse_reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, FieldError> {
     if input.is_empty() {
         return Err(FieldError::new(field, Problem::Missing));
     }
@@ -84,14 +84,14 @@ pub fn reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, FieldE
 fn parse_legs(view: &View, input: &[v1::Leg]) -> Result<Vec<HoldItem>, InputError> {
     check_count("legs", input.len(), HOLD_ITEMS_MAX)?;
     let parse = |(index, item): (usize, &v1::Leg)| {
-        let candidates = candidates(view, &item.candidates);
+        let candidates = parse_candidates(view, &item.candidates);
         let candidates = candidates.map_err(|error| error.within_item("legs", index))?;
         Ok(HoldItem { candidates })
     };
     input.iter().enumerate().map(parse).collect()
 }
 
-pub(crate) fn candidates(view: &View, input: &[v1::Place]) -> Result<Vec<Place>, InputError> {
+pub(crate) fn parse_candidates(view: &View, input: &[v1::Place]) -> Result<Vec<Place>, InputError> {
     check_count("candidates", input.len(), CANDIDATES_MAX)?;
     let parse = |(index, place): (usize, &v1::Place)| {
         place::from_message(view, place).map_err(|error| error.within_item("candidates", index))

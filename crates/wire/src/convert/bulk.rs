@@ -48,7 +48,7 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
         Asked::NoShow(id) => Operation::NoShow(NoShow { commitment: commitment(id) }),
         Asked::Transfer(transfer) => Operation::Transfer(Transfer {
             commitment: commitment(&transfer.id),
-            candidates: places("transfer", &transfer.candidates)?,
+            candidates: parse_places("transfer", &transfer.candidates)?,
             arrival_seconds: transfer.arrival_seconds,
         }),
     })
@@ -65,9 +65,9 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, F
         return Err(FieldError::new("further_legs", problem).within(outer));
     }
     let mut items = Vec::with_capacity(1 + further);
-    items.push(HoldItem { candidates: places(outer, &input.candidates)? });
+    items.push(HoldItem { candidates: parse_places(outer, &input.candidates)? });
     for (index, item) in input.further_legs.iter().enumerate() {
-        let candidates = places(outer, &item.candidates);
+        let candidates = parse_places(outer, &item.candidates);
         let candidates = candidates.map_err(|error| error.within_item("further_legs", index))?;
         items.push(HoldItem { candidates });
     }
@@ -79,13 +79,14 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, F
             .map_err(|error| error.within(outer))?,
         overcapacity: overcapacity(&input.overcapacity_reason)
             .map_err(|error| error.within(outer))?,
-        triage: request::triage("triage", input.triage).map_err(|error| error.within(outer))?,
+        triage: request::parse_triage("triage", input.triage)
+            .map_err(|error| error.within(outer))?,
         request_consent: input.ask_person,
         allow_conflict: AddedField(input.another.then_some(true)),
     })
 }
 
-fn places(outer: &str, numbers: &[u64]) -> Result<Vec<Place>, FieldError> {
+fn parse_places(outer: &str, numbers: &[u64]) -> Result<Vec<Place>, FieldError> {
     let place = |number: &u64| place::from_number("candidates", *number);
     check_count("candidates", numbers.len(), CANDIDATES_MAX)
         .and_then(|()| numbers.iter().map(place).collect())

@@ -30,15 +30,15 @@ pub fn parse_report(view: &View, input: &v1::Report) -> Result<Report, InputErro
         service,
         sequence: input.sequence,
         incarnation: input.incarnation,
-        beds: bed_count(beds.ok_or_else(|| FieldError::new("beds", Problem::Missing))?),
+        beds: parse_bed_count(beds.ok_or_else(|| FieldError::new("beds", Problem::Missing))?),
         available: input.available,
         accounted_through: input.accounted_through,
         exceptions: input.exceptions.clone(),
-        counted: AddedField(counted_time(input.counted_time.as_ref())?),
+        counted: AddedField(parse_count_time(input.counted_time.as_ref())?),
     })
 }
 
-fn counted_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldError> {
+fn parse_count_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldError> {
     input.map(|input| time::moment("counted_time", input)).transpose()
 }
 
@@ -60,7 +60,7 @@ pub fn count_commands(
             service,
             beds: parsed.map(|(beds, _)| beds),
             available: parsed.map_or(0, |(_, available)| available),
-            counted: counted_time(input.counted_time.as_ref())?,
+            counted: parse_count_time(input.counted_time.as_ref())?,
         })
     };
     match wards {
@@ -100,7 +100,7 @@ pub fn parse_ward_count(input: &v1::WardCount) -> Result<Option<(BedCount, u32)>
         return conflicting.map_or(Ok(None), |field| Err(FieldError::new(field, problem)));
     }
     let missing = |field| FieldError::new(field, Problem::Missing);
-    let mut beds = bed_count(input.beds.as_ref().ok_or_else(|| missing("beds"))?);
+    let mut beds = parse_bed_count(input.beds.as_ref().ok_or_else(|| missing("beds"))?);
     let unusable = beds.usable_total() - u64::from(beds.open);
     if beds.open == 0 {
         let open = beds.physical_total().saturating_sub(unusable);
@@ -128,7 +128,7 @@ pub fn parse_acknowledgement(
     Ok(Acknowledge { service, incarnation: input.incarnation, number: input.number })
 }
 
-const fn bed_count(input: &v1::BedCount) -> BedCount {
+const fn parse_bed_count(input: &v1::BedCount) -> BedCount {
     BedCount {
         free: input.free,
         occupied: input.occupied,

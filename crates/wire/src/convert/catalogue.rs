@@ -23,7 +23,7 @@ pub fn parse_facility_record(input: &v1::FacilityRecord) -> Result<PutFacility, 
     let aliases = input.aliases.iter().enumerate();
     let services = input.services.iter().enumerate();
     Ok(PutFacility {
-        clues: clues("clues", &input.clues)?,
+        clues: parse_clues("clues", &input.clues)?,
         aliases: aliases
             .map(|(index, alias)| {
                 read_alias(alias).map_err(|error| error.within_item("aliases", index))
@@ -35,10 +35,10 @@ pub fn parse_facility_record(input: &v1::FacilityRecord) -> Result<PutFacility, 
             name: parse_name(&input.display_name)?,
             level: parse_level(input.level)?,
             position: position(input.position.as_ref())?,
-            municipality: municipality(input.municipality)?,
+            municipality: parse_municipality(input.municipality)?,
             zone: text("time_zone", &input.time_zone)?,
-            telephone: optional_text("telephone", &input.telephone)?,
-            address: optional_text("address", &input.address)?,
+            telephone: parse_optional_text("telephone", &input.telephone)?,
+            address: parse_optional_text("address", &input.address)?,
         },
         services: services
             .map(|(index, record)| {
@@ -77,10 +77,10 @@ pub fn facility_profile(message: &v1::Facility) -> Result<FacilityProfile, Field
         name: parse_name(&message.display_name)?,
         level: parse_level(message.level)?,
         position: position(message.position.as_ref())?,
-        municipality: municipality(message.municipality)?,
+        municipality: parse_municipality(message.municipality)?,
         zone: text("time_zone", &message.time_zone)?,
-        telephone: optional_text("telephone", &message.telephone)?,
-        address: optional_text("address", &message.address)?,
+        telephone: parse_optional_text("telephone", &message.telephone)?,
+        address: parse_optional_text("address", &message.address)?,
     })
 }
 
@@ -100,7 +100,7 @@ pub fn parse_institution(input: Option<&v1::Institution>) -> Result<PutInstituti
     let input = input.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
     let parse = || {
         let code = names::institution("name", &input.name)?;
-        let holidays = input.holidays.as_ref().map(schedule::holidays).transpose();
+        let holidays = input.holidays.as_ref().map(schedule::parse_holidays).transpose();
         let holidays =
             AddedField(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
         let institution = Institution { name: parse_name(&input.display_name)?, holidays };
@@ -109,14 +109,14 @@ pub fn parse_institution(input: Option<&v1::Institution>) -> Result<PutInstituti
     parse().map_err(|error: FieldError| error.within("institution"))
 }
 
-fn clues(field: &str, input: &str) -> Result<Clues, FieldError> {
+fn parse_clues(field: &str, input: &str) -> Result<Clues, FieldError> {
     Clues::parse(input).map_err(|error| FieldError::new(field, Problem::InvalidClues(error)))
 }
 
 fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
     let since = input.since_time.as_ref();
     let since = since.map_or(Ok(Moment::ZERO), |since| time::moment("since_time", since))?;
-    Ok(Alias { clues: clues("clues", &input.clues)?, since })
+    Ok(Alias { clues: parse_clues("clues", &input.clues)?, since })
 }
 
 /// Parses a service to register.
@@ -159,7 +159,7 @@ fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldEr
 }
 
 /// Parses optional text. An empty string means unset.
-fn optional_text<const MAX: usize>(
+fn parse_optional_text<const MAX: usize>(
     field: &str,
     input: &str,
 ) -> Result<AddedField<Text<MAX>>, FieldError> {
@@ -181,7 +181,7 @@ pub(crate) fn parse_level(actual: i32) -> Result<Level, FieldError> {
     level.ok_or_else(|| FieldError::new("level", Problem::UndefinedEnumValue { actual }))
 }
 
-fn municipality(input: u32) -> Result<u16, FieldError> {
+fn parse_municipality(input: u32) -> Result<u16, FieldError> {
     u16::try_from(input).map_err(|_| {
         let problem = Problem::OutOfRange { actual: i64::from(input), min: 1_001, max: 32_999 };
         FieldError::new("municipality", problem)
@@ -224,7 +224,7 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
         address: text_or_empty(&facility.profile.address),
         status: facility_status(facility.status).into(),
         aliases: facility.aliases.iter().map(alias_message).collect(),
-        envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key).collect(),
+        envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key_message).collect(),
         services: services
             .filter_map(|(_, id)| view.service(*id).map(|entry| service_message(view, *id, entry)))
             .collect(),
@@ -235,7 +235,7 @@ fn alias_message(alias: &Alias) -> v1::Alias {
     v1::Alias { clues: alias.clues.to_string(), since_time: time::timestamp(alias.since) }
 }
 
-fn envelope_key(key: &EnvelopeKey) -> v1::EnvelopeKey {
+fn envelope_key_message(key: &EnvelopeKey) -> v1::EnvelopeKey {
     v1::EnvelopeKey {
         clues: key.clues.to_string(),
         public_key: key.public.to_vec().into(),

@@ -95,7 +95,7 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         replaces: replaced_booking(view, id, commitment)
             .map_or_else(String::new, names::booking_name),
         stranded: view.is_stranded(id),
-        time_zone: zone(view, service.map(|(_, service)| service.facility)),
+        time_zone: time_zone_name(view, service.map(|(_, service)| service.facility)),
     }
 }
 
@@ -138,7 +138,7 @@ pub fn modality_and_contact_at(
 }
 
 /// Returns a facility's time zone, or an empty string if the facility is unknown.
-pub(crate) fn zone(view: &View, facility: Option<FacilityId>) -> String {
+pub(crate) fn time_zone_name(view: &View, facility: Option<FacilityId>) -> String {
     let entry = facility.and_then(|id| view.facility(id));
     entry.map_or_else(String::new, |entry| entry.profile.zone.to_string())
 }

@@ -25,7 +25,7 @@ pub const fn field_name(field: DetailField) -> &'static str {
 ///
 /// # Errors
 /// Fails if a name is not that of a field that can be set.
-pub fn fields(list: &str, input: &[String]) -> Result<Vec<DetailField>, FieldError> {
+pub fn parse_fields(list: &str, input: &[String]) -> Result<Vec<DetailField>, FieldError> {
     let is_field = |name: &String| DetailField::ALL.iter().any(|field| field_name(*field) == name);
     if !input.iter().all(is_field) {
         let fields = DetailField::ALL.map(field_name).join(", ");
@@ -91,11 +91,13 @@ pub fn canonical(
             words
         }
         DetailField::BirthDate => input.to_owned(),
-        DetailField::Phone => phone(input).ok_or_else(|| invalid(t!("details-invalid-phone")))?,
+        DetailField::Phone => {
+            normalize_phone(input).ok_or_else(|| invalid(t!("details-invalid-phone")))?
+        }
         DetailField::Email => {
             let checked = Text::<EMAIL_BYTES_MAX>::new(input);
             checked.map_err(|error| FieldError::new(name, Problem::InvalidText(error)))?;
-            email(input).ok_or_else(|| invalid(t!("details-invalid-email")))?
+            normalize_email(input).ok_or_else(|| invalid(t!("details-invalid-email")))?
         }
         DetailField::Language => {
             let language = Language::from_tag(input);
@@ -114,7 +116,7 @@ fn is_digits(text: &str) -> bool {
 
 /// Returns a phone number in E.164 form. A number without a country code is Mexican.
 #[must_use]
-pub fn phone(input: &str) -> Option<String> {
+pub fn normalize_phone(input: &str) -> Option<String> {
     let compact: String = input.chars().filter(|c| !" -.()".contains(*c)).collect();
     let international = compact.strip_prefix('+');
     let digits = international.unwrap_or(&compact);
@@ -134,7 +136,7 @@ pub fn phone(input: &str) -> Option<String> {
 
 /// Returns an e-mail address with its domain in lower case. Quoted names and address literals are
 /// rejected, so that the address is safe in a message header.
-fn email(input: &str) -> Option<String> {
+fn normalize_email(input: &str) -> Option<String> {
     let (mailbox, domain) = input.split_once('@')?;
     let is_dotted = |text: &str, symbols: &str| {
         let is_allowed = |c: char| c.is_ascii_alphanumeric() || symbols.contains(c);
@@ -148,7 +150,7 @@ fn email(input: &str) -> Option<String> {
 ///
 /// # Errors
 /// Fails if the age or sex is out of range, or the reason is too long or contains an identifier.
-pub fn summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, FieldError> {
+pub fn validate_summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, FieldError> {
     if let Some(age) = input.age_years.filter(|age| *age > AGE_YEARS_MAX) {
         let problem = Problem::OutOfRange { actual: age.into(), min: 0, max: AGE_YEARS_MAX.into() };
         return Err(FieldError::new("age_years", problem));
@@ -162,7 +164,7 @@ pub fn summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, FieldError> {
 ///
 /// # Errors
 /// Fails if the name is malformed.
-pub fn case(field: &str, name: &str) -> Result<Case, FieldError> {
+pub fn parse_case_name(field: &str, name: &str) -> Result<Case, FieldError> {
     let referral = names::referral(field, name).map(|referral| Case::OfReferral { referral });
     let commitment = names::commitment(field, name).map(|id| Case::OfCommitment { commitment: id });
     let pattern = "referrals/{id}, holds/{id}, bookings/{id}";

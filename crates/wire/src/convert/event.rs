@@ -25,7 +25,7 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
             .map_or_else(String::new, |id| names::facility_name(view, id)),
         policy_version: event.policy.map(|version| version.0),
         happening: Some(kind_message(view, &event.kind)),
-        time_zone: commitment::zone(view, facility),
+        time_zone: commitment::time_zone_name(view, facility),
     }
 }
 

@@ -17,7 +17,7 @@ pub const SLOT_WINDOW_SECONDS_DEFAULT: u64 = 30 * 86_400;
 pub fn read(input: &v1::Need, now: Moment) -> Result<Need, FieldError> {
     let near = input.near.as_ref();
     Ok(Need {
-        kind: kind(input, now)?,
+        kind: parse_kind(input, now)?,
         near: near.map(|near| place::position("near", near)).transpose()?,
         level: catalogue::parse_level(input.level)?,
         sex: sex("sex", input.sex)?,
@@ -33,32 +33,36 @@ pub fn sex(field: &str, actual: i32) -> Result<Sex, FieldError> {
     sex.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
-fn kind(input: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
+fn parse_kind(input: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
     use v1::need::Kind as Asked;
     match &input.kind {
         None => Err(FieldError::new("kind", Problem::Missing)),
         Some(Asked::Bed(bed)) => Ok(NeedKind::Bed {
             area: service::area("bed.area", bed.area)?,
-            age: service::age_group("bed.age_group", bed.age_group)?,
+            age: service::parse_age_group("bed.age_group", bed.age_group)?,
             isolation: bed.isolation,
             ventilator: bed.ventilator,
         }),
         Some(Asked::Outpatient(slot)) => {
-            slot_kind(slot, false, now).map_err(|error| error.within("outpatient"))
+            parse_slot_need(slot, false, now).map_err(|error| error.within("outpatient"))
         }
         Some(Asked::Teleconsultation(slot)) => {
-            slot_kind(slot, true, now).map_err(|error| error.within("teleconsultation"))
+            parse_slot_need(slot, true, now).map_err(|error| error.within("teleconsultation"))
         }
     }
 }
 
-fn slot_kind(input: &v1::SlotNeed, remote: bool, now: Moment) -> Result<NeedKind, FieldError> {
+fn parse_slot_need(
+    input: &v1::SlotNeed,
+    remote: bool,
+    now: Moment,
+) -> Result<NeedKind, FieldError> {
     let earliest = input.earliest_time.as_ref();
     let earliest = earliest.map_or(Ok(now), |from| time::moment("earliest_time", from))?;
     let latest = input.latest_time.as_ref();
     let default = earliest.plus_seconds(SLOT_WINDOW_SECONDS_DEFAULT);
     let latest = latest.map_or(Ok(default), |to| time::moment("latest_time", to))?;
-    let specialty = service::specialty("specialty", input.specialty)?;
+    let specialty = service::parse_specialty("specialty", input.specialty)?;
     Ok(NeedKind::Slot { specialty, remote, earliest, latest })
 }
 

@@ -113,7 +113,7 @@ pub fn consent_statement(
 ///
 /// # Errors
 /// Fails if a purpose, institution or time is invalid.
-pub fn scope(input: Option<&v1::Scope>) -> Result<Scope, FieldError> {
+pub fn parse_required_scope(input: Option<&v1::Scope>) -> Result<Scope, FieldError> {
     let input = input.ok_or_else(|| FieldError::new("scope", Problem::Missing))?;
     read_scope(input).map_err(|error| error.within("scope"))
 }
@@ -292,7 +292,7 @@ pub fn consent_request_message(
         through_time: time::timestamp(consent_request.through),
         deadline_time: time::timestamp(consent_request.deadline),
         holds: dependent_commitments(view, BasisKind::ConsentRequest, id.0),
-        time_zone: commitment::zone(view, facility),
+        time_zone: commitment::time_zone_name(view, facility),
     }
 }
 

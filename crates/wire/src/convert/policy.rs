@@ -3,7 +3,7 @@
 use crate::convert::{person, referral_times, request};
 use crate::input::{FieldError, Problem};
 use crate::{time, v1};
-use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, RULES_MAX, STATE_COUNT};
+use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, RULES_MAX};
 use ledger::model::{
     Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
     InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Text,
@@ -17,22 +17,22 @@ use std::sync::Arc;
 /// Fails if a field is invalid.
 pub fn read(input: Option<&v1::Policy>) -> Result<Policy, FieldError> {
     let input = input.ok_or_else(|| FieldError::new("policy", Problem::Missing))?;
-    policy(input).map_err(|error| error.within("policy"))
+    parse_policy(input).map_err(|error| error.within("policy"))
 }
 
-fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
+fn parse_policy(input: &v1::Policy) -> Result<Policy, FieldError> {
     check_max_count("rules", input.rules.len(), RULES_MAX)?;
     check_max_count("cohorts", input.cohorts.len(), COHORTS_MAX)?;
     let rules = input.rules.iter().enumerate();
-    let rules =
-        rules.map(|(index, input)| rule(input).map_err(|error| error.within_item("rules", index)));
+    let rules = rules
+        .map(|(index, input)| parse_rule(input).map_err(|error| error.within_item("rules", index)));
     let cohorts = input.cohorts.iter().enumerate();
     let cohorts = cohorts.map(|(index, input)| {
         parse_cohort(input).map_err(|error| error.within_item("cohorts", index))
     });
     let unaffiliated = &input.unaffiliated_institution_code;
     let required = input.person_required_time.as_ref();
-    let emergency = request::triage("emergency_triage", input.emergency_triage)?;
+    let emergency = request::parse_triage("emergency_triage", input.emergency_triage)?;
     Ok(Policy {
         source: Text::new(&input.source)
             .map_err(|error| FieldError::new("source", Problem::InvalidText(error)))?,
@@ -50,7 +50,7 @@ fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         default_disposition: person::parse_disposition("undecided", input.undecided)?
             .ok_or_else(|| FieldError::new("undecided", Problem::Missing))?,
         justify_seconds: parse_seconds("justify_within", input.justify_within.as_ref())?,
-        order_roles: roles(&input.order_roles)?,
+        order_roles: parse_roles(&input.order_roles)?,
         credential_days: narrow("credential_days", input.credential_days)?,
         cohorts: cohorts.collect::<Result<_, _>>()?,
         routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), parse_routing)?,
@@ -91,7 +91,7 @@ fn parse_feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, Field
 
 fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
     let read = || {
-        check_max_count("detours", input.detours.len(), STATE_COUNT)?;
+        check_max_count("detours", input.detours.len(), MEXICAN_STATE_COUNT)?;
         let detours = input.detours.iter().enumerate();
         let detours = detours.map(|(index, input)| {
             parse_detour(input).map_err(|error| error.within_item("detours", index))
@@ -117,7 +117,7 @@ fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
 
 fn parse_detour(input: &v1::Detour) -> Result<Detour, FieldError> {
     let state = u8::try_from(input.state).map_err(|_| {
-        let max = STATE_COUNT as i64;
+        let max = MEXICAN_STATE_COUNT as i64;
         FieldError::new("state", Problem::OutOfRange { actual: input.state.into(), min: 1, max })
     });
     Ok(Detour { state: state?, permille: narrow("permille", input.permille)? })
@@ -131,7 +131,7 @@ fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldEr
     }
 }
 
-fn rule(input: &v1::Rule) -> Result<Rule, FieldError> {
+fn parse_rule(input: &v1::Rule) -> Result<Rule, FieldError> {
     let actions = input.deeds.iter().try_fold(Actions::default(), |set, number| {
         let action = u8::try_from(*number).ok().and_then(Action::from_number);
         let invalid = || FieldError::new("deeds", Problem::UndefinedEnumValue { actual: *number });
@@ -161,7 +161,7 @@ fn parse_cohort(input: &v1::Cohort) -> Result<Cohort, FieldError> {
     })
 }
 
-fn roles(input: &[i32]) -> Result<Roles, FieldError> {
+fn parse_roles(input: &[i32]) -> Result<Roles, FieldError> {
     input.iter().try_fold(Roles::default(), |set, number| {
         let role = u8::try_from(*number).ok().and_then(Role::from_number);
         let invalid =

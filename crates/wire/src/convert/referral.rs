@@ -32,7 +32,7 @@ pub fn parse_request(
         origin,
         person: request::parse_person_id("person", &input.person)?,
         need: read_need(need_message, now, from).map_err(|error| error.within("need"))?,
-        triage: request::triage("triage", input.triage)?,
+        triage: request::parse_triage("triage", input.triage)?,
         suggested: resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?,
         known_at: AddedField(resolve_facility(view, "known_at", &input.known_at)?),
         initial_offering: InitialOffering::default(),
@@ -89,8 +89,10 @@ fn start_position(
 
 /// Rounds a position to a hundredth of a degree.
 fn round_position(position: Position) -> Position {
-    const STEP: i32 = 10_000;
-    let round = |e6: i32| (e6 + e6.signum() * STEP / 2) / STEP * STEP;
+    const GRID_MICRODEGREES: i32 = 10_000;
+    let round = |e6: i32| {
+        (e6 + e6.signum() * GRID_MICRODEGREES / 2) / GRID_MICRODEGREES * GRID_MICRODEGREES
+    };
     Position {
         latitude_e6: round(position.latitude_e6),
         longitude_e6: round(position.longitude_e6),
@@ -107,15 +109,15 @@ fn resolve_suggestion(
         (Some(_), Some(_)) => {
             Err(FieldError::new("suggestion", Problem::MutuallyExclusive { other: "findings" }))
         }
-        (input, None) => suggestion(input),
+        (input, None) => parse_suggestion(input),
         (None, findings_input) => findings::suggest(findings_input),
     }
 }
 
 /// Parses a suggestion from an external rule set. Returns `None` if unset.
-fn suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, FieldError> {
+fn parse_suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, FieldError> {
     let read = |input: &v1::Suggestion| {
-        let triage = request::triage("triage", input.triage)?;
+        let triage = request::parse_triage("triage", input.triage)?;
         let reasons = input.rules.iter().try_fold(0_u64, |bits, rule| {
             let max = RULES_MAX as i64 - 1;
             let problem = Problem::OutOfRange { actual: (*rule).into(), min: 0, max };
@@ -139,7 +141,7 @@ fn suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, Fiel
 pub fn parse_triage_request(
     input: &v1::TriageReferralRequest,
 ) -> Result<TriageReferral, FieldError> {
-    let triage: Option<Triage> = request::triage("triage", input.triage)?;
+    let triage: Option<Triage> = request::parse_triage("triage", input.triage)?;
     let suggested = resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?;
     if triage.is_none() && suggested.is_none() {
         return Err(FieldError::new("triage", Problem::Missing));
@@ -232,7 +234,7 @@ pub fn parse_close(input: &v1::CloseReferralRequest) -> Result<CloseReferral, Fi
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource, or if both a visit and a reason are
 /// set.
-pub fn counter_referral(
+pub fn parse_counter_referral(
     view: &View,
     input: &v1::ReturnReferralRequest,
 ) -> Result<ReturnReferral, InputError> {
@@ -242,7 +244,7 @@ pub fn counter_referral(
     let method = match (input.candidates.is_empty(), input.reason) {
         (false, 0) => {
             booking::check_count("candidates", input.candidates.len(), OFFER_CANDIDATES_MAX)?;
-            Return::Visit { candidates: booking::candidates(view, &input.candidates)? }
+            Return::Visit { candidates: booking::parse_candidates(view, &input.candidates)? }
         }
         (true, 0) => return Err(FieldError::new("candidates", Problem::Missing).into()),
         (true, reason) => {
@@ -265,11 +267,11 @@ pub fn parse_set_intake(
     let service = names::service(view, "name", &input.name)?;
     let missing = || FieldError::new("intake", Problem::Missing);
     let intake_input = input.intake.as_ref().ok_or_else(missing)?;
-    let intake = intake(intake_input).map_err(|error| error.within("intake"))?;
+    let intake = parse_intake(intake_input).map_err(|error| error.within("intake"))?;
     Ok(SetIntake { service, intake })
 }
 
-fn intake(input: &v1::Intake) -> Result<Intake, FieldError> {
+fn parse_intake(input: &v1::Intake) -> Result<Intake, FieldError> {
     let reserved = u16::try_from(input.reserved_beds).map_err(|_| {
         let (actual, max) = (input.reserved_beds.into(), u16::MAX.into());
         FieldError::new("reserved_beds", Problem::OutOfRange { actual, min: 0, max })

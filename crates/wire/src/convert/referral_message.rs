@@ -72,7 +72,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         name: names::referral_name(id),
         id: id.0,
         origin: facility(referral.origin),
-        known_at: facility(referral.known_at()),
+        known_at: facility(referral.known_at_facility()),
         person: request::person_bytes(referral.person),
         need: Some(need::message(&referral.need)),
         triage: triage_number(referral.triage),
@@ -94,7 +94,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
             .commitment
             .map_or_else(String::new, |id| backing_commitment_name(referral.stage, id)),
         offers: referral.open_offers().map(|entry| offer(view, entry)).collect(),
-        time_zone: commitment::zone(
+        time_zone: commitment::time_zone_name(
             view,
             referral.origin.or_else(|| receiving_facility(view, referral)).or(offered_facility),
         ),
@@ -264,8 +264,8 @@ pub(crate) fn offer_message(
         commitment: commitment_id.map_or_else(String::new, |id| names::commitment_name(status, id)),
         deadline_time: time::timestamp(deadline),
         answer: self::answer(answer).into(),
-        refusal: decline_reason(answer),
-        time_zone: commitment::zone(view, facility_of(view, service)),
+        refusal: decline_reason_number(answer),
+        time_zone: commitment::time_zone_name(view, facility_of(view, service)),
         ..Default::default()
     }
 }
@@ -285,7 +285,7 @@ pub const fn answer(answer: OfferAnswer) -> v1::OfferAnswer {
     }
 }
 
-const fn decline_reason(answer: OfferAnswer) -> i32 {
+const fn decline_reason_number(answer: OfferAnswer) -> i32 {
     match answer {
         OfferAnswer::Refused(reason) => reason as i32,
         _ => 0,

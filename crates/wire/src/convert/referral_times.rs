@@ -33,9 +33,9 @@ fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
     let reach = input.reach.as_ref().map(parse_search_radius).transpose();
     let overcapacity_rule = input.overcapacity.as_ref().map(parse_overcapacity).transpose();
     Ok(ReferralTimes {
-        within: by_triage("within", input.within.as_ref())?,
+        within: parse_triage_seconds("within", input.within.as_ref())?,
         institutions: institutions.collect::<Result<_, _>>()?,
-        answer: by_triage("answer", input.answer.as_ref())?,
+        answer: parse_triage_seconds("answer", input.answer.as_ref())?,
         invitations: narrow("invitations", input.invitations)?,
         triage_seconds: input.triage_seconds,
         return_seconds: input.return_seconds,
@@ -47,14 +47,14 @@ fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
 
 fn parse_search_radius(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
     Ok(SearchRadius {
-        radius: by_triage("way", input.way.as_ref())?,
-        widen_after: by_triage("stay", input.stay.as_ref())?,
+        radius: parse_triage_seconds("way", input.way.as_ref())?,
+        widen_after: parse_triage_seconds("stay", input.stay.as_ref())?,
         growth: narrow("growth", input.growth)?,
     })
 }
 
 fn parse_overcapacity(input: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
-    let reason = booking::reason("reason", &input.reason)?;
+    let reason = booking::parse_reason("reason", &input.reason)?;
     Ok(Overcapacity { extra_travel_seconds: input.way_seconds, beds: input.beds, reason })
 }
 
@@ -68,11 +68,14 @@ fn narrow(field: &str, input: u32) -> Result<u8, FieldError> {
 fn parse_institution_times(input: &v1::InstitutionTimes) -> Result<InstitutionTimes, FieldError> {
     Ok(InstitutionTimes {
         institution: person::institution("institution_code", &input.institution_code)?,
-        within: by_triage("within", input.within.as_ref())?,
+        within: parse_triage_seconds("within", input.within.as_ref())?,
     })
 }
 
-fn by_triage(field: &str, input: Option<&v1::TriageSeconds>) -> Result<ByTriage, FieldError> {
+fn parse_triage_seconds(
+    field: &str,
+    input: Option<&v1::TriageSeconds>,
+) -> Result<ByTriage, FieldError> {
     let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
     Ok(ByTriage([
         input.red_seconds,

@@ -1,7 +1,7 @@
 //! Conversions for common request fields: request ID, author, person and triage level.
 
 use crate::input::{FieldError, Problem};
-use crate::limits::PERSON_BYTES;
+use crate::limits::PERSON_ID_BYTES;
 use crate::v1;
 use ledger::model::{Author, Basis, Moment, PersonId, PolicyVersion, Role, Triage, uuid_millis};
 use prost::bytes::Bytes;
@@ -12,7 +12,7 @@ use std::num::NonZeroU128;
 ///
 /// # Errors
 /// Fails if it is missing or not a UUID.
-pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
+pub fn parse_uuid(field: &str, text: &str) -> Result<u128, FieldError> {
     if text.is_empty() {
         return Err(FieldError::new(field, Problem::Missing));
     }
@@ -81,7 +81,7 @@ pub fn parse_person_id(field: &str, input: &[u8]) -> Result<Option<PersonId>, Fi
     if input.is_empty() {
         return Ok(None);
     }
-    let bytes: Result<[u8; PERSON_BYTES], _> = input.try_into();
+    let bytes: Result<[u8; PERSON_ID_BYTES], _> = input.try_into();
     let number = bytes.ok().map(u128::from_be_bytes).and_then(NonZeroU128::new);
     number
         .map(|number| Some(PersonId(number)))
@@ -98,7 +98,7 @@ pub fn person_bytes(person: Option<PersonId>) -> Bytes {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn triage(field: &str, actual: i32) -> Result<Option<Triage>, FieldError> {
+pub fn parse_triage(field: &str, actual: i32) -> Result<Option<Triage>, FieldError> {
     if actual == 0 {
         return Ok(None);
     }

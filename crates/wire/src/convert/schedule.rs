@@ -29,7 +29,7 @@ pub const ROOM_PLACEHOLDER: &str = "{room}";
 ///
 /// # Errors
 /// Fails if a field is missing or out of range.
-pub fn apply_publish(
+pub fn updated_schedule(
     input: &v1::PublishScheduleRequest,
     existing: Option<Schedule>,
 ) -> Result<Schedule, FieldError> {
@@ -42,14 +42,14 @@ pub fn apply_publish(
     let read = |(index, input)| shift(input).map_err(|error| error.within_item("shifts", index));
     schedule.shifts = input.shifts.iter().enumerate().map(read).collect::<Result<_, _>>()?;
     if let Some(days) = input.horizon_days {
-        schedule.horizon_days = in_range("horizon_days", days, 1, HORIZON_DAYS_MAX)?;
+        schedule.horizon_days = check_range("horizon_days", days, 1, HORIZON_DAYS_MAX)?;
     }
     if let Some(minute) = input.release_minute {
-        schedule.release_minute = in_range("release_minute", minute, 0, DAY_MINUTES - 1)?;
+        schedule.release_minute = check_range("release_minute", minute, 0, DAY_MINUTES - 1)?;
     }
     if let Some(percent) = input.overbooking_max_percent {
         let max_percent =
-            in_range("overbooking_max_percent", percent, 0, OVERBOOKING_PERCENT_MAX.into())?;
+            check_range("overbooking_max_percent", percent, 0, OVERBOOKING_PERCENT_MAX.into())?;
         schedule.overbooking.0 = (max_percent > 0).then_some(max_percent as u8);
     }
     schedule.contact.0 = parse_contact(input, schedule.contact.0.take())?;
@@ -62,7 +62,7 @@ fn parse_contact(
 ) -> Result<Option<Contact>, FieldError> {
     // Take the salt for video room names from the lower half of the request ID, which is random and
     // the same on every retry. A preview may have no request ID, and needs no salt.
-    let salt = request::uuid("request_id", &input.request_id).unwrap_or_default() as u64;
+    let salt = request::parse_uuid("request_id", &input.request_id).unwrap_or_default() as u64;
     let mut contact = existing.unwrap_or(Contact { salt, ..Contact::default() });
     if let Some(link) = &input.video_link {
         let parts = link.strip_prefix("https://").and_then(|rest| rest.split_once('/'));
@@ -95,7 +95,7 @@ fn parse_contact_text(
 
 /// Parses how many of a shift's slots are reserved for each quota (walk-in, desk, app, first visit,
 /// follow-up). The total may not exceed `slots`, the number of slots in the shift.
-fn quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldError> {
+fn parse_quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
     if sum > slots.into() {
@@ -119,9 +119,9 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
     }
     let Closure { first, last, from_minute, until_minute, practitioner } = parse_span(input)?;
     let open = (until_minute + DAY_MINUTES - from_minute - 1) % DAY_MINUTES + 1;
-    let slot_minutes = in_range("slot_minutes", input.slot_minutes, 1, open)?;
+    let slot_minutes = check_range("slot_minutes", input.slot_minutes, 1, open)?;
     let buffer_minutes =
-        in_range("buffer_minutes", input.buffer_minutes, 0, DAY_MINUTES - slot_minutes)?;
+        check_range("buffer_minutes", input.buffer_minutes, 0, DAY_MINUTES - slot_minutes)?;
     let slots = (open + buffer_minutes) / (slot_minutes + buffer_minutes);
     Ok(Shift {
         weekdays: numbers_to_bits("weekdays", &input.weekdays, 7)?,
@@ -129,13 +129,14 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
         until_minute,
         slot_minutes,
         buffer_minutes,
-        capacity: in_range("capacity", input.capacity.max(1), 1, SLOT_CAPACITY_MAX.into())? as u8,
-        every_weeks: in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)? as u8,
+        capacity: check_range("capacity", input.capacity.max(1), 1, SLOT_CAPACITY_MAX.into())?
+            as u8,
+        every_weeks: check_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)? as u8,
         month_weeks: numbers_to_bits("month_weeks", &input.month_weeks, 5)?,
         first,
         last,
         on_holidays: input.on_holidays,
-        quotas: quotas(input.quotas.unwrap_or_default(), slots)?,
+        quotas: parse_quotas(input.quotas.unwrap_or_default(), slots)?,
         practitioner,
     })
 }
@@ -190,8 +191,9 @@ fn parse_span(input: &v1::Shift) -> Result<Closure, FieldError> {
     };
     let last = time::parse_day("last_date", &input.last_date)?;
     check_not_before("last_date", last, first)?;
-    let from_minute = in_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
-    let until_minute = in_range("until_minute", input.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
+    let from_minute = check_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
+    let until_minute =
+        check_range("until_minute", input.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
     let practitioner = AddedField(Some(input.practitioner).filter(|number| *number > 0));
     Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
@@ -209,7 +211,7 @@ fn check_not_before(field: &str, given: Day, least: Day) -> Result<(), FieldErro
 ///
 /// # Errors
 /// Fails if there are too many, or one lacks its date, name or source.
-pub fn holidays(input: &v1::Holidays) -> Result<Holidays, FieldError> {
+pub fn parse_holidays(input: &v1::Holidays) -> Result<Holidays, FieldError> {
     if input.days.len() > HOLIDAYS_MAX {
         let problem = Problem::TooManyItems { actual: input.days.len(), max: HOLIDAYS_MAX };
         return Err(FieldError::new("days", problem));
@@ -252,7 +254,7 @@ pub fn holiday_message(holiday: &Holiday) -> v1::Holiday {
 ///
 /// # Errors
 /// Fails if it is out of range.
-pub fn in_range(
+pub fn check_range(
     field: &str,
     actual: impl Into<i64>,
     min: u16,
@@ -273,7 +275,9 @@ pub fn numbers_to_bits(
     input: &[impl Into<i64> + Copy],
     max: u16,
 ) -> Result<u8, FieldError> {
-    input.iter().try_fold(0, |bits, number| Ok(bits | 1 << (in_range(field, *number, 1, max)? - 1)))
+    input
+        .iter()
+        .try_fold(0, |bits, number| Ok(bits | 1 << (check_range(field, *number, 1, max)? - 1)))
 }
 
 fn bits_to_numbers<T: From<u8>>(bits: u8) -> Vec<T> {

@@ -13,19 +13,21 @@ pub fn kind(field: &str, input: Option<&v1::ServiceKind>) -> Result<ServiceKind,
     let missing = || FieldError::new(field, Problem::Missing);
     let input = input.and_then(|kind| kind.kind.as_ref()).ok_or_else(missing)?;
     let kind = match input {
-        Kind::Bed(bed) => bed_type(bed).map(ServiceKind::Bed),
-        Kind::Outpatient(number) => specialty("outpatient", *number).map(ServiceKind::Outpatient),
+        Kind::Bed(bed) => parse_bed_type(bed).map(ServiceKind::Bed),
+        Kind::Outpatient(number) => {
+            parse_specialty("outpatient", *number).map(ServiceKind::Outpatient)
+        }
         Kind::Teleconsultation(number) => {
-            specialty("teleconsultation", *number).map(ServiceKind::Teleconsultation)
+            parse_specialty("teleconsultation", *number).map(ServiceKind::Teleconsultation)
         }
     };
     kind.map_err(|error| error.within(field))
 }
 
-fn bed_type(input: &v1::BedType) -> Result<BedType, FieldError> {
+fn parse_bed_type(input: &v1::BedType) -> Result<BedType, FieldError> {
     Ok(BedType {
         area: area("bed.area", input.area)?,
-        age: age_group("bed.age_group", input.age_group)?,
+        age: parse_age_group("bed.age_group", input.age_group)?,
         isolation: input.isolation,
         ventilator: input.ventilator,
         censable: input.censable,
@@ -45,7 +47,7 @@ pub fn area(field: &str, actual: i32) -> Result<BedArea, FieldError> {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn age_group(field: &str, actual: i32) -> Result<AgeGroup, FieldError> {
+pub fn parse_age_group(field: &str, actual: i32) -> Result<AgeGroup, FieldError> {
     let group = u8::try_from(actual).ok().and_then(AgeGroup::from_number);
     group.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
@@ -54,7 +56,7 @@ pub fn age_group(field: &str, actual: i32) -> Result<AgeGroup, FieldError> {
 ///
 /// # Errors
 /// Fails if the enum value is unspecified or undefined.
-pub fn specialty(field: &str, actual: i32) -> Result<Specialty, FieldError> {
+pub fn parse_specialty(field: &str, actual: i32) -> Result<Specialty, FieldError> {
     let invalid = || FieldError::new(field, Problem::UndefinedEnumValue { actual });
     match v1::Specialty::try_from(actual) {
         Ok(v1::Specialty::Unspecified) | Err(_) => Err(invalid()),

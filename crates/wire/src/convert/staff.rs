@@ -31,7 +31,7 @@ pub fn member_name(view: &View, member: StaffMember) -> String {
 ///
 /// # Errors
 /// Fails if the name is malformed, or its facility does not exist.
-pub fn member(view: &View, field: &str, name: &str) -> Result<StaffMember, InputError> {
+pub fn parse_member(view: &View, field: &str, name: &str) -> Result<StaffMember, InputError> {
     let malformed = || FieldError::new(field, Problem::MalformedName { pattern: MEMBER_PATTERN });
     if let Some(login) = name.strip_prefix("staff/") {
         return Ok(StaffMember::Login { author: Author::parse(login).ok_or_else(malformed)? });
@@ -49,8 +49,8 @@ pub fn display_name(
     member: StaffMember,
     input: &v1::DisplayName,
 ) -> Result<Option<DisplayName>, FieldError> {
-    let text = visible_text("display_name.text", &input.text)?;
-    let room = visible_text("display_name.room", &input.room)?;
+    let text = parse_visible_text("display_name.text", &input.text)?;
+    let room = parse_visible_text("display_name.room", &input.room)?;
     let inconsistent = |field, texts| Err(FieldError::new(field, Problem::Inconsistent(texts)));
     match member {
         StaffMember::Login { author } if author.role == Role::Citizen => {
@@ -66,7 +66,7 @@ pub fn display_name(
 
 /// Parses and trims text, disallowing invisible characters. They could make a name look blank, or
 /// visually reorder the login that is displayed next to it.
-fn visible_text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+fn parse_visible_text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
     let is_invisible = |letter| {
         matches!(letter,
             '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
@@ -105,7 +105,7 @@ pub fn finding_name(FindingId { day, login, rule }: FindingId) -> String {
 ///
 /// # Errors
 /// Fails if the name is malformed.
-pub fn finding(field: &str, name: &str) -> Result<FindingId, FieldError> {
+pub fn parse_finding(field: &str, name: &str) -> Result<FindingId, FieldError> {
     let parse = || {
         let (day, rest) = name.strip_prefix("findings/")?.split_once('/')?;
         let (login, rule) = rest.split_once('/')?;

@@ -19,11 +19,11 @@ const RELEASED: &[u8] = include_bytes!("released.bin");
 
 #[test]
 fn released_api_is_unchanged() {
-    let current = set(FILE_DESCRIPTOR_SET);
+    let current = decode_set(FILE_DESCRIPTOR_SET);
     if std::env::var_os("CUPO_RELEASE").is_some() {
-        return release(current);
+        return write_released(current);
     }
-    let breaking_changes = breaking_changes(&set(RELEASED), &current);
+    let breaking_changes = breaking_changes(&decode_set(RELEASED), &current);
     assert!(
         breaking_changes.is_empty(),
         "breaking changes to the released API:\n{}",
@@ -31,11 +31,11 @@ fn released_api_is_unchanged() {
     );
 }
 
-fn set(bytes: &[u8]) -> FileDescriptorSet {
+fn decode_set(bytes: &[u8]) -> FileDescriptorSet {
     FileDescriptorSet::decode(bytes).expect("the descriptor set is valid")
 }
 
-fn release(mut current: FileDescriptorSet) {
+fn write_released(mut current: FileDescriptorSet) {
     current.file.iter_mut().for_each(|file| file.source_code_info = None);
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/tests/released.bin");
     std::fs::write(path, current.encode_to_vec()).expect("failed to write released.bin");
@@ -150,26 +150,35 @@ fn every_breaking_change_is_detected() {
     type Change = fn(&mut FileDescriptorSet);
     let changes: [(Change, &str); 16] = [
         (|set| set.file.retain(|file| !file.name().ends_with("/place.proto")), "Place is gone"),
-        (|set| message(set).name = Some("Spot".to_owned()), "cupo.v1.Place is gone"),
-        (|set| drop(message(set).field.remove(0)), "cupo.v1.Place = 1 is gone"),
-        (|set| message(set).field[0].number = Some(7), "cupo.v1.Place = 1 is gone"),
-        (|set| message(set).field[0].name = Some("title".to_owned()), "was String name (name)"),
-        (|set| message(set).field[0].json_name = Some("n".to_owned()), "is String name (n)"),
-        (|set| message(set).field[0].set_type(Type::Bytes), "is Bytes name"),
-        (|set| message(set).field[0].set_label(Label::Repeated), "is repeated String name"),
-        (|set| message(set).field[0].oneof_index = None, "in oneof place, is String name (name)"),
-        (|set| message(set).oneof_decl[0].name = Some("one".to_owned()), "is String name"),
-        (|set| drop(values(set).pop()), "is gone: "),
-        (|set| values(set)[1].number = Some(99), "cupo.v1.CommitmentStatus = 1 is gone"),
-        (|set| values(set)[1].name = Some("KEPT".to_owned()), "is KEPT"),
-        (|set| drop(methods(set).remove(0)), "cupo.v1.BookingService/SearchPlaces is gone"),
+        (|set| sample_message(set).name = Some("Spot".to_owned()), "cupo.v1.Place is gone"),
+        (|set| drop(sample_message(set).field.remove(0)), "cupo.v1.Place = 1 is gone"),
+        (|set| sample_message(set).field[0].number = Some(7), "cupo.v1.Place = 1 is gone"),
         (
-            |set| methods(set)[0].server_streaming = Some(true),
+            |set| sample_message(set).field[0].name = Some("title".to_owned()),
+            "was String name (name)",
+        ),
+        (|set| sample_message(set).field[0].json_name = Some("n".to_owned()), "is String name (n)"),
+        (|set| sample_message(set).field[0].set_type(Type::Bytes), "is Bytes name"),
+        (|set| sample_message(set).field[0].set_label(Label::Repeated), "is repeated String name"),
+        (
+            |set| sample_message(set).field[0].oneof_index = None,
+            "in oneof place, is String name (name)",
+        ),
+        (|set| sample_message(set).oneof_decl[0].name = Some("one".to_owned()), "is String name"),
+        (|set| drop(status_values(set).pop()), "is gone: "),
+        (|set| status_values(set)[1].number = Some(99), "cupo.v1.CommitmentStatus = 1 is gone"),
+        (|set| status_values(set)[1].name = Some("KEPT".to_owned()), "is KEPT"),
+        (|set| drop(booking_methods(set).remove(0)), "cupo.v1.BookingService/SearchPlaces is gone"),
+        (
+            |set| booking_methods(set)[0].server_streaming = Some(true),
             "is (.cupo.v1.SearchPlacesRequest) s",
         ),
-        (|set| methods(set)[0].input_type = Some(".cupo.v1.Place".to_owned()), "is (.cupo.v1.Pl"),
+        (
+            |set| booking_methods(set)[0].input_type = Some(".cupo.v1.Place".to_owned()),
+            "is (.cupo.v1.Pl",
+        ),
     ];
-    let before = set(RELEASED);
+    let before = decode_set(RELEASED);
     for (at, (change, named)) in changes.into_iter().enumerate() {
         let mut changed = before.clone();
         change(&mut changed);
@@ -180,19 +189,19 @@ fn every_breaking_change_is_detected() {
 
 #[test]
 fn additions_are_not_breaking() {
-    let before = set(RELEASED);
+    let before = decode_set(RELEASED);
     let mut extended = before.clone();
     let added =
-        FieldDescriptorProto { number: Some(99), ..message(&mut extended).field[0].clone() };
-    message(&mut extended).field.push(added);
-    let mut added = values(&mut extended)[0].clone();
+        FieldDescriptorProto { number: Some(99), ..sample_message(&mut extended).field[0].clone() };
+    sample_message(&mut extended).field.push(added);
+    let mut added = status_values(&mut extended)[0].clone();
     (added.name, added.number) = (Some("COMMITMENT_STATUS_NEW".to_owned()), Some(99));
-    values(&mut extended).push(added);
+    status_values(&mut extended).push(added);
     let added = MethodDescriptorProto {
         name: Some("More".to_owned()),
-        ..methods(&mut extended)[0].clone()
+        ..booking_methods(&mut extended)[0].clone()
     };
-    methods(&mut extended).insert(0, added);
+    booking_methods(&mut extended).insert(0, added);
     assert_eq!(breaking_changes(&before, &extended), [""; 0]);
     assert_eq!(
         breaking_changes(&extended, &before).len(),
@@ -205,7 +214,7 @@ fn file<'a>(set: &'a mut FileDescriptorSet, name: &str) -> &'a mut FileDescripto
     set.file.iter_mut().find(|file| file.name() == name).expect("the file is in the release")
 }
 
-fn message(set: &mut FileDescriptorSet) -> &mut DescriptorProto {
+fn sample_message(set: &mut FileDescriptorSet) -> &mut DescriptorProto {
     let messages = &mut file(set, "cupo/v1/place.proto").message_type;
     messages
         .iter_mut()
@@ -213,12 +222,12 @@ fn message(set: &mut FileDescriptorSet) -> &mut DescriptorProto {
         .expect("the message is in the release")
 }
 
-fn values(set: &mut FileDescriptorSet) -> &mut Vec<EnumValueDescriptorProto> {
+fn status_values(set: &mut FileDescriptorSet) -> &mut Vec<EnumValueDescriptorProto> {
     let enums = &mut file(set, "cupo/v1/commitment.proto").enum_type;
     let status = enums.iter_mut().find(|enum_type| enum_type.name() == "CommitmentStatus");
     &mut status.expect("the enum is in the release").value
 }
 
-fn methods(set: &mut FileDescriptorSet) -> &mut Vec<MethodDescriptorProto> {
+fn booking_methods(set: &mut FileDescriptorSet) -> &mut Vec<MethodDescriptorProto> {
     &mut file(set, "cupo/v1/booking_service.proto").service[0].method
 }

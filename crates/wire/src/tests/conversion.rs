@@ -146,7 +146,7 @@ fn convert(view: &View, seed: u64) -> usize {
         check_conversion(service::kind("kind", Some(&random(seed)))),
         check_conversion(request::author(Some(&random(seed)))),
         check_conversion(policy::read(Some(&random(seed)))),
-        check_conversion(person::scope(Some(&random(seed)))),
+        check_conversion(person::parse_required_scope(Some(&random(seed)))),
         check_conversion(person::parse_reference(
             "person",
             Some(&random::<v1::PersonReference>(seed)),
@@ -156,7 +156,7 @@ fn convert(view: &View, seed: u64) -> usize {
         check_conversion(referral::parse_answer(&random(seed))),
         check_conversion(referral::parse_advance(&random(seed))),
         check_conversion(referral::parse_close(&random(seed))),
-        check_conversion(referral::counter_referral(view, &random(seed))),
+        check_conversion(referral::parse_counter_referral(view, &random(seed))),
         check_conversion(referral::parse_set_intake(view, &random(seed))),
     ];
     accepted.into_iter().filter(|accepted| *accepted).count()
@@ -215,7 +215,7 @@ fn many_random_messages_are_accepted() {
 
 #[test]
 fn batch_rows_get_distinct_request_ids() {
-    let batch = request::uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff");
+    let batch = request::parse_uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff");
     let batch = batch.expect("valid UUID");
     let rows: std::collections::BTreeSet<u128> =
         (0..500).map(|row| request::row_uuid(batch, row)).collect();

@@ -182,7 +182,7 @@ fn every_declaration_has_a_comment() {
     let mut commented = 0;
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {
         let source = file.source_code_info.as_ref().expect("source info is retained");
-        for path in paths(file) {
+        for path in declaration_paths(file) {
             let location = source.location.iter().find(|location| location.path == path);
             let comment = location.map_or("", |location| location.leading_comments());
             assert!(!comment.trim().is_empty(), "{} {path:?} has no comment", file.name());
@@ -193,7 +193,7 @@ fn every_declaration_has_a_comment() {
 }
 
 /// Returns the source-info paths of a file's messages, fields, enums, values, services and methods.
-fn paths(file: &FileDescriptorProto) -> Vec<Vec<i32>> {
+fn declaration_paths(file: &FileDescriptorProto) -> Vec<Vec<i32>> {
     const MESSAGE: i32 = 4;
     const ENUM: i32 = 5;
     const SERVICE: i32 = 6;

@@ -53,7 +53,7 @@ struct DemandKind<'a> {
 }
 
 impl DemandModel {
-    pub fn of(
+    pub fn new(
         options: &Options,
         establishments: &[Establishment],
         surges: Vec<Surge>,

@@ -72,7 +72,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     });
     let midnight = LocalTime::new(0, 0, 0).expect("midnight");
     let start = Zone::UTC.moment(first_day(), midnight).expect("UTC has no gaps or repeated times");
-    let volumes = DemandModel::of(options, &establishments, surges.collect(), start);
+    let volumes = DemandModel::new(options, &establishments, surges.collect(), start);
     Ok(Scenario {
         title: format!(
             "A capacity simulation of {} days in a synthetic country of {} facilities",

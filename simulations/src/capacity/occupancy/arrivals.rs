@@ -35,11 +35,11 @@ pub struct Arrivals {
     need: PatientNeed,
     stay_seconds: u32,
     emergencies_permille: u16,
-    hospitals: Vec<Series>,
+    hospitals: Vec<HospitalArrivals>,
 }
 
 /// One hospital's initial patients and daily arrivals, derived from its reported occupancy.
-struct Series {
+struct HospitalArrivals {
     home: InstitutionCode,
     /// Number of beds occupied at the start.
     initial_patients: u32,
@@ -48,10 +48,10 @@ struct Series {
 }
 
 impl Arrivals {
-    pub fn of(hospitals: &[Hospital], options: &Options, start: Moment) -> Self {
+    pub fn from_occupancy(hospitals: &[Hospital], options: &Options, start: Moment) -> Self {
         let kind = options.beds.kind();
         let stay_days = options.beds.stay_days();
-        let series = hospitals.iter().map(|hospital| Series {
+        let series = hospitals.iter().map(|hospital| HospitalArrivals {
             home: hospital.institution,
             initial_patients: hospital
                 .occupancy_percent
@@ -152,7 +152,7 @@ fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
 mod tests {
     use super::*;
 
-    fn of(percent: &[i16], beds: u32, stay: u32) -> Vec<u32> {
+    fn from_occupancy(percent: &[i16], beds: u32, stay: u32) -> Vec<u32> {
         let percent = percent.iter().map(|percent| u8::try_from(*percent).ok());
         arrivals(&percent.collect::<Vec<_>>(), beds, stay)
     }
@@ -161,16 +161,16 @@ mod tests {
     fn arrivals_make_up_the_next_days_occupancy() {
         // At a constant occupancy, arrivals equal discharges: 50 patients who stay 10 days give 5 a
         // day.
-        assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
+        assert_eq!(from_occupancy(&[50; 4], 100, 10), [5, 5, 5, 5]);
         // The rise from 50 % to 60 % adds ten arrivals to the usual five on the first day. After
         // the drop to 40 %, no arrivals are counted until the usual discharges have accounted for
         // the drop.
-        assert_eq!(of(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
+        assert_eq!(from_occupancy(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
         // Half a patient a day gives one arrival every second day, because fractions carry over.
-        assert_eq!(of(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
+        assert_eq!(from_occupancy(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
         // A hospital without data has no arrivals.
-        assert_eq!(of(&[50, -1, -1, 50], 100, 10), [5, 0, 0, 5]);
-        assert_eq!(of(&[], 100, 10), [0; 0]);
+        assert_eq!(from_occupancy(&[50, -1, -1, 50], 100, 10), [5, 0, 0, 5]);
+        assert_eq!(from_occupancy(&[], 100, 10), [0; 0]);
     }
 
     #[test]
@@ -178,12 +178,12 @@ mod tests {
         // About twenty patients arrive per day until the hospital is full. From then on, its
         // occupancy alone would imply only ten.
         let filling = [40, 54, 68, 80, 92, 100, 100, 100];
-        let arriving = of(&filling, 100, 10);
+        let arriving = from_occupancy(&filling, 100, 10);
         let before: u32 = arriving[..5].iter().sum::<u32>() / 5;
         assert!(before > 16, "{arriving:?}");
         assert!(arriving[5..].iter().all(|day| *day >= before), "{arriving:?}");
         assert_eq!(
-            of(&[100, 100], 100, 10),
+            from_occupancy(&[100, 100], 100, 10),
             [10, 10],
             "there are no earlier days to estimate from"
         );

@@ -11,7 +11,7 @@ use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
 use synthetic::{Establishment, SeededRng};
 
-/// The minimum number of beds of the simulated kind (see `Beds`) that a hospital is assumed to
+/// The minimum number of beds of the simulated kind (see `BedCategory`) that a hospital is assumed to
 /// have.
 pub const BEDS_MIN: u32 = 2;
 

@@ -29,7 +29,7 @@ pub struct Options {
     /// The last day.
     pub until: LocalDate,
     /// The kind of beds.
-    pub beds: Beds,
+    pub beds: BedCategory,
     /// Emergencies per thousand patients.
     pub emergencies_permille: u16,
     /// The RNG seed.
@@ -38,7 +38,7 @@ pub struct Options {
 
 /// The kinds of beds whose occupancy hospitals reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
-pub enum Beds {
+pub enum BedCategory {
     /// Beds with a ventilator
     Ventilator,
     /// Intensive care
@@ -47,7 +47,7 @@ pub enum Beds {
     General,
 }
 
-impl Beds {
+impl BedCategory {
     /// Returns the assumed share of a hospital's beds, per thousand, that were of this kind and
     /// used for respiratory patients during the COVID-19 epidemic.
     const fn share_permille(self) -> u32 {
@@ -106,7 +106,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         ));
     }
     let start = Moment::from_seconds(first * 86_400);
-    let arrivals = Arrivals::of(&hospitals, options, start);
+    let arrivals = Arrivals::from_occupancy(&hospitals, options, start);
     let silent: Vec<Vec<bool>> = hospitals.iter().map(Hospital::missing_days).collect();
     Ok(Scenario {
         title: format!(

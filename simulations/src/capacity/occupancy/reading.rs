@@ -1,7 +1,7 @@
 //! Reads the data files: CSV with a header, plain or gzipped.
 
-use super::Beds;
-use super::series::Series;
+use super::BedCategory;
+use super::series::OccupancySeries;
 use crate::capacity::scenario::parent_institution;
 use calendar::LocalDate;
 use flate2::read::GzDecoder;
@@ -35,7 +35,7 @@ pub struct ReportedHospital {
     pub position: Option<(f64, f64)>,
     /// The minimum and maximum number of beds of its published size range.
     pub bed_range: Option<(u32, Option<u32>)>,
-    pub series: Series,
+    pub series: OccupancySeries,
 }
 
 #[derive(Deserialize)]
@@ -68,25 +68,30 @@ struct UnitRow {
 /// Reads the facility catalogue, the hospital list and the daily occupancy from the directory
 /// `data`. Keeps the occupancy of this kind of `beds` for `days` days, starting at day `first`
 /// (counted from 1970).
-pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyData, String> {
+pub fn read(
+    data: &Path,
+    beds: BedCategory,
+    first: u64,
+    days: u32,
+) -> Result<OccupancyData, String> {
     let units: Vec<UnitRow> = read_rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units
         .into_iter()
         .filter_map(|unit| Some((unit.clues_imb, (unit.camas_min?, unit.camas_max))))
         .collect();
-    let mut series: BTreeMap<String, Series> = BTreeMap::new();
+    let mut series: BTreeMap<String, OccupancySeries> = BTreeMap::new();
     for row in read_rows::<OccupancyRow>(data, "red_irag_occupancy_by_hospital.csv")? {
         let date = LocalDate::parse(&row.date).map_err(|error| format!("{}: {error}", row.date))?;
         let day =
             super::day_number(date).checked_sub(first).and_then(|day| u32::try_from(day).ok());
         let Some(day) = day.filter(|day| *day < days) else { continue };
         let percent = match beds {
-            Beds::Ventilator => row.pct_vent,
-            Beds::Intensive => row.pct_uci,
-            Beds::General => row.pct_hosp,
+            BedCategory::Ventilator => row.pct_vent,
+            BedCategory::Intensive => row.pct_uci,
+            BedCategory::General => row.pct_hosp,
         };
         if let Some(percent) = percent {
-            series.entry(row.clues).or_insert_with(|| Series::new(days)).put(day, percent);
+            series.entry(row.clues).or_insert_with(|| OccupancySeries::new(days)).put(day, percent);
         }
     }
     let (mut hospitals, mut others, mut sparse) = (Vec::new(), 0, 0);
@@ -95,7 +100,8 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyD
             others += 1;
             continue;
         };
-        let Some(series) = series.remove(&row.clues).filter(Series::has_enough_data) else {
+        let Some(series) = series.remove(&row.clues).filter(OccupancySeries::has_enough_data)
+        else {
             sparse += 1;
             continue;
         };

@@ -9,9 +9,9 @@ pub const REPORTS_MIN: usize = 30;
 
 /// One hospital's reported occupancy, in percent, for every day of the replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Series(Vec<Option<u8>>);
+pub struct OccupancySeries(Vec<Option<u8>>);
 
-impl Series {
+impl OccupancySeries {
     /// Creates an empty series of `days` days.
     pub fn new(days: u32) -> Self {
         Self(vec![None; days as usize])
@@ -55,7 +55,7 @@ mod tests {
 
     #[test]
     fn values_are_clamped_and_short_gaps_filled() {
-        let mut series = Series::new(40);
+        let mut series = OccupancySeries::new(40);
         series.put(2, -400);
         series.put(3, 567);
         series.put(20, 50);
@@ -68,15 +68,15 @@ mod tests {
 
     #[test]
     fn hospital_with_too_few_reports_is_excluded() {
-        let mut series = Series::new(100);
+        let mut series = OccupancySeries::new(100);
         (0..29).for_each(|day| series.put(day, 10));
         assert!(!series.has_enough_data());
         series.put(50, 10);
         assert!(series.has_enough_data());
-        let mut all_zero = Series::new(100);
+        let mut all_zero = OccupancySeries::new(100);
         (0..100).for_each(|day| all_zero.put(day, 0));
         assert!(!all_zero.has_enough_data(), "a hospital with only zeros has no such beds");
-        let mut short = Series::new(4);
+        let mut short = OccupancySeries::new(4);
         short.put(0, 10);
         assert!(!short.has_enough_data());
         short.put(1, 10);

@@ -3,7 +3,7 @@
 use super::headline::{format_thousands, headline, percent};
 use super::state_name;
 use crate::capacity::{
-    Category, Cell, Counts, ExchangeMode, Group, MIN_PUBLISHED_COUNT, ModeResult, Scenario,
+    Category, Cell, Counts, ExchangeMode, GroupKey, MIN_PUBLISHED_COUNT, ModeResult, Scenario,
 };
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -124,7 +124,7 @@ fn row(
     name: &str,
     category: Category,
     results: &[ModeResult],
-    filter: impl Fn(&Group) -> bool + Copy,
+    filter: impl Fn(&GroupKey) -> bool + Copy,
 ) {
     let all: Vec<Counts> =
         results.iter().map(|result| result.counters.sum(category, filter)).collect();

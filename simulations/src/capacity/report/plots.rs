@@ -15,7 +15,7 @@ const FONT: &str = "sans-serif";
 const TEXT_COLOUR: RGBColor = RGBColor(40, 40, 40);
 const GRID_COLOUR: RGBColor = RGBColor(225, 225, 225);
 
-type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
+type PlotArea<'a> = DrawingArea<SVGBackend<'a>, Shift>;
 
 /// Returns the colour of an exchange mode.
 const fn colour(exchange: ExchangeMode) -> RGBColor {
@@ -30,7 +30,7 @@ const fn colour(exchange: ExchangeMode) -> RGBColor {
 
 fn render_svg(
     height: u32,
-    draw: impl FnOnce(&Area<'_>) -> Result<(), String>,
+    draw: impl FnOnce(&PlotArea<'_>) -> Result<(), String>,
 ) -> Result<String, String> {
     let mut text = String::new();
     {

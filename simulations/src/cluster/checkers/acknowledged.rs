@@ -18,13 +18,13 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
                 grants.entry(principal).or_default().push((event.revision.0, commitment));
             }
             EventKind::Booked { commitment, .. } => {
-                changes.insert((event.revision.0, commitment, Change::Booked));
+                changes.insert((event.revision.0, commitment, StatusChange::Booked));
             }
             EventKind::Arrived { commitment, .. } => {
-                changes.insert((event.revision.0, commitment, Change::Arrived));
+                changes.insert((event.revision.0, commitment, StatusChange::Arrived));
             }
             EventKind::Ended { commitment, ending, .. } => {
-                changes.insert((event.revision.0, commitment, Change::Ended(ending as u8)));
+                changes.insert((event.revision.0, commitment, StatusChange::Ended(ending as u8)));
                 releases.extend((ending == Ending::Released).then_some(event.revision.0));
             }
             EventKind::Schedule(ScheduleEvent::PlaceOffered { ref entry, .. }) => {
@@ -83,7 +83,7 @@ fn unrequested_grant(requester: u64) -> String {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Change {
+enum StatusChange {
     Booked,
     Arrived,
     /// The commitment ended, with this `Ending` discriminant.
@@ -159,16 +159,20 @@ fn check_consent(
 
 fn check_change(
     request: &RecordedRequest,
-    changes: &BTreeSet<(u64, CommitmentId, Change)>,
+    changes: &BTreeSet<(u64, CommitmentId, StatusChange)>,
 ) -> Option<String> {
     let operation = &request.operation;
     let (commitment, change) = match operation {
-        Operation::Confirm(confirm) => (confirm.commitment, Change::Booked),
-        Operation::Arrive(arrive) => (arrive.commitment, Change::Arrived),
-        Operation::Release(release) => (release.commitment, Change::Ended(Ending::Released as u8)),
-        Operation::Cancel(cancel) => (cancel.commitment, Change::Ended(Ending::Cancelled as u8)),
+        Operation::Confirm(confirm) => (confirm.commitment, StatusChange::Booked),
+        Operation::Arrive(arrive) => (arrive.commitment, StatusChange::Arrived),
+        Operation::Release(release) => {
+            (release.commitment, StatusChange::Ended(Ending::Released as u8))
+        }
+        Operation::Cancel(cancel) => {
+            (cancel.commitment, StatusChange::Ended(Ending::Cancelled as u8))
+        }
         Operation::Discharge(discharge) => {
-            (discharge.commitment, Change::Ended(Ending::Fulfilled as u8))
+            (discharge.commitment, StatusChange::Ended(Ending::Fulfilled as u8))
         }
         _ => return None,
     };
@@ -179,7 +183,7 @@ fn check_change(
     let done = matches!(applied.outcome, Outcome::Done(_));
     let happened = changes.contains(&(applied.revision.0, commitment, change));
     // Arrivals and discharges are idempotent, so the change may have happened earlier.
-    let before = |(at, entry, earlier_change): &(u64, CommitmentId, Change)| {
+    let before = |(at, entry, earlier_change): &(u64, CommitmentId, StatusChange)| {
         *at < applied.revision.0 && *entry == commitment && *earlier_change == change
     };
     let repeated = matches!(operation, Operation::Arrive(_) | Operation::Discharge(_));

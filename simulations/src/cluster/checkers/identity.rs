@@ -6,10 +6,10 @@ use crate::cluster::run::History;
 use ledger::EventKind;
 
 /// Maximum number of leaks to report.
-const REPORTED_MAX: usize = 3;
+const LEAKS_REPORTED_MAX: usize = 3;
 
 pub fn check(history: &History, leaks: &[String]) -> Vec<String> {
-    let mut violations: Vec<_> = leaks.iter().take(REPORTED_MAX).cloned().collect();
+    let mut violations: Vec<_> = leaks.iter().take(LEAKS_REPORTED_MAX).cloned().collect();
     let linked = |kind: &EventKind| matches!(kind, EventKind::PersonLinked { .. });
     if !history.events.iter().any(|event| linked(&event.kind)) {
         violations.push(String::from("no person was linked, so nothing could have leaked"));

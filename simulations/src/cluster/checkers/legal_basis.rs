@@ -25,13 +25,13 @@ pub fn check(history: &History) -> Vec<String> {
             );
         }
         if let Some(event) = events.last() {
-            let leftover = state.find_leftover(event.moment);
+            let leftover = state.check_lapsed_bases(event.moment);
             violations.extend(
                 leftover.map(|message| format!("revision {}: {message}", event.revision.0)),
             );
         }
     }
-    violations.extend(state.find_leftover(history.moment));
+    violations.extend(state.check_lapsed_bases(history.moment));
     violations
 }
 
@@ -350,7 +350,7 @@ impl LegalState {
 
     /// Returns a violation for a live commitment that depends on an ended basis or has awaited a
     /// decision for too long.
-    fn find_leftover(&self, now: Moment) -> Option<String> {
+    fn check_lapsed_bases(&self, now: Moment) -> Option<String> {
         let leftover = self.live.iter().find(|(_, live)| {
             let basis_ended =
                 live.basis.is_some_and(|b| self.ended_bases.contains(&(b.kind, b.reference)));

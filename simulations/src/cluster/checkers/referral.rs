@@ -26,7 +26,9 @@ pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
         }
         let revision = events.first().map_or(0, |event| event.revision.0);
         violations.extend(
-            tracker.check_leftovers().map(|message| format!("revision {revision}: {message}")),
+            tracker
+                .check_leftover_places()
+                .map(|message| format!("revision {revision}: {message}")),
         );
     }
     violations.extend(check_requests(sent, &tracker.requested));
@@ -170,7 +172,7 @@ impl ReferralTracker {
 
     /// Checks that the referrals that changed in this revision have no open offers or live
     /// commitments that should have ended.
-    fn check_leftovers(&mut self) -> std::vec::IntoIter<String> {
+    fn check_leftover_places(&mut self) -> std::vec::IntoIter<String> {
         let mut violations = Vec::new();
         for id in std::mem::take(&mut self.changed) {
             let Some(state) = self.referrals.get_mut(&id) else { continue };

@@ -34,7 +34,7 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
         let Operation::Hold(hold) = &request.operation else { continue };
         let items = u32::try_from(hold.items.len()).unwrap_or(u32::MAX);
         let has_capacity = |place: &Place| match place {
-            Place::Slot(slot) => slots.taken(*slot) + items <= u32::from(SLOT_CAPACITY),
+            Place::Slot(slot) => slots.used_capacity(*slot) + items <= u32::from(SLOT_CAPACITY),
             Place::Bed(_) => false,
         };
         if hold.items.iter().all(|item| item.candidates.iter().any(has_capacity)) {
@@ -56,7 +56,7 @@ struct SlotUsage {
 }
 
 impl SlotUsage {
-    fn taken(&self, slot: SlotId) -> u32 {
+    fn used_capacity(&self, slot: SlotId) -> u32 {
         let invited = self.invited.values().filter(|other| **other == slot).map(|_| 1);
         self.taken.get(&slot).copied().unwrap_or(0) + invited.sum::<u32>()
     }

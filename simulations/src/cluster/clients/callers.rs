@@ -14,7 +14,7 @@ use std::time::Duration;
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
 /// The identity and behaviour of a group of callers.
-pub struct Callers {
+pub struct CallerGroup {
     /// The client number in the recorded history.
     pub client: u32,
     /// The label used in the trace.
@@ -25,7 +25,7 @@ pub struct Callers {
     pub generate: fn(&View, &mut ChaCha8Rng) -> Option<(Author, Operation)>,
 }
 
-impl Callers {
+impl CallerGroup {
     /// Sends requests one after another until `until`.
     pub async fn run(self, context: ClientContext, mut rng: ChaCha8Rng, until: Instant) {
         while Instant::now() < until {

@@ -2,7 +2,7 @@
 //! requests, enter judicial orders and change the policy, while desks hold places that depend on
 //! these legal bases.
 
-use super::callers::Callers;
+use super::callers::CallerGroup;
 use super::people::{
     coverage_change, institution, order_scope, policy, random_person, random_scope,
 };
@@ -25,8 +25,8 @@ const RECENT_CONSENTS: u64 = 24;
 
 /// The simulated clients that grant and revoke consents, answer consent requests and enter judicial
 /// orders.
-pub const CITIZENS: Callers =
-    Callers { client: 2_000, name: "citizen", pause_millis_max: 160, generate };
+pub const CITIZENS: CallerGroup =
+    CallerGroup { client: 2_000, name: "citizen", pause_millis_max: 160, generate };
 
 /// Generates the next operation and its author.
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {

@@ -2,7 +2,7 @@
 //! manages its appointments and waiting list. These operations cannot enter the log until the
 //! cluster's feature level is raised.
 
-use super::callers::Callers;
+use super::callers::CallerGroup;
 use super::people::random_person;
 use crate::cluster::clock::START_SECONDS;
 use crate::cluster::country::{REMOTE_SERVICE, SLOT_CAPACITY};
@@ -23,8 +23,8 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The simulated clients that act as the clinic's staff and send its scheduling operations.
-pub const CLINIC: Callers =
-    Callers { client: 4_000, name: "clinic", pause_millis_max: 160, generate };
+pub const CLINIC: CallerGroup =
+    CallerGroup { client: 4_000, name: "clinic", pause_millis_max: 160, generate };
 
 const SLOTS_PER_WEEK: u64 = 8;
 const SLOT_SECONDS: u32 = 1_200;

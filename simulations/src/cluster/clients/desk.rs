@@ -70,7 +70,7 @@ pub struct Desk {
     rng: ChaCha8Rng,
     request_count: u64,
     owned: Vec<OwnedCommitment>,
-    /// Commitments that the desk recently stopped tracking. `send_stale` sends operations for
+    /// Commitments that the desk recently stopped tracking. `send_stale_request` sends operations for
     /// them, as a user with an outdated page would.
     given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
@@ -102,7 +102,7 @@ const MAX_STALENESS: Duration = Duration::from_millis(1_000);
 /// Timeout of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Maximum number of entries in a desk's `given_up` list of commitments that it no longer tracks.
-const GIVEN_UP_MAX: usize = 8;
+const ABANDONED_MAX: usize = 8;
 
 impl Desk {
     /// Creates a desk without any requests.
@@ -157,7 +157,7 @@ impl Desk {
     /// Sends one random write request.
     async fn random_write(&mut self) {
         if self.rng.random_ratio(1, 16) {
-            return self.send_stale().await;
+            return self.send_stale_request().await;
         }
         let index = (!self.owned.is_empty()).then(|| self.rng.random_range(0..self.owned.len()));
         let chosen = index.map(|index| self.owned[index]).filter(|_| self.rng.random_ratio(3, 5));
@@ -195,7 +195,7 @@ impl Desk {
             // the outcome is unknown.
             _ => {
                 let removed = self.owned.swap_remove(index);
-                self.given_up.truncate(GIVEN_UP_MAX - 1);
+                self.given_up.truncate(ABANDONED_MAX - 1);
                 self.given_up.insert(0, removed);
             }
         }
@@ -203,7 +203,7 @@ impl Desk {
 
     /// Sends an operation for a commitment that the desk no longer tracks, like a user with an
     /// outdated page.
-    async fn send_stale(&mut self) {
+    async fn send_stale_request(&mut self) {
         let Some(OwnedCommitment { commitment, fencing, principal, .. }) =
             self.given_up.choose(&mut self.rng).copied()
         else {

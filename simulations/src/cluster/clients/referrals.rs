@@ -1,7 +1,7 @@
 //! Simulated referring and receiving staff. They triage, answer offers, transport, admit and
 //! counter-refer patients, each at a random node. The referrals themselves are requested by desks.
 
-use super::callers::Callers;
+use super::callers::CallerGroup;
 use super::people::random_person;
 use crate::cluster::country::{FACILITIES, SLOTS, facility_index, ward};
 use ledger::model::{
@@ -49,8 +49,8 @@ fn random_triage(rng: &mut ChaCha8Rng) -> Triage {
 }
 
 /// The callers that refer, receive and transport patients.
-pub const REFERRERS: Callers =
-    Callers { client: 3_000, name: "referrer", pause_millis_max: 120, generate };
+pub const REFERRERS: CallerGroup =
+    CallerGroup { client: 3_000, name: "referrer", pause_millis_max: 120, generate };
 
 /// Generates the next operation and its author.
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {

@@ -45,7 +45,7 @@ impl Model {
     fn check_restorable(&self, booking: &Commitment) -> Result<(), Rejection> {
         self.check_alive(booking.person)?;
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
-        let exists = self.start_or_zero(booking.place) > Moment::ZERO
+        let exists = self.slot_start_or_zero(booking.place) > Moment::ZERO
             || matches!(booking.place, Place::Bed(_));
         let since = self.commitments.iter().filter(|(_, item)| {
             matches!(item.status, Status::Booked | Status::Arrived)

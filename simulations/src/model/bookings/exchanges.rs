@@ -46,7 +46,7 @@ impl Model {
         };
         let (first_booking, other) = (alone(operation.one)?, alone(operation.other)?);
         if self.service_of(first_booking.place) != self.service_of(other.place)
-            || self.start_of(first_booking.place) == self.start_of(other.place)
+            || self.start_time(first_booking.place) == self.start_time(other.place)
         {
             return Err(Rejection::NotExchangeable);
         }

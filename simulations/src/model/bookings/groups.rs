@@ -27,7 +27,7 @@ impl Model {
         };
         let is_remote = |id: &CommitmentId| self.is_remote(self.commitments[id].place);
         let follow = if all.iter().all(is_simultaneous) && all.iter().any(is_remote) {
-            Self::following_places
+            Self::group_places_after_move
         } else if self.level.0 >= 9 && all.iter().all(is_booked_slot) {
             Self::shifted_places
         } else {
@@ -127,14 +127,14 @@ impl Model {
                 return Ok(to);
             }
             let old = self.commitments[id].place;
-            let start = self.start_of(old).micros() + self.start_of(to).micros()
-                - self.start_of(from).micros();
+            let start = self.start_time(old).micros() + self.start_time(to).micros()
+                - self.start_time(from).micros();
             let is_alike = self.service_of(old) == self.service_of(from);
             let service = self.service_of(if is_alike { to } else { old });
             let slots = service.map_or_else(Vec::new, |id| self.slots_of(id)).into_iter();
             let found = slots.map(|(slot, _)| Place::Slot(slot)).find(|place| {
                 let shared = is_alike && self.practitioner(old) == self.practitioner(from);
-                self.start_of(*place).micros() == start
+                self.start_time(*place).micros() == start
                     && (!shared || self.practitioner(*place) == self.practitioner(to))
                     && without.check_capacity_for(self.booker(), *place, &taken, false).is_ok()
             });
@@ -144,7 +144,7 @@ impl Model {
         all.iter().map(follow).collect()
     }
 
-    fn following_places(
+    fn group_places_after_move(
         &self,
         named: CommitmentId,
         all: &[CommitmentId],
@@ -159,18 +159,18 @@ impl Model {
             return Err(Rejection::WrongKind);
         }
         capacity?;
-        let later =
-            self.start_of(to).seconds().cast_signed() - self.start_of(from).seconds().cast_signed();
+        let later = self.start_time(to).seconds().cast_signed()
+            - self.start_time(from).seconds().cast_signed();
         let mut taken = vec![to];
         let follow = |id: &CommitmentId| {
             if *id == named {
                 return Ok(to);
             }
             let old = self.commitments[id].place;
-            let start = self.start_of(old).seconds().saturating_add_signed(later);
+            let start = self.start_time(old).seconds().saturating_add_signed(later);
             let slots = self.service_of(old).map_or_else(Vec::new, |id| self.slots_of(id));
             let mut options: Vec<_> = slots.iter().map(|(slot, _)| Place::Slot(*slot)).collect();
-            options.retain(|place| self.start_of(*place).seconds() == start);
+            options.retain(|place| self.start_time(*place).seconds() == start);
             options.sort_by_key(|place| (*place != old, *place));
             if let (Place::Slot(to), 8..) = (to, self.level.0) {
                 let (begins, ends) = slot_span(&self.agendas[&to.agenda].shape, to.index.into());

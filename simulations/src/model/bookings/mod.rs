@@ -37,14 +37,14 @@ impl Model {
         operation: &Hold,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Rejection> {
-        self.grant_as(
+        self.grant_as_booker(
             referral.map_or_else(|| self.booker(), |_| Booker::default()),
             operation,
             referral,
         )
     }
 
-    pub(super) fn grant_as(
+    pub(super) fn grant_as_booker(
         &mut self,
         booker: Booker,
         operation: &Hold,
@@ -61,7 +61,7 @@ impl Model {
         let (mut choices, mut places, mut bases) = ([0; HOLD_ITEMS_MAX], Vec::new(), Vec::new());
         for (item, choice) in operation.items.iter().zip(&mut choices) {
             let lawful = |place| match patient {
-                Some(person) => self.basis_at(
+                Some(person) => self.basis_for_place(
                     person,
                     &self.hold_access_request(operation, place),
                     place,
@@ -224,7 +224,7 @@ impl Model {
     pub(super) fn confirm(&mut self, operation: &Confirm) -> Result<Done, Rejection> {
         let hold = self.live_hold(operation.commitment, operation.fencing)?;
         let together = hold.group(operation.commitment);
-        let bases = self.recheck_all(&together, Action::Book)?;
+        let bases = self.recheck_bases(&together, Action::Book)?;
         for (member, basis) in together.iter().copied().zip(bases) {
             self.set_basis(member, basis);
             let held = &self.commitments[&member];
@@ -240,7 +240,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    fn recheck_all(
+    fn recheck_bases(
         &self,
         all: &[CommitmentId],
         action: Action,
@@ -269,7 +269,7 @@ impl Model {
         let stays = self.has_mutant(ModelMutant::FencingStays);
         let fencing = if stays { hold.fencing } else { self.revision };
         let together = hold.group(operation.commitment);
-        let bases = self.recheck_all(&together, Action::Hold)?;
+        let bases = self.recheck_bases(&together, Action::Hold)?;
         for (member, basis) in together.iter().zip(bases) {
             self.set_basis(*member, basis);
             self.change_commitment(*member, |held| {
@@ -359,7 +359,7 @@ impl Model {
                     current_basis,
                     ..self.access_request(place, Action::Book, operation.arrival_seconds)
                 };
-                self.basis_at(person, &access, place, &[])
+                self.basis_for_place(person, &access, place, &[])
             }
             None => Ok(None),
         };

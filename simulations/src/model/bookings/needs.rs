@@ -38,7 +38,7 @@ impl Model {
             self.change_person(now, |person| person.dead = true);
         }
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
-        let begins = |place| matches!(place, Place::Slot(_)).then(|| self.start_of(place));
+        let begins = |place| matches!(place, Place::Slot(_)).then(|| self.start_time(place));
         let ahead = self.commitments.iter().filter(|(_, item)| {
             (self.level.0 >= 7 && !matches!(item.status, Status::Ended(_)))
                 && item.person.map(resolve) == Some(resolve(person))

@@ -97,7 +97,7 @@ impl Model {
             matches!((one.status, place), (Status::Booked | Status::Arrived, Place::Slot(_)))
                 && one.person.map(resolve) == Some(resolve(person))
                 && self.service_of(one.place) == self.service_of(place)
-                && self.start_of(one.place).seconds().abs_diff(self.start_of(place).seconds())
+                && self.start_time(one.place).seconds().abs_diff(self.start_time(place).seconds())
                     < 43_200
         });
         let visits: BTreeSet<_> = matching.map(|(id, one)| one.group(*id)[0]).collect();

@@ -8,7 +8,7 @@ use ledger::{Done, Rejection};
 
 impl Model {
     /// Returns a slot's start time, or zero for a bed or a slot that no longer exists.
-    pub(crate) fn start_or_zero(&self, place: Place) -> Moment {
+    pub(crate) fn slot_start_or_zero(&self, place: Place) -> Moment {
         let Place::Slot(slot) = place else { return Moment::ZERO };
         let agenda = self.agendas.get(&slot.agenda).filter(|item| item.has_slot(slot.index));
         agenda.map_or(Moment::ZERO, |agenda| agenda.slot_start(slot.index))
@@ -24,7 +24,7 @@ impl Model {
             own.extras.series.0.is_some()
                 && (other.extras.series, other.status) == (own.extras.series, own.status)
         });
-        all.sort_by_key(|item| self.start_or_zero(self.commitments[item].place));
+        all.sort_by_key(|item| self.slot_start_or_zero(self.commitments[item].place));
         all.into_iter().skip_while(|item| *item != id).collect()
     }
 
@@ -61,7 +61,7 @@ impl Model {
         let service = self.service_of(operation.place).ok_or(Rejection::UnknownAgenda)?;
         self.appointment_service(service)?;
         let local = |place| {
-            let start = self.start_or_zero(place).micros().cast_signed();
+            let start = self.slot_start_or_zero(place).micros().cast_signed();
             start + self.utc_offset(service, start)
         };
         let shift = local(operation.place) - local(visits[0].1);

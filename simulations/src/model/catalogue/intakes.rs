@@ -34,7 +34,7 @@ impl Model {
     /// Returns the legal basis on which `person` may get `place`. Fails with `Reserved` if the
     /// patient is from another institution and only the beds that the ward reserves for its own
     /// institution's patients are left. Emergencies and judicial orders may use those beds.
-    pub(crate) fn basis_at(
+    pub(crate) fn basis_for_place(
         &self,
         person: PersonId,
         access: &AccessRequest,

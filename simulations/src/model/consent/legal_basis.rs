@@ -2,7 +2,7 @@
 
 use super::evidence::{already_relies_on, sole_attestation};
 use crate::model::{Model, ModelMutant};
-use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX};
+use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_LEAD_SECONDS_MAX};
 use ledger::model::{
     Action, Basis, BasisKind, CommitmentId, ConsentRequestId, Feature, InstitutionCode, Modality,
     Moment, OrderId, PersonId, Place, Policy, PolicyVersion, Purpose, Rule, Scope, ServiceKind,
@@ -178,7 +178,7 @@ impl Model {
             BasisKind::JudicialOrder => self.order_for(id, access),
             // A visit more than a day away is not an emergency.
             BasisKind::Emergency
-                if access.starts_at > self.moment.plus_seconds(EMERGENCY_SECONDS_MAX) =>
+                if access.starts_at > self.moment.plus_seconds(EMERGENCY_LEAD_SECONDS_MAX) =>
             {
                 Err(None)
             }

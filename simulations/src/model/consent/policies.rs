@@ -2,9 +2,9 @@
 
 use crate::model::Model;
 use ledger::limits::{
-    BEDS_PER_SERVICE_MAX, COHORTS_MAX, DETAILS_DAYS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
-    INVITATIONS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX,
-    REFERRAL_INSTITUTIONS_MAX, RULES_MAX,
+    BEDS_PER_SERVICE_MAX, COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, HOLD_SECONDS_MAX,
+    HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN,
+    RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX, REFERRAL_INSTITUTIONS_MAX, RULES_MAX,
 };
 use ledger::model::{
     Action, Author, BasisKind, ByTriage, CommitmentId, Justification, JustificationId,
@@ -86,11 +86,14 @@ fn policy_violation(policy: &Policy) -> Option<Limit> {
         || policy.cohorts.iter().any(|cohort| cohort.born_through < cohort.born_from)
     {
         Some(Limit::Cohorts)
-    } else if !times.all(|time| (POLICY_SECONDS_MIN..=POLICY_SECONDS_MAX).contains(&time)) {
+    } else if !times
+        .all(|time| (POLICY_TIMEOUT_SECONDS_MIN..=POLICY_TIMEOUT_SECONDS_MAX).contains(&time))
+    {
         Some(Limit::PolicySeconds)
     } else {
         let days = (policy.credential_days < 1).then_some(Limit::CredentialDays);
-        let details = policy.details_days.0.filter(|days| *days < 1 || *days > DETAILS_DAYS_MAX);
+        let details =
+            policy.details_days.0.filter(|days| *days < 1 || *days > DETAILS_RETENTION_DAYS_MAX);
         let days = days.or(details.map(|_| Limit::DetailsDays));
         days.or_else(|| are_times_invalid(&policy.referral).then_some(Limit::ReferralTimes))
     }
@@ -101,7 +104,7 @@ fn policy_violation(policy: &Policy) -> Option<Limit> {
 fn are_times_invalid(times: &ReferralTimes) -> bool {
     let is_misordered = |within: &ByTriage| {
         within.0.windows(2).any(|pair| pair[0] > pair[1])
-            || within.0.iter().any(|seconds| *seconds > POLICY_SECONDS_MAX)
+            || within.0.iter().any(|seconds| *seconds > POLICY_TIMEOUT_SECONDS_MAX)
     };
     let ends = [times.triage_seconds, times.return_seconds, times.expire_seconds];
     let codes = times.institutions.windows(2);
@@ -112,7 +115,7 @@ fn are_times_invalid(times: &ReferralTimes) -> bool {
         || times.answer.0.iter().any(|s| *s < HOLD_SECONDS_MIN || *s > HOLD_SECONDS_MAX)
         || times.invitations == 0
         || usize::from(times.invitations) > INVITATIONS_MAX
-        || ends.iter().any(|s| *s < POLICY_SECONDS_MIN || *s > POLICY_SECONDS_MAX)
+        || ends.iter().any(|s| *s < POLICY_TIMEOUT_SECONDS_MIN || *s > POLICY_TIMEOUT_SECONDS_MAX)
         || times.search_radius.0.is_some_and(|reach| is_search_radius_invalid(&reach))
         || times.overcapacity.0.as_ref().is_some_and(|overcapacity| {
             let beds = overcapacity.beds == 0 || overcapacity.beds > BEDS_PER_SERVICE_MAX;
@@ -127,7 +130,7 @@ fn is_search_radius_invalid(reach: &SearchRadius) -> bool {
     reach.growth < 2
         || reach.growth > RADIUS_GROWTH_MAX
         || reach.radius.0.iter().any(|s| *s > RADIUS_SECONDS_MAX)
-        || reach.widen_after.0.iter().any(|s| *s > POLICY_SECONDS_MAX)
+        || reach.widen_after.0.iter().any(|s| *s > POLICY_TIMEOUT_SECONDS_MAX)
 }
 
 fn is_rule_invalid(rule: &Rule) -> bool {

@@ -110,7 +110,7 @@ impl Model {
     /// and records. `None` means that the appointment will need no basis.
     fn basis_at_start(&self, id: CommitmentId) -> Result<Option<Basis>, Rejection> {
         let booking = &self.commitments[&id];
-        let then = Self { moment: self.start_of(booking.place), ..self.clone() };
+        let then = Self { moment: self.start_time(booking.place), ..self.clone() };
         let Ok(Some(person)) = then.patient_to_check(booking.person) else { return Ok(None) };
         match then.authorise(person, &then.access_request_of(id, Action::Receive))? {
             Some(found) => self.check_basis_limit(&found, 1).map(|()| Some(found)),
@@ -118,7 +118,7 @@ impl Model {
         }
     }
 
-    pub(crate) fn start_of(&self, place: Place) -> Moment {
+    pub(crate) fn start_time(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
             Place::Slot(slot) => self.agendas[&slot.agenda].slot_start(slot.index),
@@ -133,7 +133,7 @@ impl Model {
         let is_appointment =
             matches!(booking.place, Place::Slot(_)) && booking.status == Status::Booked;
         let own = booking.extras.basis.is_none() && booking.extras.decision_deadline.is_none();
-        if !is_appointment || !own || self.start_of(booking.place) <= self.moment {
+        if !is_appointment || !own || self.start_time(booking.place) <= self.moment {
             return Err(Rejection::NothingToDecide);
         }
         match self.basis_at_start(operation.commitment) {

@@ -9,7 +9,7 @@ use ledger::{Done, Limit, Rejection};
 
 /// The progress of an institution's affiliation feed, in which it reports the people it covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Feed {
+pub struct AffiliationFeed {
     /// The sequence number of the last part.
     pub sequence: u64,
     /// When the last part was received.
@@ -49,7 +49,7 @@ impl Model {
         let count =
             |wanted: Option<bool>| results.iter().filter(|result| **result == wanted).count();
         let (changed, unknown) = (count(Some(true)), count(None));
-        let feed = Feed {
+        let feed = AffiliationFeed {
             sequence: expected,
             received_at: self.moment,
             changed_lines: feed.changed_lines + changed as u64,

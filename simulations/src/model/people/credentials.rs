@@ -36,13 +36,13 @@ impl Model {
             CredentialChange::Suspend => CredentialStatus::Suspended,
             CredentialChange::Revoke => CredentialStatus::Revoked,
             CredentialChange::Reinstate => CredentialStatus::Active,
-            _ => return Ok(self.next_credential(id, current)),
+            _ => return Ok(self.issue_credential(id, current)),
         };
         self.set_credential_status(id, next);
         Ok(Done::Plain)
     }
 
-    fn next_credential(&mut self, id: PersonId, current: Option<Credential>) -> Done {
+    fn issue_credential(&mut self, id: PersonId, current: Option<Credential>) -> Done {
         if let Some(current) = current {
             self.revoked_credentials.insert((current.until, id, current.generation));
         }

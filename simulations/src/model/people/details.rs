@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const STAFF: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
 const STAFF_AND_PATIENTS: &[Role] = &[Role::Desk, Role::Facility, Role::Operator, Role::Citizen];
 
-type Fields = BTreeMap<DetailField, Encrypted>;
+type DetailFields = BTreeMap<DetailField, Encrypted>;
 
 impl Model {
     fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
@@ -21,17 +21,17 @@ impl Model {
         if is_allowed { Ok(()) } else { Err(Rejection::RoleMissing) }
     }
 
-    fn details_days(&self) -> Result<u16, Rejection> {
+    fn retention_days(&self) -> Result<u16, Rejection> {
         let days = self.policies.last().and_then(|policy| policy.details_days.0);
         days.ok_or(Rejection::DetailsDisabled)
     }
 
-    fn stored_fields(&self, person: PersonId) -> Fields {
+    fn stored_fields(&self, person: PersonId) -> DetailFields {
         let fields = self.details.get(&person).into_iter().flat_map(|details| &details.fields);
         fields.map(|detail| (detail.field, detail.value.clone())).collect()
     }
 
-    fn store_fields(&mut self, person: PersonId, fields: Fields) {
+    fn store_fields(&mut self, person: PersonId, fields: DetailFields) {
         let phone = DetailField::Phone;
         let is_same_phone = self.stored_fields(person).get(&phone) == fields.get(&phone);
         let former = self.details.remove(&person);
@@ -46,7 +46,7 @@ impl Model {
 
     pub(crate) fn put_details(&mut self, operation: &PutDetails) -> Result<Done, Rejection> {
         self.check_role(STAFF_AND_PATIENTS)?;
-        self.details_days()?;
+        self.retention_days()?;
         let person = self.resolve_person(operation.person)?;
         let before = self.stored_fields(person);
         let mut after = before.clone();
@@ -62,7 +62,7 @@ impl Model {
 
     pub(crate) fn verify_phone(&mut self, operation: &VerifyPhone) -> Result<Done, Rejection> {
         self.check_role(STAFF_AND_PATIENTS)?;
-        self.details_days()?;
+        self.retention_days()?;
         let person = self.resolve_person(operation.person)?;
         let is_current =
             self.stored_fields(person).get(&DetailField::Phone) == Some(&operation.phone);
@@ -84,7 +84,7 @@ impl Model {
 
     pub(crate) fn put_summary(&mut self, operation: &PutSummary) -> Result<Done, Rejection> {
         self.check_role(STAFF)?;
-        self.details_days()?;
+        self.retention_days()?;
         let patient = match operation.case {
             Case::OfCommitment { commitment } => find_commitment(self, commitment)?.person,
             Case::OfReferral { referral } => match self.referrals.get(&referral) {
@@ -154,7 +154,7 @@ impl Model {
     /// Returns the time at which details or summaries are next due to be destroyed.
     pub(crate) fn next_details_due(&self) -> Option<Moment> {
         let oldest = self.details.values().map(|details| details.last_used).min();
-        match self.details_days() {
+        match self.retention_days() {
             Ok(days) => oldest.map(|at| at.plus_seconds(u64::from(days) * 86_400)),
             Err(_) => (oldest.is_some() || !self.summaries.is_empty()).then_some(self.moment),
         }
@@ -166,7 +166,7 @@ impl Model {
                 return;
             }
             match self.details.iter().map(|(id, details)| (details.last_used, *id)).min() {
-                Some((_, id)) if self.details_days().is_ok() && self.needs_details(id) => {
+                Some((_, id)) if self.retention_days().is_ok() && self.needs_details(id) => {
                     self.touch_details(Some(id));
                 }
                 Some((_, id)) => drop(self.details.remove(&id)),

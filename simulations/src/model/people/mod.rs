@@ -10,8 +10,8 @@ pub(crate) mod representations;
 use super::catalogue::reject_if_live;
 use super::{Model, ModelMutant};
 use ledger::limits::{
-    AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, LINKS_PER_PERSON_MAX,
-    MERGED_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX,
+    AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, DUPLICATES_PER_PERSON_MAX,
+    LINKS_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use ledger::model::{
     Affiliation, Author, BasisKind, CalendarOwner, CloseReason, CommitmentId, Credential, Feature,
@@ -216,7 +216,7 @@ impl Model {
             Some(Limit::Links)
         } else if sum(|person| person.affiliations.len()) > AFFILIATIONS_PER_PERSON_MAX {
             Some(Limit::Affiliations)
-        } else if merged + 1 > MERGED_PER_PERSON_MAX {
+        } else if merged + 1 > DUPLICATES_PER_PERSON_MAX {
             Some(Limit::Merges)
         } else if consents > CONSENTS_PER_PERSON_MAX {
             Some(Limit::Consents)

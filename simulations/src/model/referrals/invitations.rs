@@ -25,11 +25,11 @@ impl Model {
             return Ok(());
         }
         let priority = |other: &Referral| {
-            QueuePriority::of(self.urgency(other).unwrap_or(Triage::Blue), other.requested)
+            QueuePriority::new(self.urgency(other).unwrap_or(Triage::Blue), other.requested)
         };
         let own = referral.map(|id| priority(&self.referrals[&id]));
         let own =
-            own.unwrap_or_else(|| QueuePriority::of(triage.unwrap_or(Triage::Blue), requested_at));
+            own.unwrap_or_else(|| QueuePriority::new(triage.unwrap_or(Triage::Blue), requested_at));
         let open = |offer: &Offer| {
             let waits = offer.answer.is_open() && offer.deadline > self.moment;
             waits && offer.kind == OfferKind::Invited && offer.place == place

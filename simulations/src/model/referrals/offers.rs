@@ -100,19 +100,21 @@ impl Model {
     ) -> Result<(), Rejection> {
         self.check_no_competing_place(id, referral)?;
         let (place, waits) = (vec![offer.place], offer.arrival_seconds);
-        let rejection = match self.hold_for(id, &place, Terms::Book, waits, overcapacity.clone()) {
-            Ok(granted) => {
-                self.mark_accepted(id, offer.number, granted.first);
-                return Ok(());
-            }
-            Err(rejection) => rejection,
-        };
+        let rejection =
+            match self.hold_for_referral(id, &place, Terms::Book, waits, overcapacity.clone()) {
+                Ok(granted) => {
+                    self.mark_accepted(id, offer.number, granted.first);
+                    return Ok(());
+                }
+                Err(rejection) => rejection,
+            };
         if !lacks_legal_basis(&rejection) {
             return Err(rejection);
         }
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
         let seconds = seconds.clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
-        let attempt = self.hold_for(id, &place, Terms::Hold { seconds }, waits, overcapacity);
+        let attempt =
+            self.hold_for_referral(id, &place, Terms::Hold { seconds }, waits, overcapacity);
         let granted = attempt.map_err(|_| rejection)?;
         let deadline = self.commitments[&granted.first].deadline;
         self.mark_agreed(id, offer.number, granted.first, deadline);

@@ -2,7 +2,7 @@
 
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{
-    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
+    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, ESCALATION_DELAY_SECONDS_MIN,
 };
 use ledger::model::{
     Case, CloseReason, Ending, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral,
@@ -56,7 +56,7 @@ impl Model {
                 let triage = self.urgency(referral);
                 let within = triage.map_or(0, |triage| self.placement_target(referral, triage));
                 let late = u64::from(self.has_mutant(ModelMutant::EscalatedTooLate));
-                within.max(SEARCH_SECONDS_MIN) + late
+                within.max(ESCALATION_DELAY_SECONDS_MIN) + late
             }
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
                 return referral.expected_arrival;

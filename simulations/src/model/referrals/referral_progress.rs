@@ -126,7 +126,7 @@ impl Model {
         }
         // The return visit is not an emergency.
         let request = self.hold_request_for(id, candidates, Terms::Book, 0, None);
-        let booking = self.grant_for(id, &Hold { triage: None, ..request })?.first;
+        let booking = self.grant_as_referrer(id, &Hold { triage: None, ..request })?.first;
         let (now, expected) = (self.moment, self.expected_arrival(booking));
         self.change_referral(id, |referral| {
             (referral.stage, referral.since, referral.escalated) = (Stage::Returned, now, None);
@@ -219,10 +219,10 @@ impl Model {
             Stage::Arrived | Stage::Admitted if self.has_mutant(ModelMutant::NoReturnOwed) => {
                 self.close_referral(named, CloseReason::Discharged);
             }
-            Stage::Arrived | Stage::Admitted => self.require_return(named),
+            Stage::Arrived | Stage::Admitted => self.require_counter_referral(named),
             Stage::Returned => match ending {
-                Ending::Cancelled | Ending::Withdrawn => self.require_return(named),
-                Ending::NoShow if !late => self.require_return(named),
+                Ending::Cancelled | Ending::Withdrawn => self.require_counter_referral(named),
+                Ending::NoShow if !late => self.require_counter_referral(named),
                 _ => self.close_referral(named, CloseReason::Unreturned),
             },
             _ if late && ending == Ending::NoShow => {
@@ -230,7 +230,7 @@ impl Model {
             }
             _ if ending == Ending::Unreported => {
                 if self.has_other_origin(&referral, was) {
-                    self.require_return(named);
+                    self.require_counter_referral(named);
                     self.escalate(named);
                 } else {
                     self.close_referral(named, CloseReason::Expired);
@@ -307,7 +307,7 @@ impl Model {
         });
     }
 
-    fn require_return(&mut self, id: ReferralId) {
+    fn require_counter_referral(&mut self, id: ReferralId) {
         let now = self.moment;
         self.change_referral(id, |referral| {
             (referral.stage, referral.since) = (Stage::ReturnOwed, now);

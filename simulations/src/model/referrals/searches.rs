@@ -3,7 +3,7 @@
 use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{
-    ARRIVAL_SECONDS_MAX, DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,
+    ARRIVAL_SECONDS_MAX, DECISION_CANDIDATES_MAX, EXCLUSION_REASONS_MAX, HOLD_SECONDS_MAX,
     HOLD_SECONDS_MIN, OFFER_CANDIDATES_MAX, OFFERS_MAX, REASON_BYTES_MAX,
 };
 use ledger::model::{
@@ -206,13 +206,13 @@ impl Model {
         let terms = if notified { Terms::Book } else { Terms::Hold { seconds } };
         let (places, waits) = (&offering.candidates, offering.arrival_seconds);
         let mut offers = offers.to_vec();
-        let mut granted = self.hold_for(id, places, terms, waits, None);
+        let mut granted = self.hold_for_referral(id, places, terms, waits, None);
         let overcapacity = offering.overcapacity.clone().filter(|_| notified);
         if let (Err(Rejection::Taken), Some(reason)) = (&granted, overcapacity) {
             offers.retain(|offer| !self.is_at_overcapacity_limit(offer.service));
             let places: Vec<_> = offers.iter().map(|offer| offer.place).collect();
             if !places.is_empty() {
-                granted = self.hold_for(id, &places, terms, waits, Some(reason));
+                granted = self.hold_for_referral(id, &places, terms, waits, Some(reason));
             }
         }
         let granted = granted?;
@@ -272,7 +272,7 @@ impl Model {
     }
 
     /// Takes one of these places for a referral, on behalf of its author.
-    pub(crate) fn hold_for(
+    pub(crate) fn hold_for_referral(
         &mut self,
         id: ReferralId,
         candidates: &[Place],
@@ -281,7 +281,7 @@ impl Model {
         overcapacity: Option<Text<REASON_BYTES_MAX>>,
     ) -> Result<Granted, Rejection> {
         let hold = self.hold_request_for(id, candidates, terms, arrival_seconds, overcapacity);
-        self.grant_for(id, &hold)
+        self.grant_as_referrer(id, &hold)
     }
 
     /// Builds the hold request for a referral.
@@ -306,7 +306,11 @@ impl Model {
         }
     }
 
-    pub(crate) fn grant_for(&mut self, id: ReferralId, hold: &Hold) -> Result<Granted, Rejection> {
+    pub(crate) fn grant_as_referrer(
+        &mut self,
+        id: ReferralId,
+        hold: &Hold,
+    ) -> Result<Granted, Rejection> {
         let (caller, referrer) = (self.author, self.referrals[&id].author);
         self.author = Some(referrer);
         let granted = self.grant_places(hold, Some(id));
@@ -328,5 +332,5 @@ fn trim_ended_offers(referral: &mut Referral) {
 fn is_decision_invalid(decision: &Decision) -> bool {
     let (rows, excluded) = (&decision.rows, &decision.excluded);
     let reasons = excluded.windows(2).all(|pair| pair[0].reason < pair[1].reason);
-    rows.len() > DECISION_ROWS_MAX || excluded.len() > DECISION_EXCLUDED_MAX || !reasons
+    rows.len() > DECISION_CANDIDATES_MAX || excluded.len() > EXCLUSION_REASONS_MAX || !reasons
 }

@@ -3,8 +3,8 @@
 use crate::model::catalogue::reject_if_live;
 use crate::model::{Agenda, Model};
 use ledger::limits::{
-    AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
-    UNREPORTED_AFTER_SECONDS,
+    AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, OUTCOME_WINDOW_SECONDS, SLOT_CAPACITY_MAX,
+    SLOTS_PER_AGENDA_MAX,
 };
 use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
 use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
@@ -41,7 +41,7 @@ impl Agenda {
     #[must_use]
     pub fn eviction_time(&self) -> Moment {
         last_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })
-            .plus_seconds(UNREPORTED_AFTER_SECONDS)
+            .plus_seconds(OUTCOME_WINDOW_SECONDS)
     }
 
     /// Drops all per-slot data of slots that the agenda does not have.

@@ -191,7 +191,7 @@ impl Model {
             let booker = Booker { is_follow_up: index > 0, ..self.booker() };
             free.retain(|place| after.check_capacity_for(booker, *place, &[], false).is_ok());
             let tried = (!free.is_empty() && starts > self.moment).then(|| {
-                after.grant_as(
+                after.grant_as_booker(
                     booker,
                     &Hold::with_defaults(free, Terms::Book, operation.person),
                     None,

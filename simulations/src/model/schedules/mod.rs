@@ -54,7 +54,7 @@ impl Model {
         let waits = |status| matches!(status, Status::Held | Status::Booked);
         let lost =
             self.commitments.iter().filter(|(_, item)| waits(item.status) && loses(item.place));
-        let lost = lost.filter(|(id, _)| !self.is_offer(operation.service, **id));
+        let lost = lost.filter(|(id, _)| !self.is_waitlist_offer(operation.service, **id));
         let count = lost.clone().count() as u32;
         if count > 0 && !operation.allow_stranding {
             let named = lost.map(|(id, _)| *id).take(LISTED_CONFLICTS_MAX).collect();
@@ -330,7 +330,7 @@ impl Model {
             let longer = AgendaShape { rows: item.shape.rows + 1, ..item.shape };
             (may_continue && item.service == service && item.evicted_weeks.is_some())
                 && item.practitioners.get(&(item.slot_count() as u16 - 1)).copied() == practitioner
-                && longer.each_row().last() == Some(row)
+                && longer.split_into_rows().last() == Some(row)
                 && longer.slot_count() <= SLOTS_PER_AGENDA_MAX
                 && u64::from(row.columns) * u64::from(row.step_seconds) <= week
         });
@@ -347,7 +347,7 @@ impl Model {
 /// one row as long as their capacity is equal.
 fn group_into_rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaShape> {
     let mut rows: Vec<AgendaShape> = Vec::new();
-    for given in shapes.iter().flat_map(|shape| shape.each_row()) {
+    for given in shapes.iter().flat_map(|shape| shape.split_into_rows()) {
         let mut before = None;
         for PlannedSlot { start, end, .. } in given.planned_slots() {
             let slot = slots.iter().find(|item| (item.start, item.end) == (start, end));

@@ -15,7 +15,7 @@ impl Agenda {
 
     /// Filters sessions to those of this agenda's practitioners. If sessions have practitioners and
     /// two of them overlap, keeps the earlier session.
-    fn sessions_of(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
+    fn filter_sessions(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|item| {
             let mut slots = (0..self.slot_count() as u16).filter(|index| self.has_slot(*index));
             let is_plain = item.practitioner.0.is_none() && self.practitioners.is_empty();
@@ -162,7 +162,7 @@ impl Model {
             let (end, is_new) = (last_end(&agenda.shape), id.0 >= first);
             let mut own = given.cloned().unwrap_or_default();
             own.list.retain(|item| item.from < end && agenda.shape.start < item.until);
-            own.list = agenda.sessions_of(own.list, given);
+            own.list = agenda.filter_sessions(own.list, given);
             own.overbooking = own.overbooking.min(half.min(20) as u8);
             let mut changes = is_new;
             if agenda.evicted_weeks.is_some() {

@@ -6,7 +6,7 @@ use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Stat
 impl Model {
     /// Returns the patient's booked visits at `service` that already meet the need of their
     /// waiting-list `entry`, ordered by start time. Visits in a group or a series are not included.
-    fn visits_satisfying(
+    fn matching_visits(
         &self,
         service: ServiceId,
         entry: &WaitingEntry,
@@ -21,12 +21,12 @@ impl Model {
                 && item.person.map(resolve) == Some(resolve(entry.person))
                 && self.service_of(item.place) == Some(service)
                 && (item.group_position.count, item.extras.series.0) == (1, None)
-                && self.start_of(item.place) >= entry.earliest
+                && self.start_time(item.place) >= entry.earliest
                 && (item.granted_at > entry.since
-                    || self.start_of(item.place) > entry.since.plus_seconds(7_200))
+                    || self.start_time(item.place) > entry.since.plus_seconds(7_200))
         });
         let mut all: Vec<_> = visits_of_patient
-            .map(|(id, item)| (self.start_of(item.place), *id, item.place))
+            .map(|(id, item)| (self.start_time(item.place), *id, item.place))
             .collect();
         all.sort_unstable();
         all
@@ -35,7 +35,7 @@ impl Model {
     /// Returns the time before which a slot must start to be offered to a waiting patient: the
     /// entry's latest time, or the start of the patient's next booked visit if that is earlier.
     pub(crate) fn offer_start_limit(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
-        let mut visits = self.visits_satisfying(service, entry).into_iter();
+        let mut visits = self.matching_visits(service, entry).into_iter();
         let next = visits.find(|(.., place)| !self.is_blocked(*place));
         let next = next.filter(|_| !self.has_mutant(ModelMutant::EntryNotNarrowed));
         next.map_or(entry.latest, |(start, ..)| start.min(entry.latest))
@@ -56,9 +56,9 @@ impl Model {
         };
         let entry = self.waiting_list_mut(service).remove(position);
         self.touch_details(Some(entry.person));
-        let later = self.visits_satisfying(service, &entry).into_iter().find(|(start, old, at)| {
+        let later = self.matching_visits(service, &entry).into_iter().find(|(start, old, at)| {
             self.commitments[old].status == Status::Booked
-                && (*start > self.start_of(place) || self.is_blocked(*at))
+                && (*start > self.start_time(place) || self.is_blocked(*at))
         });
         if let Some((_, old, freed)) =
             later.filter(|(_, old, _)| self.authorised_commitment(*old).is_ok())
@@ -76,7 +76,7 @@ impl Model {
         else {
             return;
         };
-        let (service, start) = (self.agendas[&slot.agenda].service, self.start_of(booking.place));
+        let (service, start) = (self.agendas[&slot.agenda].service, self.start_time(booking.place));
         let Some(position) = self.waiting_position(service, person) else { return };
         let entry = self.waiting_list_mut(service)[position].clone();
         if start < entry.earliest || start >= entry.latest {
@@ -90,7 +90,7 @@ impl Model {
         }
         let Some(offer) = self.offered_hold(&entry) else { return };
         let offered = self.commitments[&offer].place;
-        if !keeps_waiting || self.start_of(offered) >= start {
+        if !keeps_waiting || self.start_time(offered) >= start {
             self.end_commitment(offer, Ending::Released);
             self.offer_freed_slot(offered);
         }
@@ -99,7 +99,7 @@ impl Model {
     /// Returns whether hold `id` is a slot that is currently offered to a patient on the service's
     /// waiting list. If its slot is closed, such a hold is withdrawn instead of being left to be
     /// rescheduled (stranded).
-    pub(crate) fn is_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
+    pub(crate) fn is_waitlist_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
         let mut entries = self.services[&service].waiting_list.iter();
         self.level.0 >= 9 && entries.any(|entry| self.offered_hold(entry) == Some(id))
     }
@@ -107,7 +107,9 @@ impl Model {
     pub(crate) fn withdraw_offers(&mut self, service: ServiceId, closed: impl Fn(SlotId) -> bool) {
         for position in 0..self.waiting_list_mut(service).len() {
             let hold = self.waiting_list_mut(service)[position].hold;
-            let Some(hold) = hold.filter(|hold| self.is_offer(service, *hold)) else { continue };
+            let Some(hold) = hold.filter(|hold| self.is_waitlist_offer(service, *hold)) else {
+                continue;
+            };
             let place = self.commitments[&hold].place;
             if matches!(place, Place::Slot(slot) if closed(slot)) {
                 self.end_commitment(hold, Ending::Released);

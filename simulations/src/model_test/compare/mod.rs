@@ -180,7 +180,7 @@ fn compare_agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         expect_equal(&subject, &(agenda.service, agenda.facility), &(expected.service, facility))?;
         expect_equal(&subject, &agenda.shape, &expected.shape)?;
         expect_equal(&subject, &agenda.blocked, &expected.blocked)?;
-        expect_equal(&subject, &agenda.closed().iter().copied().collect(), &expected.closed)?;
+        expect_equal(&subject, &agenda.closed_slots().iter().copied().collect(), &expected.closed)?;
         let sessions = agenda.sessions.0.as_deref().map(|all| {
             let list = all.list.iter().flat_map(|session| session.occurrences()).collect();
             ledger::model::Sessions { list, ..*all }

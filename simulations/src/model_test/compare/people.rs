@@ -1,7 +1,7 @@
 //! Compares everything about people with the model: records, legal bases and authorisation results.
 
 use super::{Difference, expect_equal};
-use crate::model::{Feed, Model};
+use crate::model::{AffiliationFeed, Model};
 use ledger::Ledger;
 use ledger::model::{
     Action, BasisKind, CommitmentId, ConsentId, ConsentRequestId, Day, InstitutionCode,
@@ -74,12 +74,12 @@ fn compare_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             expect_equal(&subject, &ledger.find_person(link), &Some(id))?;
         }
     }
-    let feeds: BTreeMap<InstitutionCode, Feed> = ledger
+    let feeds: BTreeMap<InstitutionCode, AffiliationFeed> = ledger
         .affiliation_feeds()
         .map(|(code, feed)| {
             let (sequence, received_at, changed_lines) =
                 (feed.sequence, feed.received_at, feed.changed);
-            (code, Feed { sequence, received_at, changed_lines })
+            (code, AffiliationFeed { sequence, received_at, changed_lines })
         })
         .collect();
     expect_equal("feeds", &feeds, &model.feeds)?;

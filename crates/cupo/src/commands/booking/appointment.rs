@@ -162,7 +162,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
             context.print_list_footer(rows.len(), String::new());
             Ok(Exit::Success)
         }
-        AppointmentCommand::Series(args) => series(context, args).await,
+        AppointmentCommand::Series(args) => book_series(context, args).await,
         AppointmentCommand::Connect(of) => connect(context, &of).await,
         AppointmentCommand::Modality { of, modality } => {
             let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
@@ -192,7 +192,7 @@ async fn connect(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
     Ok(Exit::Success)
 }
 
-async fn series(context: &Context, args: SeriesArgs) -> Result<Exit, CommandError> {
+async fn book_series(context: &Context, args: SeriesArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = v1::BookSeriesRequest {
         place: args.place,

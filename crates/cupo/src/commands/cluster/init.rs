@@ -40,7 +40,7 @@ pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Ex
         Some(members) if policy::get_active(context).await?.version == 0 => members,
         // Already bootstrapped: let the servers reject the request.
         Some(members) => bootstrap(context, members).await?,
-        None if requested.is_empty() => bootstrap(context, all_as_members(servers)?).await?,
+        None if requested.is_empty() => bootstrap(context, members_from_statuses(servers)?).await?,
         None => bootstrap(context, requested.into_iter().map(to_member).collect()).await?,
     };
     // Install the policy even if raising the feature level fails, because without a policy, access
@@ -50,12 +50,12 @@ pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Ex
     let rows: Vec<_> = members.iter().map(tables::membership).collect();
     context.print_table(&tables::MEMBERSHIP, &rows)?;
     Notice::PolicyInstalled { version }.print(context.language);
-    raised.map_or_else(|error| report_level_not_raised(context, error), |_| Ok(Exit::Success))
+    raised.map_or_else(|error| report_upgrade_failure(context, error), |_| Ok(Exit::Success))
 }
 
 /// Reports that the new cluster is not at the newest feature level. A member that is down or runs
 /// an older version causes a warning, as during any upgrade; every other cause fails the command.
-fn report_level_not_raised(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
+fn report_upgrade_failure(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
     let Explanation { description, cause, .. } = error.explain();
     context.print_notice(t!("cli-warning-cluster").into());
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
@@ -74,14 +74,14 @@ fn to_member(MemberArgument { node: id, address }: MemberArgument) -> Member {
 async fn bootstrap(context: &Context, members: Vec<Member>) -> Result<Vec<Member>, ClientError> {
     let request = InitializeRequest { members };
     let initialize = call!(ClusterServiceClient::initialize, request);
-    Ok(context.session.send_as(CallKind::Membership, initialize).await?.members)
+    Ok(context.session.send_with_kind(CallKind::Membership, initialize).await?.members)
 }
 
 /// Each server's address and status response.
 type StatusResponses = Vec<(String, Result<GetStatusResponse, ClientError>)>;
 
 /// Returns a member entry for every server. Fails if any server did not respond.
-fn all_as_members(servers: StatusResponses) -> Result<Vec<Member>, ClientError> {
+fn members_from_statuses(servers: StatusResponses) -> Result<Vec<Member>, ClientError> {
     let members = servers.into_iter().map(|(address, response)| {
         response.map(|status| to_member(MemberArgument { node: status.node_id, address }))
     });

@@ -56,8 +56,10 @@ pub struct Replacement {
 /// Fails if an address is invalid, or the call fails or is rejected.
 pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, CommandError> {
     check(&change)?;
-    let response =
-        context.session.send_as(CallKind::Membership, |attempt| send(attempt, &change)).await?;
+    let response = context
+        .session
+        .send_with_kind(CallKind::Membership, |attempt| send(attempt, &change))
+        .await?;
     let rows: Vec<_> = response.members.iter().map(tables::membership).collect();
     context.print_table(&tables::MEMBERSHIP, &rows)?;
     Ok(Exit::Success)

@@ -38,5 +38,5 @@ pub(crate) async fn request_upgrade(
         let request = call.request(request);
         async move { ClusterServiceClient::new(call.channel).upgrade(request).await }
     };
-    context.session.send_as(CallKind::Membership, attempt).await
+    context.session.send_with_kind(CallKind::Membership, attempt).await
 }

@@ -162,7 +162,7 @@ pub(crate) fn run_key_command(command: &CredentialKey) -> Result<Exit, CommandEr
             let invalid = |error: PublishedKeysError| files::invalid_file_error(key, error.texts());
             let (from, until, honoured) =
                 (day_or_today(*from)?, to_day_number(*until)?, to_day_number(*honoured_until)?);
-            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(invalid)?);
+            keys.push(PublishedKey::from_issuer(&issuer, from, until, honoured).map_err(invalid)?);
             let keys = PublishedKeys::new(keys).map_err(invalid)?;
             std::io::stdout().write_all(keys.to_text().as_bytes())?;
         }

@@ -142,7 +142,7 @@ async fn add_by_import(
     service: ServiceRecord,
 ) -> Result<Exit, CommandError> {
     let name = format!("{}/services/{}", facility.name, service.code);
-    let record = catalogue::with_service(facility, service);
+    let record = catalogue::record_with_service(facility, service);
     let (facilities, (author, request_id)) = (vec![record], context.author_and_request_id());
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
     let response = request!(context, send, CatalogueServiceClient::import_facilities, request)?;
@@ -214,7 +214,7 @@ fn resource_name(target: &FacilityOrService) -> String {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn confirm(
+pub async fn confirm_beds(
     context: &Context,
     target: &FacilityOrService,
     beds: u32,
@@ -230,7 +230,7 @@ pub async fn confirm(
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn intake(
+pub async fn set_intake(
     context: &Context,
     clues: Clues,
     service: &str,

@@ -88,7 +88,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         .take(shown_count)
         .map(|remark| row(remark, context.language))
         .collect();
-    let counts = ImportCounts::of(&catalogue);
+    let counts = ImportCounts::from_catalogue(&catalogue);
     let shown_count = rows.len();
     if context.format == Format::Json {
         context.print_record(&SUMMARY, &summary(counts, args.dry_run, rows))?;
@@ -168,7 +168,7 @@ struct ImportCounts {
 }
 
 impl ImportCounts {
-    fn of(catalogue: &Catalogue) -> Self {
+    fn from_catalogue(catalogue: &Catalogue) -> Self {
         let count = |predicate: fn(&DiagnosticKind) -> bool| {
             let remarks = catalogue.diagnostics.iter();
             let mut lines: Vec<u64> = remarks
@@ -229,14 +229,15 @@ mod tests {
         let sample = country.establishments().take(3).zip(2..);
         catalogue.facilities =
             sample.map(|(establishment, line)| (line, establishment.record)).collect();
-        let summary_line =
-            |catalogue: &Catalogue| ImportCounts::of(catalogue).summary_lines(false, 0)[0].clone();
+        let summary_line = |catalogue: &Catalogue| {
+            ImportCounts::from_catalogue(catalogue).summary_lines(false, 0)[0].clone()
+        };
         assert!(summary_line(&catalogue).en.starts_with("5 rows: 3 were imported, 0 skipped"));
         catalogue.unchanged_count = 2;
         let again = summary_line(&catalogue);
         assert!(again.en.starts_with("5 rows: 1 were imported, 2 unchanged"), "{}", again.en);
         assert!(again.es.contains("2 sin cambios"), "{}", again.es);
-        let row = summary(ImportCounts::of(&catalogue), true, Vec::new());
+        let row = summary(ImportCounts::from_catalogue(&catalogue), true, Vec::new());
         assert_eq!(
             (row[2].to_csv_field(), row[3].to_csv_field()),
             ("1".to_owned(), "2".to_owned())

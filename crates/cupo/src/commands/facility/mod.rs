@@ -100,7 +100,7 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
         FacilityCommand::Add(new) => change::add(context, &new).await,
         FacilityCommand::Confirm { clues, service, beds } => {
             let target = FacilityOrService { clues, service: Some(service) };
-            change::confirm(context, &target, beds).await
+            change::confirm_beds(context, &target, beds).await
         }
         FacilityCommand::Merge { duplicate, into } => change::merge(context, duplicate, into).await,
         FacilityCommand::Close(target) => change::close(context, &target).await,
@@ -108,7 +108,7 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
         FacilityCommand::Intake { clues, service, sex, reserved, automatic } => {
             let sex = sex.unwrap_or_default();
             let intake = Intake { sex, reserved_beds: reserved, automatic };
-            change::intake(context, clues, &service, intake).await
+            change::set_intake(context, clues, &service, intake).await
         }
     }
 }

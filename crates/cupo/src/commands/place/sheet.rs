@@ -99,17 +99,17 @@ fn write(file: &Path, page: &str) -> std::io::Result<()> {
 async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, CommandError> {
     let mut data = RegionData::default();
     for state in &args.states {
-        data.facilities(context, state).await?;
+        data.fetch_facilities(context, state).await?;
         data.fetch_capacities(context, state).await?;
     }
     let now = tables::now();
     let zone = data.zone().and_then(|name| Zone::parse(name).ok());
     let read_at = zone.unwrap_or(Zone::MEXICO_CITY).display(now);
-    let unreported_wards = data.beds.iter().filter(|beds| is_silent(beds)).count();
+    let unreported_wards = data.beds.iter().filter(|beds| is_ward_silent(beds)).count();
     let full_wards =
-        data.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
+        data.beds.iter().filter(|beds| !is_ward_silent(beds) && beds.available == 0).count();
     let mut areas: BTreeMap<i32, Vec<Ward>> = BTreeMap::new();
-    for beds in data.beds.iter().filter(|beds| !is_silent(beds) && beds.available > 0) {
+    for beds in data.beds.iter().filter(|beds| !is_ward_silent(beds) && beds.available > 0) {
         let Some(v1::service_kind::Kind::Bed(kind)) =
             beds.kind.as_ref().and_then(|kind| kind.kind.as_ref())
         else {
@@ -128,7 +128,7 @@ async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, C
     Ok(RegionalBedList { states, read_at, revision, areas, full_wards, unreported_wards })
 }
 
-fn is_silent(beds: &v1::Capacity) -> bool {
+fn is_ward_silent(beds: &v1::Capacity) -> bool {
     beds.heard_time.is_none() || beds.freshness() == v1::Freshness::Silent
 }
 
@@ -149,7 +149,11 @@ fn stale_consistency() -> Option<v1::Consistency> {
 }
 
 impl RegionData {
-    async fn facilities(&mut self, context: &Context, state: &str) -> Result<(), CommandError> {
+    async fn fetch_facilities(
+        &mut self,
+        context: &Context,
+        state: &str,
+    ) -> Result<(), CommandError> {
         let mut request = v1::ListFacilitiesRequest {
             page_size: PAGE_SIZE_MAX,
             state: state.to_owned(),

@@ -206,9 +206,9 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
     let response = match command {
         ReferralCommand::Show { id } => return show(context, *id).await,
         ReferralCommand::List(args) => return list(context, args).await,
-        ReferralCommand::Offers { clues, page } => return offers(context, *clues, page).await,
+        ReferralCommand::Offers { clues, page } => return list_offers(context, *clues, page).await,
         ReferralCommand::Returns { by, origin, page } => {
-            return returns(context, *by, *origin, page).await;
+            return list_returns(context, *by, *origin, page).await;
         }
         ReferralCommand::Sheet { id, note, to } => {
             return sheet::run(context, *id, note.as_deref(), to).await;
@@ -241,7 +241,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
             request!(context, send, ReferralServiceClient::answer_offer, request)?
         }
         ReferralCommand::Advance { id, to, expected } => {
-            let expected = resolve_at_destination(context, *id, *expected).await?;
+            let expected = time_in_destination_zone(context, *id, *expected).await?;
             let request = v1::AdvanceReferralRequest {
                 name: referral_name(*id),
                 stage: *to,
@@ -329,7 +329,7 @@ fn referral_name(id: u64) -> String {
 }
 
 /// Resolves a time in the time zone of the referral's destination.
-async fn resolve_at_destination(
+async fn time_in_destination_zone(
     context: &Context,
     id: u64,
     time: Option<TimeInput>,
@@ -428,7 +428,7 @@ async fn list(context: &Context, args: &ReferralList) -> Result<Exit, CommandErr
     print_referrals(context, &page.referrals, page.next_page_token)
 }
 
-async fn returns(
+async fn list_returns(
     context: &Context,
     by: Option<Clues>,
     origin: Option<Clues>,
@@ -457,7 +457,11 @@ fn print_referrals(
     Ok(Exit::Success)
 }
 
-async fn offers(context: &Context, clues: Clues, page: &PageArgs) -> Result<Exit, CommandError> {
+async fn list_offers(
+    context: &Context,
+    clues: Clues,
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
     let request = v1::ListOffersRequest {
         parent: facility_name_or_empty(Some(clues)),
         page_size: page.page_size,

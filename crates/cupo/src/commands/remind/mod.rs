@@ -84,7 +84,7 @@ pub fn run(common: &GlobalOptions, args: &Remind) -> Result<Exit, CommandError> 
         {
             (channel, settings) = (renewed, current);
         }
-        outbox.use_channel(settings);
+        outbox.set_channel_hash(settings);
         // Use a new session for each round, because the credentials may have been renewed.
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let result = runtime.block_on(run_round(common, args, &channel, &mut outbox));

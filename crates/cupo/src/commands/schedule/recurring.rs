@@ -84,11 +84,11 @@ pub struct PublishArgs {
     #[arg(long, value_parser = shifts::parse_time, value_name = "8:00",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-from")))]
-    from: Option<shifts::TypedTime>,
+    from: Option<shifts::ParsedTime>,
     #[arg(long, value_parser = shifts::parse_time, value_name = "14:00",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-to")))]
-    to: Option<shifts::TypedTime>,
+    to: Option<shifts::ParsedTime>,
     #[arg(long, value_parser = positive_number_parser(), value_name = "N",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-minutes")))]
@@ -428,8 +428,8 @@ pub(crate) fn date_text(day: Option<LocalDate>) -> String {
 /// Converts `--from` and `--to` to minutes since midnight, or returns zeros if they are absent.
 /// Rejects an ambiguous range such as "from 9 to 6".
 fn minute_range(
-    from: Option<shifts::TypedTime>,
-    to: Option<shifts::TypedTime>,
+    from: Option<shifts::ParsedTime>,
+    to: Option<shifts::ParsedTime>,
 ) -> Result<[u32; 2], LocalError> {
     let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
     shifts::resolve_shift_minutes([from, to]).map_err(|(end, error)| {

@@ -144,8 +144,8 @@ pub(crate) fn verify(directory: &Path) -> Result<VerifySnapshotResponse, BackupE
         return Err(not_found());
     }
     let backups = BackupDirectory::open_existing(directory)?;
-    let report =
-        IntegrityReport::of_checkpoints(&backups.checkpoints.reader()).ok_or_else(not_found)?;
+    let report = IntegrityReport::check_newest_checkpoint(&backups.checkpoints.reader())
+        .ok_or_else(not_found)?;
     Ok(VerifySnapshotResponse {
         revision: report.revision.0,
         digest: format!("{:016x}", report.digest.0),

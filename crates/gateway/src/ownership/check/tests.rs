@@ -141,7 +141,7 @@ fn authenticated(
         expires_at: u64::MAX,
     };
     let mut request = Request::new(());
-    let rule = AccessRule::of("/cupo.v1.BookingService/GetBooking")
+    let rule = AccessRule::for_path("/cupo.v1.BookingService/GetBooking")
         .expect("the method has an access rule");
     request.extensions_mut().insert(rule);
     request.extensions_mut().insert(Authentication::Token(caller));
@@ -249,7 +249,7 @@ fn identity_headers_must_agree_with_credentials() {
     let view = sample_view();
     let read = |credentials: Caller, headers: &[(&'static str, &'static str)]| {
         let mut request = Request::new(());
-        let rule = AccessRule::of("/cupo.v1.PeopleService/GetPerson")
+        let rule = AccessRule::for_path("/cupo.v1.PeopleService/GetPerson")
             .expect("the method has an access rule");
         request.extensions_mut().insert(rule);
         request.extensions_mut().insert(Authentication::Token(credentials));

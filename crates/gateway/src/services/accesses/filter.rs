@@ -51,12 +51,12 @@ impl Filter {
         Ok(Self {
             first_day,
             last_day,
-            role: defined::<v1::Role>("filter.role", input.role)?,
+            role: check_enum_value::<v1::Role>("filter.role", input.role)?,
             facility: facility
                 .map(|name| names::facility(view, "filter.facility", name))
                 .transpose()?,
-            basis: defined::<v1::AccessBasis>("filter.basis", input.basis)?,
-            kind: defined::<v1::AccessKind>("filter.kind", input.kind)?,
+            basis: check_enum_value::<v1::AccessBasis>("filter.basis", input.basis)?,
+            kind: check_enum_value::<v1::AccessKind>("filter.kind", input.kind)?,
             viewer,
         })
     }
@@ -76,7 +76,7 @@ impl Filter {
     /// Returns the access that `event` records, if it matches the filter. The event must come from
     /// [`Filter::trail`].
     pub fn select(&self, event: &Event) -> Option<Access> {
-        let access = Access::of(event)?;
+        let access = Access::from_event(event)?;
         let matches = |wanted: i32, actual: i32| wanted == 0 || wanted == actual;
         let is_at = |id| [event.facility, event.caller_facility.0].contains(&Some(id));
         let is_selected = event.moment < self.end()
@@ -97,7 +97,7 @@ pub(super) const fn basis_number(access: &Access) -> i32 {
     }
 }
 
-fn defined<E: TryFrom<i32>>(field: &str, actual: i32) -> Result<i32, FieldError> {
+fn check_enum_value<E: TryFrom<i32>>(field: &str, actual: i32) -> Result<i32, FieldError> {
     let undefined = |_| FieldError::new(field, Problem::UndefinedEnumValue { actual });
     E::try_from(actual).map(|_| actual).map_err(undefined)
 }

@@ -1,8 +1,8 @@
 //! Lists findings (instances of unusual access to personal data), and records their reviews.
 
 use super::filter::Filter;
-use super::rules::{self, Counts, Finding, THRESHOLDS};
-use super::scan::{self, Collector, Range, ScanProgress};
+use super::rules::{self, Finding, RuleCounts, THRESHOLDS};
+use super::scan::{self, Collector, JournalRange, ScanProgress};
 use super::{count, viewer_message};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -20,13 +20,13 @@ use std::sync::Arc;
 use wire::convert::staff;
 use wire::{FieldError, Problem, free_text, time, v1};
 
-struct Counter {
+struct FindingCollector {
     view: Arc<View>,
     filter: Filter,
-    counts: Counts,
+    counts: RuleCounts,
 }
 
-impl Collector for Counter {
+impl Collector for FindingCollector {
     fn add(&mut self, event: &Event) {
         if let Some(access) = self.filter.select(event) {
             self.counts.add(event, &access, || rules::is_at_night(&self.view, event));
@@ -51,9 +51,10 @@ impl Collector for Reviews {
 async fn find(
     gateway: &GatewayState,
     filter: Filter,
-    range: Range,
+    range: JournalRange,
 ) -> Result<(Vec<Finding>, ScanProgress), ApiError> {
-    let counter = Counter { view: gateway.replica.view(), filter, counts: Counts::default() };
+    let counter =
+        FindingCollector { view: gateway.replica.view(), filter, counts: RuleCounts::default() };
     let (counter, scanned) = scan::scan(gateway, filter.trail(), range, counter).await?;
     Ok((counter.counts.findings(), scanned))
 }
@@ -71,11 +72,11 @@ pub(crate) async fn get(
         let problem = Problem::Inconsistent(t!("staff-findings-filter").into());
         return Err(FieldError::new("filter", problem).into());
     }
-    let range = scan::range_of(gateway, &filter).await?;
-    scan::record_report(gateway, call, input.author.as_ref(), &range, false).await?;
+    let range = scan::journal_range(gateway, &filter).await?;
+    scan::record_report_read(gateway, call, input.author.as_ref(), &range, false).await?;
     let (findings, scanned) = find(gateway, filter, range).await?;
     let reviews = Reviews(findings.iter().map(|finding| (finding.id, Vec::new())).collect());
-    let until_now = Range { last: view.revision(), ..range };
+    let until_now = JournalRange { last: view.revision(), ..range };
     let (reviews, of_reviews) =
         scan::scan(gateway, AuditTrailKey::Reviews, until_now, reviews).await?;
     let message = |finding: &Finding| finding_message(&view, finding, &reviews.0[&finding.id]);
@@ -86,7 +87,9 @@ pub(crate) async fn get(
     findings.truncate(FINDINGS_MAX);
     Ok(v1::GetFindingsResponse {
         findings,
-        coverage: Some(range.coverage(&filter, scanned.cut_at().max(of_reviews.cut_at()))),
+        coverage: Some(
+            range.coverage(&filter, scanned.truncated_at().max(of_reviews.truncated_at())),
+        ),
         revision: scanned.revision.min(view.revision()).0,
         thresholds: Some(THRESHOLDS),
         open_count,
@@ -128,7 +131,7 @@ pub(crate) async fn review(
     call: &CallContext,
     input: &v1::ReviewFindingRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
-    let finding = staff::finding("name", &input.name)?;
+    let finding = staff::parse_finding("name", &input.name)?;
     let note = free_text::read("note", input.note.trim())?;
     if note.is_empty() && !input.reopen {
         return Err(FieldError::new("note", Problem::Missing).into());
@@ -141,7 +144,7 @@ pub(crate) async fn review(
     // compare with, every threshold is at its lowest, so no finding that a listing shows is missed.
     let FindingId { day, login, .. } = finding;
     let filter = Filter { first_day: day, last_day: day, viewer: Some(login), ..Filter::default() };
-    let range = scan::range_of(gateway, &filter).await?;
+    let range = scan::journal_range(gateway, &filter).await?;
     let (found, scanned) = find(gateway, filter, range).await?;
     let is_complete = scanned.stopped_at.is_none() && range.missing_until.is_none();
     if is_complete && found.iter().all(|other| other.id != finding) {

@@ -39,9 +39,9 @@ pub(crate) async fn list(
     let size = pagination::page_size(input.page_size, ACCESS_ROWS_MAX)?;
     let fingerprint = pagination::filter_fingerprint(&input.filter.clone().unwrap_or_default());
     let token = PageToken::<u64>::read(&input.page_token, fingerprint)?;
-    let mut range = scan::range_of(gateway, &filter).await?;
+    let mut range = scan::journal_range(gateway, &filter).await?;
     range.last = token.map_or(range.last, |token| range.last.min(Revision(token.key)));
-    scan::record_report(gateway, call, input.author.as_ref(), &range, input.export).await?;
+    scan::record_report_read(gateway, call, input.author.as_ref(), &range, input.export).await?;
     let page = Page { filter, size, events: Vec::new() };
     let (page, scanned) = scan::scan(gateway, filter.trail(), range, page).await?;
     let revision = scanned.revision.min(view.revision());

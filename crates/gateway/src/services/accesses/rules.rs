@@ -35,16 +35,16 @@ pub(super) struct Finding {
 
 /// The access counts for each combination of day, login and rule.
 #[derive(Default)]
-pub(super) struct Counts(BTreeMap<FindingId, Count>);
+pub(super) struct RuleCounts(BTreeMap<FindingId, RuleCount>);
 
 #[derive(Default)]
-struct Count {
+struct RuleCount {
     facility: Option<FacilityId>,
     /// Each counted person or rejected request, with the earliest revision at which it appeared.
     items: BTreeMap<u128, Revision>,
 }
 
-impl Counts {
+impl RuleCounts {
     /// Counts an access under each rule that applies to it. Events must be added newest first.
     pub fn add(&mut self, event: &Event, access: &Access, is_at_night: impl FnOnce() -> bool) {
         let Some(person) = access.person else { return };
@@ -77,7 +77,7 @@ impl Counts {
             people.entry((id.day, id.login.role)).or_default().push(count(own.items.len()));
         }
         people.values_mut().for_each(|counts| counts.sort_unstable());
-        let finding = |(id, own): (&FindingId, &Count)| {
+        let finding = |(id, own): (&FindingId, &RuleCount)| {
             let count = count(own.items.len());
             let peer_median = match id.rule {
                 FindingRule::ManyPeople => median_without(&people[&(id.day, id.login.role)], count),
@@ -132,7 +132,14 @@ mod tests {
     use std::num::NonZeroU128;
 
     /// Adds one access of a desk to each of `people` people on a day.
-    fn add(counts: &mut Counts, desk: u64, day: u16, kind: AccessKind, people: u32, night: bool) {
+    fn add(
+        counts: &mut RuleCounts,
+        desk: u64,
+        day: u16,
+        kind: AccessKind,
+        people: u32,
+        night: bool,
+    ) {
         for number in (1..=people).rev() {
             let viewer = Author { principal: desk, role: Role::Desk };
             let event = Event {
@@ -159,7 +166,7 @@ mod tests {
             (AccessKind::Booking, false, FindingRule::Emergencies, 5),
             (AccessKind::StaffStatement, false, FindingRule::StaffStatements, 5),
         ] {
-            let mut counts = Counts::default();
+            let mut counts = RuleCounts::default();
             add(&mut counts, 1, 9_001, kind, threshold, night);
             add(&mut counts, 1, 9_000, kind, threshold - 1, night);
             add(&mut counts, 1, 9_000, kind, 1, night);
@@ -170,7 +177,7 @@ mod tests {
 
     #[test]
     fn busy_peers_raise_the_threshold_but_an_outlier_does_not() {
-        let mut counts = Counts::default();
+        let mut counts = RuleCounts::default();
         for (desk, people) in [(1, 60), (2, 70), (3, 80), (4, 350)] {
             add(&mut counts, desk, 9_000, AccessKind::Read, people, false);
         }

@@ -29,7 +29,7 @@ pub(super) trait Collector: Send + 'static {
 
 /// The part of the journal that a report reads.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Range {
+pub(super) struct JournalRange {
     /// The time of the oldest event to read.
     pub start: Moment,
     /// The newest revision to read.
@@ -48,28 +48,31 @@ pub(super) struct ScanProgress {
     pub stopped_at: Option<(Revision, Moment)>,
 }
 
-impl Range {
-    /// Returns the days that a report covers, and the time up to which it may lack events. `cut_at`
+impl JournalRange {
+    /// Returns the days that a report covers, and the time up to which it may lack events. `truncated_at`
     /// is the time of the first unread event, if the scan stopped early.
-    pub fn coverage(&self, filter: &Filter, cut_at: Option<Moment>) -> v1::AccessCoverage {
+    pub fn coverage(&self, filter: &Filter, truncated_at: Option<Moment>) -> v1::AccessCoverage {
         v1::AccessCoverage {
             first_day: time::day_text(filter.first_day),
             last_day: time::day_text(filter.last_day),
-            incomplete_until_time: cut_at.max(self.missing_until).and_then(time::timestamp),
+            incomplete_until_time: truncated_at.max(self.missing_until).and_then(time::timestamp),
         }
     }
 }
 
 impl ScanProgress {
     /// Returns the time of the newest unread event, or `None` if the scan did not stop early.
-    pub fn cut_at(&self) -> Option<Moment> {
+    pub fn truncated_at(&self) -> Option<Moment> {
         self.stopped_at.map(|(_, moment)| moment)
     }
 }
 
 /// Returns the part of the journal to read for a filter's period, after waiting briefly for the
 /// history index to catch up.
-pub(super) async fn range_of(gateway: &GatewayState, filter: &Filter) -> Result<Range, ApiError> {
+pub(super) async fn journal_range(
+    gateway: &GatewayState,
+    filter: &Filter,
+) -> Result<JournalRange, ApiError> {
     let (newest, now) = gateway.replica.with_latest_view(|view| (view.revision(), view.moment()));
     history::wait_for_index(gateway, newest).await;
     let indexed = gateway.replica.history_revision().unwrap_or(Revision::ZERO);
@@ -86,7 +89,7 @@ fn find_range(
     start: Moment,
     end: Moment,
     newest: Revision,
-) -> Result<Range, HistoryError> {
+) -> Result<JournalRange, HistoryError> {
     let oldest = tree.leaf_of(tree.first_retained())?.map_or(tree.size(), |leaf| leaf.number);
     let missing_until = tree.head_at(oldest)?.map(|head| head.moment).filter(|at| *at >= start);
     let (mut low, mut high) = (oldest, tree.size());
@@ -98,15 +101,15 @@ fn find_range(
         }
     }
     let last = tree.leaf(low)?.map_or(newest, |leaf| leaf.last.min(newest));
-    Ok(Range { start, last, missing_until })
+    Ok(JournalRange { start, last, missing_until })
 }
 
 /// Records in the journal that the caller viewed or exported a report.
-pub(super) async fn record_report(
+pub(super) async fn record_report_read(
     gateway: &GatewayState,
     call: &CallContext,
     author: Option<&v1::Author>,
-    range: &Range,
+    range: &JournalRange,
     is_export: bool,
 ) -> Result<(), ApiError> {
     let has_kind = gateway.replica.view().level().supports(Feature::AccessReviews);
@@ -120,7 +123,7 @@ pub(super) async fn record_report(
 pub(super) async fn scan<C: Collector>(
     gateway: &GatewayState,
     trail: AuditTrailKey,
-    range: Range,
+    range: JournalRange,
     mut collector: C,
 ) -> Result<(C, ScanProgress), ApiError> {
     let replica = gateway.replica.clone();
@@ -179,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn scan_stops_between_revisions_and_says_where() {
+    fn scan_stops_between_revisions_and_reports_its_position() {
         let event = |revision| Event {
             revision: Revision(revision),
             moment: Moment::from_seconds(revision),
@@ -202,8 +205,8 @@ mod tests {
         {
             let mut read = Vec::new();
             let scanned = read_pages(&mut page, Moment::from_seconds(start), budget, &mut read);
-            let cut_at = scanned.expect("the pages are readable").cut_at();
-            assert_eq!((&read[..], cut_at), (expected, stop.map(Moment::from_seconds)));
+            let truncated_at = scanned.expect("the pages are readable").truncated_at();
+            assert_eq!((&read[..], truncated_at), (expected, stop.map(Moment::from_seconds)));
         }
     }
 }

@@ -70,8 +70,8 @@ pub(crate) async fn get(
 ) -> Result<v1::GetAccessSummaryResponse, ApiError> {
     let view = gateway.replica.view();
     let filter = Filter::parse(&view, gateway.now(&view), input.filter.as_ref())?;
-    let range = scan::range_of(gateway, &filter).await?;
-    scan::record_report(gateway, call, input.author.as_ref(), &range, input.export).await?;
+    let range = scan::journal_range(gateway, &filter).await?;
+    scan::record_report_read(gateway, call, input.author.as_ref(), &range, input.export).await?;
     let summary = Summary { filter, viewers: BTreeMap::new() };
     let (summary, scanned) = scan::scan(gateway, filter.trail(), range, summary).await?;
     let mut all = Vec::from_iter(summary.viewers);
@@ -80,7 +80,7 @@ pub(crate) async fn get(
     let shown = all.iter().take(ACCESS_ROWS_MAX);
     Ok(v1::GetAccessSummaryResponse {
         viewers: shown.map(|(login, totals)| totals.message(&view, *login)).collect(),
-        coverage: Some(range.coverage(&filter, scanned.cut_at())),
+        coverage: Some(range.coverage(&filter, scanned.truncated_at())),
         revision: scanned.revision.min(view.revision()).0,
         viewer_count: count(all.len()),
         people: count(people.len()),

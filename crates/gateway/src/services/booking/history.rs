@@ -20,8 +20,8 @@ use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// The maximum number of polls while waiting for the index. With [`INDEX_POLL_INTERVAL`], the wait
 /// is two seconds in total.
-const INDEX_POLLS: u32 = 80;
-/// The interval between two polls of the index. See [`INDEX_POLLS`].
+const INDEX_POLLS_MAX: u32 = 80;
+/// The interval between two polls of the index. See [`INDEX_POLLS_MAX`].
 const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(25);
 
 /// Returns a page of booking history.
@@ -76,7 +76,7 @@ pub(crate) async fn page(
 /// Waits briefly for the index to reach `revision`, so that a caller finds a booking just made. The
 /// index follows the journal, which is written with a short delay.
 pub(crate) async fn wait_for_index(gateway: &GatewayState, revision: Revision) {
-    for _ in 0..INDEX_POLLS {
+    for _ in 0..INDEX_POLLS_MAX {
         if gateway.replica.history_revision().is_none_or(|indexed| indexed >= revision) {
             return;
         }

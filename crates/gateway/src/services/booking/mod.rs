@@ -38,12 +38,12 @@ impl BookingService for Booking {
         book_series(&BookSeriesRequest) -> BookSeriesResponse = series::book;
         cancel_series(&CancelSeriesRequest) -> SeriesResponse = series::cancel;
         transfer_series(&TransferSeriesRequest) -> SeriesResponse = series::transfer;
-        correct_booking(&CorrectBookingRequest) -> ChangeResponse = correct;
+        correct_booking(&CorrectBookingRequest) -> ChangeResponse = correct_booking;
         get_practitioner_day(&GetPractitionerDayRequest) -> GetPractitionerDayResponse =
             list::practitioner_day;
-        confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse = appointments::attend;
-        join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse = appointments::join;
-        leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse = appointments::leave;
+        confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse = appointments::confirm_attendance;
+        join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse = appointments::join_waiting_list;
+        leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse = appointments::leave_waiting_list;
         get_waiting_list(&GetWaitingListRequest)
             -> GetWaitingListResponse = appointments::waiting_list;
         get_booking(&GetBookingRequest) -> GetBookingResponse = list::find;
@@ -54,7 +54,7 @@ impl BookingService for Booking {
             history::page;
         attach_envelope(&AttachEnvelopeRequest) -> ChangeResponse = envelopes::attach;
         release_envelope(&ReleaseEnvelopeRequest) -> ReleaseEnvelopeResponse = envelopes::release;
-        look_up_request(&LookUpRequestRequest) -> LookUpRequestResponse = look_up;
+        look_up_request(&LookUpRequestRequest) -> LookUpRequestResponse = look_up_request;
     }
 
     async fn search_places(
@@ -64,7 +64,7 @@ impl BookingService for Booking {
         let (call, input) = self.0.begin(request)?;
         let result = async {
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
-            self.0.search_for(&call, &view, input).await
+            self.0.search_for_caller(&call, &view, input).await
         };
         call.respond(result.await)
     }
@@ -215,7 +215,7 @@ impl BookingService for Booking {
             request,
             |input| &input.name,
             |commitment, input| {
-                let reason = booking::reason("reason", &input.reason)?;
+                let reason = booking::parse_reason("reason", &input.reason)?;
                 Ok(Operation::Dispute(Dispute { commitment, reason }))
             },
         )
@@ -315,7 +315,7 @@ impl Booking {
 
 /// Reverts a booking status that was recorded by mistake. When reverting a cancellation, the
 /// response also lists the later visits of the series that remain cancelled.
-async fn correct(
+async fn correct_booking(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::CorrectBookingRequest,
@@ -323,7 +323,7 @@ async fn correct(
     let commitment = names::commitment("name", &input.name)?;
     let ended = commitment::parse_correctable_status("recorded", input.recorded)?;
     let operation =
-        Correct { commitment, ended, reason: booking::reason("reason", &input.reason)? };
+        Correct { commitment, ended, reason: booking::parse_reason("reason", &input.reason)? };
     let changed =
         gateway.change(call, input, |_, _| Ok(Operation::Correct(operation.clone()))).await?;
     let mut still_cancelled = Vec::new();
@@ -399,12 +399,12 @@ fn hold_expiry(view: &View, done: &Done) -> Option<Moment> {
 }
 
 /// Returns a request's outcome, from a linearizable view.
-async fn look_up(
+async fn look_up_request(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::LookUpRequestRequest,
 ) -> Result<v1::LookUpRequestResponse, ApiError> {
-    let uuid = request::uuid("request_id", &input.request_id)?;
+    let uuid = request::parse_uuid("request_id", &input.request_id)?;
     let id = match input.sequence {
         0 => RequestId::Unique(uuid),
         sequence => RequestId::Stream { stream: uuid, sequence },

@@ -13,7 +13,7 @@ use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
 use replica::Consistency;
 use wire::convert::commitment;
-use wire::convert::schedule::{YEAR_WEEKS, in_range, numbers_to_bits};
+use wire::convert::schedule::{YEAR_WEEKS, check_range, numbers_to_bits};
 use wire::{FieldError, Problem, names, time, v1};
 
 /// Books a series of visits at the same local time.
@@ -23,8 +23,8 @@ pub(super) async fn book(
     input: &v1::BookSeriesRequest,
 ) -> Result<v1::BookSeriesResponse, ApiError> {
     let person = patient_or_caller(call, &input.person)?;
-    let count = in_range("count", input.count, 1, SERIES_VISITS_MAX as u16)?;
-    let every_weeks = in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)?;
+    let count = check_range("count", input.count, 1, SERIES_VISITS_MAX as u16)?;
+    let every_weeks = check_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)?;
     let weekdays = numbers_to_bits("weekdays", &input.weekdays, 7)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let place = resolve_slot(&view, &input.place)?;

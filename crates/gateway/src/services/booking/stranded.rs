@@ -3,7 +3,9 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{ALTERNATIVE_SLOTS_MAX, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_MAX};
+use crate::limits::{
+    ALTERNATIVE_SLOTS_MAX, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_BOOKINGS_MAX,
+};
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::ownership::resources;
@@ -25,7 +27,7 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Blocks or unblocks slots, and returns the bookings in the blocked ones.
-pub(crate) async fn block(
+pub(crate) async fn block_slots(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::BlockSlotsRequest,
@@ -48,7 +50,7 @@ pub(crate) async fn block(
             ..Default::default()
         });
     }
-    let id = RequestId::Unique(request::uuid("request_id", &input.request_id)?);
+    let id = RequestId::Unique(request::parse_uuid("request_id", &input.request_id)?);
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
     let policy = request::expected_policy_version(input.policy_version);
@@ -147,7 +149,7 @@ pub(crate) async fn list(
     let total = u32::try_from(matches_found.len()).unwrap_or(u32::MAX);
     let (mut bookings, mut suggested, mut people) = (Vec::new(), Vec::new(), Vec::new());
     let caller = crate::search::slots::booker_for_caller(&view, call, call.caller.author);
-    for (start, id) in matches_found.into_iter().take(STRANDED_MAX) {
+    for (start, id) in matches_found.into_iter().take(STRANDED_BOOKINGS_MAX) {
         let Some(booking_record) = view.commitment(id) else { continue };
         let rescheduling = Rescheduling {
             view: &view,

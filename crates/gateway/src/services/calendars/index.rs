@@ -42,7 +42,7 @@ impl Booking {
     /// Rebuilds a booking from its events. Returns `None` if it is for a bed, or if the events do
     /// not include its `Granted` event.
     pub fn replay(events: &[Event]) -> Option<Self> {
-        let mut booking = events.iter().find_map(Self::granted)?;
+        let mut booking = events.iter().find_map(Self::from_grant_event)?;
         let mut is_offer = false;
         for event in events {
             match event.kind {
@@ -72,7 +72,7 @@ impl Booking {
         Some(booking)
     }
 
-    fn granted(event: &Event) -> Option<Self> {
+    fn from_grant_event(event: &Event) -> Option<Self> {
         let EventKind::Granted {
             commitment,
             place: Place::Slot(slot),

@@ -42,7 +42,7 @@ pub(super) async fn share(
 }
 
 /// Revokes a calendar's URL.
-pub(super) async fn end(
+pub(super) async fn revoke_url(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::EndCalendarRequest,
@@ -99,7 +99,7 @@ pub(super) async fn read(
             gateway.record_list_read(&reader, service.facility);
         }
         CalendarOwner::OfPerson { person } => {
-            if gateway.read_audit.is_new(calendar, Instant::now()) {
+            if gateway.read_audit.insert_if_new(calendar, Instant::now()) {
                 gateway.record_disclosure_async(&reader, [person], None, Purpose::Booking);
             }
         }

@@ -4,7 +4,7 @@ use super::withdrawal_response;
 use crate::admission::{CallContext, CallerIdentity};
 use crate::errors::ApiError;
 use crate::ownership::check::{CareParties, Resource};
-use crate::services::messages::codes::Binding;
+use crate::services::messages::codes::CodeContext;
 use crate::services::sign_in;
 use crate::state::GatewayState;
 use i18n::{Message, t};
@@ -51,10 +51,10 @@ impl Proof<'_> {
             return invalid(t!("api-staff-only"));
         }
         let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-        let request = RequestId::Unique(request::uuid("request_id", input.request_id())?);
+        let request = RequestId::Unique(request::parse_uuid("request_id", input.request_id())?);
         let person = match person(&view) {
             Ok(person) => {
-                let binding = Binding::new(gateway, call, &view, person, Use::Consent)?;
+                let binding = CodeContext::new(gateway, call, &view, person, Use::Consent)?;
                 binding.redeem(gateway, call, self.one_time_code, input.request_id()).await?;
                 Some(view.person(person)?.0)
             }
@@ -95,11 +95,12 @@ async fn with_credential(
         return Err(credential_error(t!("api-staff-only")).into());
     }
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let holder =
-        sign_in::scanned_holder(gateway, &view, code).map_err(|error| match error.reason() {
-            ErrorReason::SignInNotOffered => credential_error(t!("api-server-cannot-verify")),
-            _ => credential_error(t!("api-credential-misread-no")),
-        })?;
+    let holder = sign_in::scanned_card_holder(gateway, &view, code).map_err(|error| match error
+        .reason()
+    {
+        ErrorReason::SignInNotOffered => credential_error(t!("api-server-cannot-verify")),
+        _ => credential_error(t!("api-credential-misread-no")),
+    })?;
     Ok(call.with_caller(CallerIdentity {
         person: Some(holder),
         credential_presented: true,

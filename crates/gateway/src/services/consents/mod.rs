@@ -50,7 +50,7 @@ impl ConsentService for Consents {
             let call = proof.verify(&self.0, &call, &input, &person).await?;
             let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
             let operation = |view: &View, input: &v1::GrantConsentRequest| {
-                let scope = person::scope(input.scope.as_ref())?;
+                let scope = person::parse_required_scope(input.scope.as_ref())?;
                 let person = subject.find("person", view)?;
                 check_holder(&call, view, person)?;
                 let evidence = proof.evidence(&call, view);
@@ -63,7 +63,7 @@ impl ConsentService for Consents {
                 }))
             };
             let changed = self.0.change(&call, &input, operation).await?;
-            let id = consent_of(&changed).unwrap_or_default();
+            let id = changed_consent_id(&changed).unwrap_or_default();
             Ok(v1::GrantConsentResponse { id, revision: changed.revision.0 })
         };
         call.respond(granted.await)
@@ -121,7 +121,7 @@ impl ConsentService for Consents {
             };
             let changed = self.0.change(&call, &input, operation).await?;
             let released = withdrawal_response(&changed).released;
-            let (consent_id, revision) = (consent_of(&changed), changed.revision.0);
+            let (consent_id, revision) = (changed_consent_id(&changed), changed.revision.0);
             let view = self.0.view_at_least(&call, changed.revision).await;
             let holds =
                 view.zip(consent_id).map(|(view, id)| dependent_commitments(&view, ConsentId(id)));
@@ -155,7 +155,7 @@ impl ConsentService for Consents {
     }
 }
 
-fn consent_of(changed: &AppliedChange) -> Option<u64> {
+fn changed_consent_id(changed: &AppliedChange) -> Option<u64> {
     match changed.done {
         Done::Consent(id) => Some(id.0),
         _ => None,
@@ -198,7 +198,7 @@ async fn list(
     let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
     let reader = Reader { author, institution_code };
     let view =
-        gateway.record_read_and_view(call, &subject, reader, Purpose::ReferralDocuments).await?;
+        gateway.view_after_audited_read(call, &subject, reader, Purpose::ReferralDocuments).await?;
     let (id, _) = view.person(subject.find("person", &view)?)?;
     let consents = view.consents_of(id);
     let requests = view.consent_requests_of(id);

@@ -121,7 +121,7 @@ impl<'a> Viewer<'a> {
         let patient = records.commitment.and_then(|booking| booking.person);
         let patient = patient.or(records.referral.and_then(|referral| referral.person));
         let person = patient.map(|id| self.view.person(id)).transpose().ok()?.map(|(id, _)| id);
-        let is_maker = self.created_case(records);
+        let is_maker = self.is_case_creator(records);
         let is_treating = is_maker || self.has_booking(records);
         if !is_treating && !self.has_offer(records) {
             let person = person.filter(|person| self.is_at_own_counter(*person))?;
@@ -161,7 +161,7 @@ impl<'a> Viewer<'a> {
         let institution = self.institution.ok_or(Rejection::RoleMissing)?;
         let basis_for = |purpose| {
             let basis = self.disclosure_basis(person, purpose)?;
-            match self.lone_witness(basis) {
+            match self.sole_consent_witness(basis) {
                 Some(_) => Err(Rejection::NeedsPermission { institution, purpose }),
                 None => Ok(basis),
             }
@@ -188,7 +188,7 @@ impl<'a> Viewer<'a> {
     /// cases. Any legal basis counts, even one that does not allow reading details.
     fn treats_patient(&self, person: PersonId) -> bool {
         let has_case = |records: CaseRecords<'_>| {
-            (self.created_case(records) || self.has_booking(records))
+            (self.is_case_creator(records) || self.has_booking(records))
                 && (self.case_basis(person, records).is_some()
                     || self.pending_emergency(person, records).is_some())
         };
@@ -221,7 +221,7 @@ impl<'a> Viewer<'a> {
 
     /// Whether the caller created the hold, booking or referral, or works at the referring
     /// facility.
-    fn created_case(&self, case: CaseRecords<'_>) -> bool {
+    fn is_case_creator(&self, case: CaseRecords<'_>) -> bool {
         let referred = |referral: &Referral| {
             referral.author == self.author
                 || referral.origin.is_some_and(|origin| self.caller.works_at(self.view, origin))
@@ -291,11 +291,11 @@ impl<'a> Viewer<'a> {
         let declared =
             [booker, case.referral.map(Referral::triaged_by)].contains(&Some(self.author));
         (declared && basis.as_ref().is_some_and(is_emergency))
-            || self.lone_witness(basis) == Some(self.author)
+            || self.sole_consent_witness(basis) == Some(self.author)
     }
 
     /// Returns the staff member whose statement is the only evidence of a consent.
-    fn lone_witness(&self, basis: AccessGrounds) -> Option<Author> {
+    fn sole_consent_witness(&self, basis: AccessGrounds) -> Option<Author> {
         let basis = basis.filter(|basis| basis.kind == BasisKind::Consent)?;
         let consent = self.view.consent(ConsentId(basis.reference))?;
         let attestation = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());

@@ -19,7 +19,7 @@ use wire::{time, v1};
 impl GatewayState {
     /// Returns the ledger view used to decide access. It is linearizable unless the caller requests
     /// another consistency, so that a consent withdrawn on another node is seen.
-    pub(super) async fn access_view(
+    pub(super) async fn view_for_access_check(
         &self,
         call: &CallContext,
         requested: Option<&v1::Consistency>,
@@ -61,7 +61,7 @@ impl GatewayState {
         let operations = vec![Operation::RecordDisclosures(record)];
         let revision = self.record_reads(call, Some(author), operations).await?;
         for key in keys {
-            self.read_audit.is_new(key, Instant::now());
+            self.read_audit.insert_if_new(key, Instant::now());
         }
         Ok(Some(self.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?))
     }
@@ -89,7 +89,7 @@ pub(super) async fn details(
     input: &v1::GetPersonDetailsRequest,
 ) -> Result<v1::GetPersonDetailsResponse, ApiError> {
     let subject = gateway.person_ref("person", input.person.as_ref())?;
-    let mut view = gateway.access_view(call, input.consistency.as_ref()).await?;
+    let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
     loop {
         let mut response =
             v1::GetPersonDetailsResponse { revision: view.revision().0, ..Default::default() };
@@ -130,10 +130,10 @@ pub(super) async fn patients(
         return Err(ApiError::batch_too_large(input.names.len(), DISCLOSURES_MAX));
     }
     let cases = input.names.iter().enumerate().map(|(index, name)| {
-        details::case(&format!("names[{index}]"), name).map(|case| (name, case))
+        details::parse_case_name(&format!("names[{index}]"), name).map(|case| (name, case))
     });
     let cases: Vec<(&String, Case)> = cases.collect::<Result<_, _>>()?;
-    let mut view = gateway.access_view(call, input.consistency.as_ref()).await?;
+    let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
     loop {
         let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
         let visible = cases.iter().filter_map(|(name, case)| {

@@ -38,7 +38,7 @@ pub(super) async fn search(
     let query = words(&input.query);
     let clues = call.caller.facility;
     let clues = clues.ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
-    let mut view = gateway.access_view(call, None).await?;
+    let mut view = gateway.view_for_access_check(call, None).await?;
     loop {
         let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
         let facility = view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?;

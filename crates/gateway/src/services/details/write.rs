@@ -18,7 +18,7 @@ pub(super) async fn put_details(
 ) -> Result<v1::PersonResponse, ApiError> {
     let subject = gateway.person_ref("person", input.person.as_ref())?;
     let values = Values::parse(input.details.as_ref(), gateway.clock.now())?;
-    let clear = details::fields("clear", &input.clear)?;
+    let clear = details::parse_fields("clear", &input.clear)?;
     if let Some(field) = clear.iter().find(|field| values.get(**field).is_some()) {
         let problem = Problem::MutuallyExclusive { other: "clear" };
         return Err(FieldError::new(details::field_name(*field), problem).within("details").into());
@@ -26,7 +26,7 @@ pub(super) async fn put_details(
     if values.is_empty() && clear.is_empty() {
         return Err(FieldError::new("details", Problem::Missing).into());
     }
-    let view = gateway.access_view(call, None).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     check_enabled(&view)?;
     if let Some(name) = values.get(DetailField::HomeFacility) {
         names::facility(&view, "details.home_facility", name)?;
@@ -55,7 +55,7 @@ pub(crate) async fn mark_phone_verified(
     person: PersonId,
     phone: &str,
 ) -> Result<v1::PersonResponse, ApiError> {
-    let view = gateway.access_view(call, None).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     check_enabled(&view)?;
     let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
     let (person, _) = view.person(person)?;
@@ -76,10 +76,10 @@ pub(super) async fn put_summary(
     call: &CallContext,
     input: &v1::PutCaseSummaryRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
-    let case = details::case("name", &input.name)?;
+    let case = details::parse_case_name("name", &input.name)?;
     let summary =
         input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
-    let summary = details::summary(summary).map_err(|error| error.within("summary"))?;
+    let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
     let value = encrypt_summary(gateway.details_keys()?, case, &summary);
     let revision =
         apply(gateway, call, input, Operation::PutSummary(PutSummary { case, value })).await?;

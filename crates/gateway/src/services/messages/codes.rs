@@ -22,7 +22,7 @@ use wire::v1::send_code_request::Use;
 use wire::{FieldError, Problem, time, v1};
 
 /// The data that a one-time code is hashed with, so that the code is valid only in this context.
-pub(in crate::services) struct Binding<'a> {
+pub(in crate::services) struct CodeContext<'a> {
     keys: &'a Keys,
     person: PersonId,
     details: v1::PersonDetails,
@@ -30,7 +30,7 @@ pub(in crate::services) struct Binding<'a> {
     institution: Option<InstitutionCode>,
 }
 
-impl<'a> Binding<'a> {
+impl<'a> CodeContext<'a> {
     /// Checks that the caller may use one-time codes of this person for `code_use`. Only the person
     /// and their own institution can verify a phone, so that other staff cannot pass off a phone as
     /// the person's.
@@ -80,7 +80,7 @@ impl<'a> Binding<'a> {
             let problem = Problem::Inconsistent(t!("message-code-six-digits").into());
             return Err(FieldError::new("one_time_code", problem).into());
         }
-        let request = request::uuid("request_id", request_id)?.to_be_bytes();
+        let request = request::parse_uuid("request_id", request_id)?.to_be_bytes();
         let (person, hash) = (self.person, self.hash(&code));
         let command = Command {
             author: call.caller.author,
@@ -129,9 +129,10 @@ pub(super) async fn send(
     let messenger = messenger.ok_or(ErrorReason::CodeNotSent)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let person = subject.find("person", &view)?;
-    let binding = Binding::new(gateway, call, &view, person, input.code_use())?;
+    let binding = CodeContext::new(gateway, call, &view, person, input.code_use())?;
     let person = binding.person;
-    let code = binding.keys.one_time_code(person, request::uuid("request_id", &input.request_id)?);
+    let code =
+        binding.keys.one_time_code(person, request::parse_uuid("request_id", &input.request_id)?);
     let operation = Operation::IssueCode(IssueCode { person, hash: binding.hash(&code) });
     let revision = gateway.change(call, input, |_, _| Ok(operation.clone())).await?.revision;
     // Send the code only if the request is new. A retry does not count against the person's limit
@@ -163,7 +164,7 @@ pub(super) async fn confirm_phone(
     let subject = gateway.person_ref("person", input.person.as_ref())?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let person = subject.find("person", &view)?;
-    let binding = Binding::new(gateway, call, &view, person, Use::ConfirmPhone)?;
+    let binding = CodeContext::new(gateway, call, &view, person, Use::ConfirmPhone)?;
     binding.redeem(gateway, call, &input.one_time_code, &input.request_id).await?;
     mark_phone_verified(gateway, call, input, binding.person, &binding.details.phone).await
 }

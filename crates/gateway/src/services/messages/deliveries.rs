@@ -6,7 +6,7 @@ use super::recipient::Recipient;
 use super::visit::Visit;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SIZE_MAX, UNREACHED_AFTER_SECONDS};
+use crate::limits::{PAGE_SIZE_MAX, PHONE_FALLBACK_SECONDS};
 use crate::live::live_commitments;
 use crate::ownership::check::Resource;
 use crate::pagination;
@@ -53,7 +53,8 @@ fn delivery_status(
     view: &View,
     id: CommitmentId,
 ) -> Option<(v1::Delivery, bool)> {
-    let (booking, visit, now) = (view.commitment(id)?, Visit::of(view, id)?, gateway.now(view));
+    let (booking, visit, now) =
+        (view.commitment(id)?, Visit::for_commitment(view, id)?, gateway.now(view));
     if booking.status == Status::Held && !visit.is_offer(view) {
         return None;
     }
@@ -71,7 +72,7 @@ fn delivery_status(
             };
             (status, Some(delivery.message.topic), delivery.updated)
         }
-        None if Recipient::of(gateway, view, visit.person, now).is_none() => {
+        None if Recipient::for_patient(gateway, view, visit.person, now).is_none() => {
             (DeliveryStatus::NoContact, None, booking.granted)
         }
         None => {
@@ -82,7 +83,7 @@ fn delivery_status(
     let (status, updated) = called.map_or((status, updated), |at| (DeliveryStatus::Called, at));
     let is_unreached = match status {
         DeliveryStatus::Pending => {
-            delivery.is_some() && now.seconds_since(queued) >= UNREACHED_AFTER_SECONDS
+            delivery.is_some() && now.seconds_since(queued) >= PHONE_FALLBACK_SECONDS
         }
         _ => matches!(status, DeliveryStatus::Failed | DeliveryStatus::NoContact),
     };

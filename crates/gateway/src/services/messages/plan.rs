@@ -60,7 +60,7 @@ pub(super) fn due_message(
 }
 
 /// Returns a visit's queued message if its content is still accurate and it may be sent now.
-pub(super) fn sendable(
+pub(super) fn sendable_message(
     view: &View,
     visit: &Visit<'_>,
     messenger: &Messenger,

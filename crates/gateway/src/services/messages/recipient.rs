@@ -20,7 +20,12 @@ pub(super) struct Recipient {
 impl Recipient {
     /// Returns the patient or, if the patient has no usable address, their first representative who
     /// has one. Nobody gets messages about a patient who has died.
-    pub fn of(gateway: &GatewayState, view: &View, patient: PersonId, now: Moment) -> Option<Self> {
+    pub fn for_patient(
+        gateway: &GatewayState,
+        view: &View,
+        patient: PersonId,
+        now: Moment,
+    ) -> Option<Self> {
         let messenger = gateway.settings.messenger.as_ref()?;
         let alive = |id| Some(view.person(id).ok().filter(|(_, person)| !person.has_died())?.0);
         let reachable = |person, is_representative| {

@@ -4,7 +4,7 @@
 use super::recipient::Recipient;
 use super::visit::Visit;
 use super::{Messages, links, plan};
-use crate::limits::{MESSAGE_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGES_IN_FLIGHT_MAX};
+use crate::limits::{MESSAGE_POLL_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGES_IN_FLIGHT_MAX};
 use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Medium, Moment, PatientMessage};
 use ledger::operations::RecordDelivery;
@@ -55,7 +55,7 @@ impl<'a> Sender<'a> {
 
     /// Queues a visit if the bit set `media` includes this sender's medium. If the queue is full or
     /// the send fails, the worker's next scan of all bookings offers the visit again.
-    pub fn offer(&self, id: CommitmentId, media: u8) {
+    pub fn try_enqueue(&self, id: CommitmentId, media: u8) {
         let mut queue = self.queue();
         let is_wanted = media & self.medium as u8 != 0 && queue.order.len() < MESSAGE_QUEUE_MAX;
         if is_wanted && queue.members.insert(id) {
@@ -73,7 +73,7 @@ impl<'a> Sender<'a> {
         loop {
             let ids = self.take_batch();
             if ids.is_empty() {
-                tokio::time::sleep(MESSAGE_INTERVAL).await;
+                tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
                 continue;
             }
             // Read linearizably, so that a partitioned leader cannot send from outdated state.
@@ -91,7 +91,7 @@ impl<'a> Sender<'a> {
 
     fn take_batch(&self) -> Vec<CommitmentId> {
         let Queue { order, members, backoff, .. } = &mut *self.queue();
-        let size = match backoff.until(self.gateway.clock.now()) {
+        let size = match backoff.next_attempt_at(self.gateway.clock.now()) {
             Some(_) => 0,
             None => order.len().min(MESSAGES_IN_FLIGHT_MAX),
         };
@@ -100,11 +100,11 @@ impl<'a> Sender<'a> {
 
     /// Returns the attempt to make for a visit, if its message is pending and not backing off.
     fn prepare(&self, view: &View, id: CommitmentId) -> Option<Attempt> {
-        let (visit, now) = (Visit::of(view, id)?, self.gateway.now(view));
-        let delivery = plan::sendable(view, &visit, self.messenger, now)?;
+        let (visit, now) = (Visit::for_commitment(view, id)?, self.gateway.now(view));
+        let delivery = plan::sendable_message(view, &visit, self.messenger, now)?;
         let sequence = delivery.message.sequence;
         let backoff = self.queue().deferred.get(&(id, sequence)).copied().unwrap_or_default();
-        (delivery.is_pending(self.medium) && backoff.until(now).is_none()).then(|| {
+        (delivery.is_pending(self.medium) && backoff.next_attempt_at(now).is_none()).then(|| {
             let message = self.compose(view, &visit, delivery.message, now);
             Attempt { commitment: id, sequence, message }
         })
@@ -117,8 +117,8 @@ impl<'a> Sender<'a> {
         message: PatientMessage,
         now: Moment,
     ) -> Option<Outgoing> {
-        let recipient = Recipient::of(self.gateway, view, visit.person, now)?;
-        let previous = visit.moved_from().and_then(|id| Visit::of(view, id));
+        let recipient = Recipient::for_patient(self.gateway, view, visit.person, now)?;
+        let previous = visit.moved_from().and_then(|id| Visit::for_commitment(view, id));
         let announcement = Announcement {
             topic: message.topic,
             number: visit.id.0,

@@ -6,7 +6,7 @@ use ledger::model::{
     Commitment, CommitmentId, FacilityId, FacilityProfile, Modality, Moment, PersonId, Place,
     Status,
 };
-use notifications::outbox::appointment::Mode;
+use notifications::outbox::appointment::AttendanceMode;
 use wire::convert::commitment::modality_and_contact;
 
 /// One appointment of a known patient.
@@ -24,12 +24,12 @@ pub(super) struct Visit<'a> {
     /// The catalogue data of `facility`.
     pub profile: &'a FacilityProfile,
     /// How the patient attends.
-    pub mode: Mode,
+    pub mode: AttendanceMode,
 }
 
 impl<'a> Visit<'a> {
     /// Returns the visit that a commitment belongs to; `None` for a bed or an anonymous booking.
-    pub fn of(view: &'a View, id: CommitmentId) -> Option<Self> {
+    pub fn for_commitment(view: &'a View, id: CommitmentId) -> Option<Self> {
         let member = view.commitment(id).filter(|member| matches!(member.place, Place::Slot(_)))?;
         let person = member.person?;
         let id = if member.group.count == 1 { id } else { first_booking(view, id) };
@@ -38,12 +38,14 @@ impl<'a> Visit<'a> {
         let specialist = view.commitment(specialist_id)?;
         let own_clinic = view.participants(id).find(|(other, _)| *other != specialist_id);
         let (mode, place) = match (modality_and_contact(view, id), own_clinic) {
-            (None, _) => (Mode::Clinic, booking.place),
-            (Some((Modality::InPerson, _)), _) => (Mode::AtSpecialist, specialist.place),
-            (Some((Modality::Video, _)), Some((_, own))) => (Mode::VideoAtUnit, own.place),
-            (Some((Modality::Video, _)), None) => (Mode::Video, specialist.place),
+            (None, _) => (AttendanceMode::Clinic, booking.place),
+            (Some((Modality::InPerson, _)), _) => (AttendanceMode::AtSpecialist, specialist.place),
+            (Some((Modality::Video, _)), Some((_, own))) => {
+                (AttendanceMode::VideoAtUnit, own.place)
+            }
+            (Some((Modality::Video, _)), None) => (AttendanceMode::Video, specialist.place),
             (Some((Modality::Telephone, _)), own) => {
-                (Mode::Telephone, own.map_or(specialist.place, |(_, own)| own.place))
+                (AttendanceMode::Telephone, own.map_or(specialist.place, |(_, own)| own.place))
             }
         };
         let facility = view.service_of(place)?.1.facility;

@@ -6,7 +6,9 @@ use super::recipient::Recipient;
 use super::sender::Sender;
 use super::visit::Visit;
 use super::{Messages, plan};
-use crate::limits::{MESSAGE_BATCH, MESSAGE_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE};
+use crate::limits::{
+    MESSAGE_BATCH, MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE,
+};
 use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Feature, Medium, Moment, PatientMessage, Topic};
 use ledger::operations::QueueMessage;
@@ -38,10 +40,10 @@ async fn queue_messages(
         {
             candidates = Candidates::default();
             senders.iter().for_each(Sender::clear);
-            tokio::time::sleep(MESSAGE_INTERVAL).await;
+            tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
             continue;
         }
-        let changed = candidates.changed(gateway).await;
+        let changed = candidates.collect_changed(gateway).await;
         let sweeps_from = candidates.sweep_position();
         if changed.is_empty() && sweeps_from.is_none() {
             continue;
@@ -58,7 +60,7 @@ async fn queue_messages(
         }
         let queued = due.iter().map(|queued| (queued.commitment, queued.message.media));
         for (id, media) in queued.chain(unsent) {
-            senders.iter().for_each(|sender| sender.offer(id, media));
+            senders.iter().for_each(|sender| sender.try_enqueue(id, media));
         }
     }
 }
@@ -74,10 +76,10 @@ struct Candidates {
 }
 
 impl Candidates {
-    /// Collects the holds and bookings that new events mention during one `MESSAGE_INTERVAL`. Any
+    /// Collects the holds and bookings that new events mention during one `MESSAGE_POLL_INTERVAL`. Any
     /// that are missed are found later by the sweep of all bookings.
-    async fn changed(&mut self, gateway: &GatewayState) -> BTreeSet<CommitmentId> {
-        let (mut changed, until) = (BTreeSet::new(), Instant::now() + MESSAGE_INTERVAL);
+    async fn collect_changed(&mut self, gateway: &GatewayState) -> BTreeSet<CommitmentId> {
+        let (mut changed, until) = (BTreeSet::new(), Instant::now() + MESSAGE_POLL_INTERVAL);
         let revision = || gateway.replica.with_latest_view(View::revision);
         self.watch = self.watch.take().or_else(|| gateway.replica.watch(revision()).ok());
         while let Some(watch) = &mut self.watch
@@ -131,11 +133,12 @@ fn scan(
     let (mut due, mut unsent) = (Vec::new(), Vec::new());
     for id in &ids {
         // A visit is handled once, through its first booking if that is among the candidates.
-        let visit = Visit::of(&view, *id).filter(|it| it.id == *id || !ids.contains(&it.id));
+        let visit =
+            Visit::for_commitment(&view, *id).filter(|it| it.id == *id || !ids.contains(&it.id));
         let Some(visit) = visit else { continue };
         if let Some(message) = message_to_queue(gateway, &view, &visit, messenger, now) {
             due.push(QueueMessage { commitment: visit.id, message });
-        } else if let Some(delivery) = plan::sendable(&view, &visit, messenger, now) {
+        } else if let Some(delivery) = plan::sendable_message(&view, &visit, messenger, now) {
             unsent.push((visit.id, delivery.pending));
         }
     }
@@ -152,7 +155,7 @@ fn message_to_queue(
     now: Moment,
 ) -> Option<PatientMessage> {
     let message = plan::due_message(view, visit, messenger, now)?;
-    let recipient = Recipient::of(gateway, view, visit.person, now);
+    let recipient = Recipient::for_patient(gateway, view, visit.person, now);
     let media = recipient.map_or(0, |recipient| recipient.media);
     let is_recorded = media != 0 || message.topic == Topic::Closed || message.sequence > 1;
     is_recorded.then_some(PatientMessage { media, ..message })

@@ -1,6 +1,6 @@
 //! The current occupancy of a region and its parts.
 
-use super::selection::{Selection, beds_message, parse_area, rounded, sum};
+use super::selection::{Selection, beds_message, parse_area, round_percent, sum};
 use crate::admission::CallContext;
 use crate::bed_monitor::snapshot::Totals;
 use crate::errors::ApiError;
@@ -22,11 +22,15 @@ pub(super) async fn get_current(
     let near = input.near.as_ref().map(|near| place::position("near", near)).transpose()?;
     let selection = Selection::read(gateway, call, &input.region, area, input.consistency).await?;
     let (snapshot, history) = (&selection.snapshot, gateway.bed_monitor.history());
-    let days = history.state_days(area, snapshot.time.seconds());
+    let days = history.daily_percent_by_state(area, snapshot.time.seconds());
     let thresholds = &gateway.settings.occupancy_thresholds;
     let record = thresholds.track_record(&days);
-    let report =
-        Report { selection: &selection, history: &history, spread: Spread::of(&days), thresholds };
+    let report = Report {
+        selection: &selection,
+        history: &history,
+        spread: Spread::from_history(&days),
+        thresholds,
+    };
     let total = report.region(selection.sum_by(|_| ()).remove(&()).unwrap_or_default());
     let areas = sum(selection.all_wards(), |ward| ward.area).into_iter().map(|(area, totals)| {
         let (name, display_name) = (total.name.clone(), total.display_name.clone());
@@ -72,7 +76,7 @@ impl Report<'_> {
     fn with_day_before(&self, region: Region, totals: Totals) -> v1::RegionOccupancy {
         let Selection { area, snapshot, .. } = self.selection;
         let series = self.history.0.get(&(region, *area));
-        let before = series.and_then(|series| series.day_before(snapshot.time.seconds()));
+        let before = series.and_then(|series| series.beds_a_day_ago(snapshot.time.seconds()));
         v1::RegionOccupancy {
             day_before: before.map(beds_message),
             ..totals_message(*area, totals)
@@ -81,14 +85,14 @@ impl Report<'_> {
 
     fn state(&self, code: &str, totals: Totals) -> v1::RegionOccupancy {
         let outlook = totals.beds.percent().map(|percent| {
-            let range = self.spread.map(|spread| spread.range(percent).map(rounded));
+            let range = self.spread.map(|spread| spread.range(percent).map(round_percent));
             // Compare the rounded percentage with the thresholds, so that a state displayed as "90
             // %" is never treated as below 90.
             v1::OccupancyOutlook {
                 low_percent: range.map(|[low, _]| low),
                 high_percent: range.map(|[_, high]| high),
-                near_limit_percent: self.thresholds.near(percent.round()),
-                reached_limit_percent: self.thresholds.reached(percent.round()),
+                near_limit_percent: self.thresholds.nearby_limit(percent.round()),
+                reached_limit_percent: self.thresholds.reached_limit(percent.round()),
             }
         });
         v1::RegionOccupancy {
@@ -101,7 +105,7 @@ impl Report<'_> {
 
     fn states(&self) -> Vec<v1::RegionOccupancy> {
         let sums = self.selection.sum_by(|ward| ward.clues.state()).into_iter();
-        fullest_first(sums.map(|(code, totals)| self.state(code, totals)).collect())
+        sort_fullest_first(sums.map(|(code, totals)| self.state(code, totals)).collect())
     }
 
     fn institutions(&self) -> Vec<v1::RegionOccupancy> {
@@ -135,7 +139,7 @@ impl Report<'_> {
 
     fn hospitals(&self) -> Vec<v1::RegionOccupancy> {
         let sums = self.selection.sum_by(|ward| ward.facility).into_iter();
-        fullest_first(sums.map(|(id, totals)| self.hospital(id, totals)).collect())
+        sort_fullest_first(sums.map(|(id, totals)| self.hospital(id, totals)).collect())
     }
 
     fn nearest_hospitals(&self, near: Position) -> Vec<v1::RegionOccupancy> {
@@ -155,7 +159,7 @@ impl Report<'_> {
 }
 
 /// Sorts by occupancy and then by size. Regions without reports come last.
-fn fullest_first(mut regions: Vec<v1::RegionOccupancy>) -> Vec<v1::RegionOccupancy> {
+fn sort_fullest_first(mut regions: Vec<v1::RegionOccupancy>) -> Vec<v1::RegionOccupancy> {
     regions.sort_by_key(|region| Reverse(region.beds.map(|beds| (beds.percent, beds.reporting))));
     regions
 }

@@ -96,12 +96,12 @@ pub(super) fn sum<'a, K: Ord>(
 }
 
 /// Rounds a percentage.
-pub(super) fn rounded(percent: f64) -> u32 {
+pub(super) fn round_percent(percent: f64) -> u32 {
     percent.round() as u32
 }
 
 /// Converts beds to their message.
 pub(super) fn beds_message(beds: Beds) -> v1::BedTotals {
     let Beds { reporting, free, stale } = beds;
-    v1::BedTotals { reporting, free, stale, percent: beds.percent().map(rounded) }
+    v1::BedTotals { reporting, free, stale, percent: beds.percent().map(round_percent) }
 }

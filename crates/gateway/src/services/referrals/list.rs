@@ -2,7 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
@@ -92,7 +92,7 @@ pub(crate) async fn referrals(
 }
 
 /// Returns a page of referrals whose counter-referral is due.
-pub(crate) async fn returns(
+pub(crate) async fn due_counter_referrals(
     gateway: &GatewayState,
     call: &CallContext,
     input: v1::ListReturnsRequest,
@@ -239,7 +239,7 @@ fn page(
         (vec![], vec![], PageCapacity::new(size), None);
     for (scanned, (key, id, record)) in sorted.enumerate() {
         let message = is_match(record).then(|| referral_message::summary_message(view, id, record));
-        if scanned >= PAGE_SCANNED_MAX
+        if scanned >= SCANNED_PER_PAGE_MAX
             || message.as_ref().is_some_and(|message| !capacity.try_add(message))
         {
             next = Some(key);

@@ -29,7 +29,7 @@ impl ReferralService for Referrals {
             history::page;
         list_referrals(ListReferralsRequest) -> ListReferralsResponse = list::referrals;
         list_offers(ListOffersRequest) -> ListOffersResponse = list::offers;
-        list_returns(ListReturnsRequest) -> ListReturnsResponse = list::returns;
+        list_returns(ListReturnsRequest) -> ListReturnsResponse = list::due_counter_referrals;
     }
 
     async fn create_referral(
@@ -147,7 +147,7 @@ impl ReferralService for Referrals {
         request: Request<v1::ReturnReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let operation = |view: &View, input: &_| {
-            referral::counter_referral(view, input).map(Operation::ReturnReferral)
+            referral::parse_counter_referral(view, input).map(Operation::ReturnReferral)
         };
         self.change(request, operation).await
     }
@@ -227,7 +227,7 @@ fn referral_request(
     view: &View,
     input: &v1::CreateReferralRequest,
 ) -> Result<(RequestReferral, Option<ServiceId>), InputError> {
-    let made = request::creation_time(request::uuid("request_id", &input.request_id)?);
+    let made = request::creation_time(request::parse_uuid("request_id", &input.request_id)?);
     let operation = referral::parse_request(view, input, made)?;
     if input.preferred_ward.is_empty() {
         return Ok((operation, None));

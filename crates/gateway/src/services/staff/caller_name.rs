@@ -31,7 +31,7 @@ pub(crate) fn caller_name(
     let text = name.text.to_string();
     // Try once per interval, so that a failing write is not repeated on every page.
     if level.supports(Feature::DisplayNames)
-        && gateway.read_audit.is_new(("display name", caller.author), Instant::now())
+        && gateway.read_audit.insert_if_new(("display name", caller.author), Instant::now())
     {
         let put = PutDisplayName { member, name: Some(name), keep_existing: true };
         let operation = Operation::PutDisplayName(put);

@@ -35,7 +35,7 @@ async fn put(
     input: &v1::PutDisplayNameRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
     let operation = |view: &View, input: &v1::PutDisplayNameRequest| {
-        let member = staff::member(view, "name", &input.name)?;
+        let member = staff::parse_member(view, "name", &input.name)?;
         let name = staff::display_name(member, &input.display_name.clone().unwrap_or_default())?;
         Ok(Operation::PutDisplayName(PutDisplayName { member, name, keep_existing: false }))
     };
@@ -79,7 +79,7 @@ async fn get(
 /// response, which repeats the requested facility code (CLUES) even if that code has since changed.
 fn resolve(view: &View, field: &str, name: &str) -> Result<Vec<(String, StaffMember)>, InputError> {
     if name.starts_with("staff/") || name.contains("/practitioners/") {
-        let member = staff::member(view, field, name)?;
+        let member = staff::parse_member(view, field, name)?;
         return Ok(Vec::from_iter(view.display_name(member).map(|_| (name.to_owned(), member))));
     }
     let keyed = |(member, _)| match member {

@@ -13,7 +13,7 @@ use audit::limits::BATCHES_PER_HEAD;
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, Revision, Text};
 use ledger::operations::RecordExport;
-use replica::Leaves;
+use replica::LeafBatches;
 use replica::history::{HistoryError, Tree, TreeHead};
 use std::sync::Arc;
 use wire::v1;
@@ -35,7 +35,7 @@ pub(crate) async fn open(
     let country = Text::new(to.as_str()).unwrap_or_default();
     let export = RecordExport { kind: ExportKind::Journal, first, last, to: country };
     gateway.record_export(call, None, export).await?;
-    let identity = gateway.attestation()?;
+    let identity = gateway.signing_identity()?;
     let header = Header {
         cluster: identity.cluster.clone(),
         incarnation: gateway.replica.view().incarnation(),
@@ -101,7 +101,7 @@ fn export_bounds(
 struct Exporter {
     gateway: Arc<GatewayState>,
     header: Header,
-    leaves: Leaves,
+    leaves: LeafBatches,
     /// Encoded bytes not yet sent.
     unsent_bytes: Vec<u8>,
     batches: u64,
@@ -150,7 +150,7 @@ impl Exporter {
                 export::append_head(&mut self.unsent_bytes, &head);
             }
             if is_last {
-                let signer = &self.gateway.attestation()?.signer;
+                let signer = &self.gateway.signing_identity()?.signer;
                 export::append_trailer(&mut self.unsent_bytes, &self.header, self.batches, signer);
                 self.ended = true;
                 return Ok(());

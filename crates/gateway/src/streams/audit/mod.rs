@@ -17,7 +17,7 @@ use ledger::model::{ExportKind, FacilityId, Revision, Text};
 use ledger::operations::RecordExport;
 use ledger::{Event, EventKind};
 use prost::bytes::Bytes;
-use replica::Leaves;
+use replica::LeafBatches;
 use std::sync::Arc;
 use wire::convert::{event, request};
 use wire::v1::ErrorReason;
@@ -119,7 +119,7 @@ struct EventReader {
     filter: EventFilter,
     /// The last revision sent.
     last_sent: Revision,
-    leaves: Option<Leaves>,
+    leaves: Option<LeafBatches>,
     /// The last revision to send, which is the newest at the time of the request; `None` if the
     /// stream keeps following new events.
     until: Option<Revision>,

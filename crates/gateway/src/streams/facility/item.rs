@@ -79,7 +79,7 @@ impl StreamSender {
                     "dispute.commitment",
                     dispute.commitment,
                 )?,
-                reason: booking::reason("dispute.reason", &dispute.reason)?,
+                reason: booking::parse_reason("dispute.reason", &dispute.reason)?,
             }),
             Item::Publication(publication) => {
                 let field = "publication.service";

@@ -88,7 +88,7 @@ impl StreamStart {
         rate_limit_key: RateLimitKey,
         first: &v1::StreamCapacityRequest,
     ) -> Result<Self, ApiError> {
-        let stream_id = request::uuid("stream_id", &first.stream_id)?;
+        let stream_id = request::parse_uuid("stream_id", &first.stream_id)?;
         let author = call.caller.resolve_author(first.author.as_ref())?;
         let policy = request::expected_policy_version(first.policy_version);
         let (view, facility) = resolve_facility(gateway, call, &first.facility).await?;

@@ -10,7 +10,7 @@ const HOSPITAL: &str = "OCIMB000010";
 /// are place 0.
 const WARD: u64 = 0;
 
-async fn ready(beds: u32) -> World {
+async fn set_up(beds: u32) -> World {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, beds).await;
     world.report(HOSPITAL, 1, beds).await;
@@ -47,7 +47,7 @@ async fn send(
 
 #[tokio::test]
 async fn messages_are_answered_in_order_and_applied_once() {
-    let world = ready(100).await;
+    let world = set_up(100).await;
     let stream = request_id();
     let messages: Vec<_> =
         (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD); 3])).collect();
@@ -67,7 +67,7 @@ async fn messages_are_answered_in_order_and_applied_once() {
 
 #[tokio::test]
 async fn invalid_operation_gets_its_own_outcome() {
-    let world = ready(10).await;
+    let world = set_up(10).await;
     let operations = vec![
         book(WARD),
         v1::Operation { operation: None },
@@ -89,7 +89,7 @@ async fn invalid_operation_gets_its_own_outcome() {
 
 #[tokio::test]
 async fn invalid_message_ends_the_stream() {
-    let world = ready(1).await;
+    let world = set_up(1).await;
     let check = async |message, expected: &str| {
         let ended = send(&world, vec![message]).await.expect_err("the message is invalid");
         assert_eq!(reason(&ended), expected);
@@ -112,7 +112,7 @@ async fn invalid_message_ends_the_stream() {
 
 #[tokio::test]
 async fn streams_end_first_when_the_node_stops() {
-    let mut world = ready(1).await;
+    let mut world = set_up(1).await;
     let (sender, messages) = tokio::sync::mpsc::channel(1);
     let mut desk = world.booking().await;
     let stream = request_id();

@@ -6,7 +6,7 @@ use wire::v1;
 
 const HOSPITAL: &str = "OCIMB000010";
 
-async fn ready() -> World {
+async fn set_up() -> World {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 2).await;
@@ -15,7 +15,7 @@ async fn ready() -> World {
 
 #[tokio::test]
 async fn bed_is_found_held_confirmed_and_discharged() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut desk = world.booking().await;
     let need = v1::Need {
         kind: Some(v1::need::Kind::Bed(v1::BedNeed {
@@ -94,7 +94,7 @@ async fn bed_is_found_held_confirmed_and_discharged() {
 
 #[tokio::test]
 async fn last_place_is_granted_only_once() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut desk = world.booking().await;
     for _ in 0..2 {
         desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
@@ -105,7 +105,7 @@ async fn last_place_is_granted_only_once() {
 
 #[tokio::test]
 async fn request_outcome_can_be_looked_up() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut desk = world.booking().await;
     let asked = book(&ward(HOSPITAL));
     let look_up = |request_id| v1::LookUpRequestRequest { request_id, sequence: 0 };
@@ -121,7 +121,7 @@ async fn request_outcome_can_be_looked_up() {
 
 #[tokio::test]
 async fn extending_a_hold_changes_its_fencing_token() {
-    let world = ready().await;
+    let world = set_up().await;
     let mut desk = world.booking().await;
     let hold = v1::CreateHoldRequest {
         legs: vec![leg(&ward(HOSPITAL))],
@@ -157,7 +157,7 @@ async fn extending_a_hold_changes_its_fencing_token() {
 #[tokio::test]
 async fn transfer_moves_a_booking_atomically() {
     const OTHER: &str = "OCIMB000022";
-    let world = ready().await;
+    let world = set_up().await;
     world.hospital(OTHER, 1).await;
     world.report(OTHER, 1, 1).await;
     let mut desk = world.booking().await;
@@ -178,8 +178,8 @@ async fn transfer_moves_a_booking_atomically() {
 
 #[tokio::test]
 async fn second_bed_needs_opt_in_and_reports_the_conflict() {
-    let world = ready().await;
-    world.newest_level().await;
+    let world = set_up().await;
+    world.upgrade_to_newest().await;
     let mut desk = world.booking().await;
     let asked = |another| {
         let person = vec![7; 16].into();
@@ -199,7 +199,7 @@ async fn second_bed_needs_opt_in_and_reports_the_conflict() {
 async fn patients_in_full_wards_can_be_exchanged() {
     const OTHER: &str = "OCIMB000022";
     let world = World::new(1).await;
-    world.newest_level().await;
+    world.upgrade_to_newest().await;
     let mut desk = world.booking().await;
     let mut names = Vec::new();
     for clues in [HOSPITAL, OTHER] {
@@ -229,7 +229,7 @@ async fn patients_in_full_wards_can_be_exchanged() {
 #[tokio::test]
 async fn early_arrival_error_shows_the_clinics_local_time() {
     let world = World::new(1).await;
-    world.newest_level().await;
+    world.upgrade_to_newest().await;
     let clinic = crate::world::hospital("OCIMB000010", 1);
     world
         .import(vec![v1::FacilityRecord { time_zone: "America/Hermosillo".into(), ..clinic }])

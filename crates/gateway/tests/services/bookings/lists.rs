@@ -9,7 +9,7 @@ fn codes(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("OCIMB{number:05}0")).collect()
 }
 
-async fn country(count: usize) -> World {
+async fn world_with_hospitals(count: usize) -> World {
     let world = World::new(1).await;
     let rows = codes(count).iter().map(|clues| hospital(clues, 3)).collect();
     let outcomes = world.import(rows).await;
@@ -67,7 +67,7 @@ async fn import_reports_each_row_and_supports_dry_runs() {
 
 #[tokio::test]
 async fn pagination_survives_concurrent_readers_and_changes() {
-    let world = country(25).await;
+    let world = world_with_hospitals(25).await;
     let mut catalogue = world.catalogue().await;
     let request = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
     // Fetch the first page for 40 readers, adding a hospital after each, so that each reader starts
@@ -99,7 +99,7 @@ async fn pagination_survives_concurrent_readers_and_changes() {
 
 #[tokio::test]
 async fn facilities_are_filtered_and_found_by_alias() {
-    let world = country(3).await;
+    let world = world_with_hospitals(3).await;
     let mut catalogue = world.catalogue().await;
     let mut count = async |request: v1::ListFacilitiesRequest| {
         let page = catalogue.list_facilities(request).await.expect("a page").into_inner();
@@ -129,7 +129,7 @@ async fn facilities_are_filtered_and_found_by_alias() {
 
 #[tokio::test]
 async fn beds_slots_and_bookings_are_listed() {
-    let world = country(3).await;
+    let world = world_with_hospitals(3).await;
     let clues = &codes(3)[1];
     world.report(clues, 1, 3).await;
     let mut capacity = world.capacity().await;

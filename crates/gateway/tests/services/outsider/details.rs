@@ -3,7 +3,7 @@
 use super::{ANA, PATIENT_HOSPITAL, Scenario, feed, grant, outcome};
 use crate::callers::{Connection, HOSPITAL};
 use crate::people::consent::{OPERATOR, policy};
-use crate::people::registry::{by_curp, curp, keys, keys_since, register};
+use crate::people::registry::{by_curp, curp, keys, register, settings_with_keys};
 use crate::tokens::{citizen, token_claims};
 use crate::world::{World, request_id, serve};
 use ledger::EventKind;
@@ -244,7 +244,7 @@ async fn emergency_opens_no_details_to_the_sending_facility() {
     Bookings::new(scenario.own.clone()).cancel_booking(cancel).await.expect("free her own bed");
     let request = v1::CreateReferralRequest {
         origin: format!("facilities/{sender}"),
-        person: scenario.number(),
+        person: scenario.patient_id(),
         triage: v1::Triage::Red.into(),
         preferred_ward: crate::world::ward(HOSPITAL),
         author: None,
@@ -265,7 +265,7 @@ async fn urgent_referral_without_a_booking_opens_no_details() {
     let scenario = Scenario::with_name().await;
     let request = v1::CreateReferralRequest {
         origin: format!("facilities/{HOSPITAL}"),
-        person: scenario.number(),
+        person: scenario.patient_id(),
         need: Some(super::need()),
         triage: v1::Triage::Red.into(),
         request_id: request_id(),
@@ -316,11 +316,12 @@ async fn feed_stores_details_only_for_people_who_need_them() {
 #[tokio::test]
 async fn details_follow_a_merge_and_a_key_rotation() {
     let old = World::with_settings(1, keys(1)).await;
-    old.newest_level().await;
+    old.upgrade_to_newest().await;
     old.hospital(HOSPITAL, 1).await;
     set_details_days(&old, 90).await;
-    let gateway = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
-    let (both, new) = (gateway(keys(2)).await, gateway(keys_since(2, 2)).await);
+    let gateway =
+        async |settings| World::from_node(serve(old.nodes[0].replica.clone(), settings).await);
+    let (both, new) = (gateway(keys(2)).await, gateway(settings_with_keys(2, 2)).await);
     let mut ids = Vec::new();
     for (person, details) in [
         (ANA, name(NAME)),

@@ -6,7 +6,7 @@ mod property;
 mod random_request;
 
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::people::consent::{OPERATOR, later, policy};
+use crate::people::consent::{OPERATOR, from_now, policy};
 use crate::people::registry::{by_curp, curp};
 use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
@@ -75,7 +75,7 @@ fn grant(institution: &str, statement: Option<v1::Utterance>) -> v1::GrantConsen
         purposes: purposes.map(Into::into).into(),
         institution_codes: vec![institution.into()],
         from_time: None,
-        until_time: Some(later(30 * 86_400)),
+        until_time: Some(from_now(30 * 86_400)),
     };
     let (person, scope) = (by_curp(&curp(ANA)), Some(scope));
     v1::GrantConsentRequest {
@@ -120,10 +120,10 @@ impl Scenario {
     }
 
     async fn put_policy(&self, replaces: Option<u32>, affiliation_feeders: Vec<v1::Author>) {
-        let open_time = Some(later(-60));
+        let open_time = Some(from_now(-60));
         let policy = v1::Policy {
             unaffiliated_institution_code: "IMB".into(),
-            person_required_time: Some(later(-60)),
+            person_required_time: Some(from_now(-60)),
             cohorts: vec![v1::Cohort { born_from: 1900, born_through: 2100, open_time }],
             order_roles: vec![v1::Role::Operator.into(), v1::Role::Auditor.into()],
             affiliation_feeders,
@@ -147,7 +147,7 @@ impl Scenario {
         self.staff(17, Role::Desk, HOSPITAL)
     }
 
-    fn number(&self) -> Bytes {
+    fn patient_id(&self) -> Bytes {
         Bytes::copy_from_slice(self.ana.as_bytes())
     }
 
@@ -160,14 +160,14 @@ impl Scenario {
     }
 
     async fn refer(&self, caller: &Connection) -> v1::ReferralChangeResponse {
-        let (person, need, request_id) = (self.number(), Some(need()), request_id());
+        let (person, need, request_id) = (self.patient_id(), Some(need()), request_id());
         let request = v1::CreateReferralRequest { person, need, request_id, ..Default::default() };
         let created = Referrals::new(caller.clone()).create_referral(request).await;
         created.expect("any patient may be referred").into_inner()
     }
 
     async fn history(&self, caller: &Connection) -> String {
-        let by = Some(v1::list_booking_history_request::By::Person(self.number()));
+        let by = Some(v1::list_booking_history_request::By::Person(self.patient_id()));
         let request = v1::ListBookingHistoryRequest { by, ..Default::default() };
         outcome(
             Bookings::new(caller.clone()).list_booking_history(self.with_patient(request)).await,
@@ -175,11 +175,11 @@ impl Scenario {
     }
 
     fn bed(&self, triage: v1::Triage) -> v1::BookRequest {
-        let (person, triage) = (self.number(), triage.into());
+        let (person, triage) = (self.patient_id(), triage.into());
         v1::BookRequest { person, triage, another: true, ..book(&ward(HOSPITAL)) }
     }
 
-    async fn death(&self, caller: &Connection) -> String {
+    async fn record_death(&self, caller: &Connection) -> String {
         let (person, request_id) = (by_curp(&curp(ANA)), request_id());
         let request = v1::RecordDeathRequest { person, request_id, ..Default::default() };
         outcome(People::new(caller.clone()).record_death(self.with_patient(request)).await)
@@ -325,7 +325,7 @@ async fn death_needs_coverage_or_an_arrival() {
     let scenario = Scenario::new().await;
     let booked = Bookings::new(scenario.outsider()).book(scenario.bed(v1::Triage::Red)).await;
     let name = booked.expect("an emergency needs no consent").into_inner().grants[0].name.clone();
-    assert_eq!(scenario.death(&scenario.outsider()).await, "NOT_YOUR_INSTITUTION");
+    assert_eq!(scenario.record_death(&scenario.outsider()).await, "NOT_YOUR_INSTITUTION");
     let close = v1::CloseReferralRequest {
         name: scenario.refer(&scenario.outsider()).await.name,
         reason: v1::CloseReason::Died.into(),
@@ -338,7 +338,7 @@ async fn death_needs_coverage_or_an_arrival() {
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
     let mut ward = Bookings::new(scenario.staff(30, Role::Facility, HOSPITAL));
     ward.record_arrival(arrival).await.expect("she has arrived");
-    assert_eq!(scenario.death(&scenario.outsider()).await, "");
+    assert_eq!(scenario.record_death(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
@@ -388,7 +388,7 @@ async fn auditor_cannot_enter_a_judicial_order() {
 }
 
 #[tokio::test]
-async fn search_needs_no_person_although_a_booking_does() {
+async fn person_is_required_to_book_but_not_to_search() {
     let scenario = Scenario::new().await;
     let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
     let need = Some(v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..need() });

@@ -64,14 +64,14 @@ async fn call(
 
 /// Formats what the outsider must not be able to change: Ana's record, consent, booking and
 /// referral.
-fn protected(view: &View, ana: PersonId) -> String {
+fn protected_state(view: &View, ana: PersonId) -> String {
     let referral = view.referral(ReferralId(0)).map(|record| (record.stage, record.triage));
     let (consent, booking) = (view.consent(ConsentId(0)), view.commitment(CommitmentId(0)));
     format!("{:?}\n{consent:?}\n{booking:?}\n{referral:?}", view.person(ana))
 }
 
 /// Tries each way of reading Ana's data as `caller`, and returns the names of those that succeed.
-async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
+async fn successful_reads(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
     let person = || by_curp(&curp(ANA));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));
     let record =
@@ -135,7 +135,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
         (Scenario::new().await, methods(), StdRng::seed_from_u64(seed));
     let (outsider, replica) =
         (scenario.staff(17, role, HOSPITAL), &scenario.node.world.nodes[0].replica);
-    let ana = wire::convert::request::parse_person_id("", &scenario.number())
+    let ana = wire::convert::request::parse_person_id("", &scenario.patient_id())
         .ok()
         .flatten()
         .expect("a number");
@@ -147,13 +147,13 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
             .expect("the node is the leader")
     };
     assert_eq!(
-        readable(&scenario, &scenario.own).await.len(),
+        successful_reads(&scenario, &scenario.own).await.len(),
         6,
         "Ana can read all of her own data"
     );
-    let before = protected(&*view().await, ana);
+    let before = protected_state(&*view().await, ana);
     let (mut people, mut succeeded, mut has_arrived) =
-        (vec![scenario.number()], BTreeSet::new(), false);
+        (vec![scenario.patient_id()], BTreeSet::new(), false);
     for (principal, sample) in [(40, "XEXC400413HOCXXXA"), (41, "XEXD400413HOCXXXA")] {
         let (number, _) = crate::tokens::citizen(&scenario.node, principal, sample).await;
         people.push(Bytes::copy_from_slice(number.as_bytes()));
@@ -173,8 +173,8 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
             break;
         }
         let context = format!("seed {seed}, {role:?}, after {} {request:?}", method.name());
-        assert_eq!(protected(&view, ana), before, "{context}");
-        assert_eq!(readable(&scenario, &outsider).await, [""; 0], "{context}");
+        assert_eq!(protected_state(&view, ana), before, "{context}");
+        assert_eq!(successful_reads(&scenario, &outsider).await, [""; 0], "{context}");
         has_arrived = assert_legal_bases(&view, ana, succeeded.contains("Justify"));
     }
     succeeded

@@ -3,7 +3,7 @@
 
 use super::{ANA, PATIENT_HOSPITAL, need};
 use crate::callers::HOSPITAL;
-use crate::people::consent::later;
+use crate::people::consent::from_now;
 use crate::people::registry::{by_curp, curp};
 use crate::world::{request_id, ward};
 use ledger::View;
@@ -88,7 +88,7 @@ impl<'a> RequestGenerator<'a> {
     fn nested(&mut self, descriptor: &MessageDescriptor, field: &str) -> Option<DynamicMessage> {
         let bytes = match descriptor.name() {
             "Author" | "Consistency" | "Duration" | "Findings" => return None,
-            "Timestamp" if field == "until_time" => later(30 * 86_400).encode_to_vec(),
+            "Timestamp" if field == "until_time" => from_now(30 * 86_400).encode_to_vec(),
             "Timestamp" => return None,
             "Need" => need().encode_to_vec(),
             "PersonReference" => self.reference().encode_to_vec(),

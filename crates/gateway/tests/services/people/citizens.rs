@@ -19,7 +19,7 @@ use wire::v1::details_service_client::DetailsServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
-fn llave_mx(curp: &str, level: &str) -> String {
+fn start_llave_mx_mock(curp: &str, level: &str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
     let address = listener.local_addr().expect("the listener is bound");
     let profile = r#""nombre":"Ana","primerApellido":"Ejemplo","fechaNacimiento":"13/04/1940",
@@ -60,8 +60,8 @@ fn signer(seed: u8) -> Issuer {
 
 /// Returns a verifier that trusts only the key of `signer(1)`.
 pub fn verifier() -> Arc<Verifier> {
-    let key =
-        PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("the dates are in order");
+    let key = PublishedKey::from_issuer(&signer(1), day(-2), day(9), day(9))
+        .expect("the dates are in order");
     Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("a valid key set")))
 }
 
@@ -83,7 +83,11 @@ fn sign_in(proof: Proof) -> v1::SignInRequest {
 #[tokio::test]
 async fn only_a_verified_account_stores_its_profile() {
     for level in ["full", "basic"] {
-        let node = AuthenticatedNode::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
+        let node = AuthenticatedNode::with_llave_mx(&start_llave_mx_mock(
+            &curp("XEXA400413MOCXXXA"),
+            level,
+        ))
+        .await;
         let put = v1::PutPolicyRequest {
             policy: Some(v1::Policy { details_days: 90, ..crate::people::consent::policy() }),
             author: Some(crate::people::consent::OPERATOR),
@@ -118,7 +122,11 @@ async fn only_a_verified_account_stores_its_profile() {
 #[tokio::test]
 async fn signed_in_citizen_needs_a_verified_account_to_consent() {
     for (level, expected_error) in [("full", None), ("basic", Some("ACCOUNT_UNVERIFIED"))] {
-        let node = AuthenticatedNode::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
+        let node = AuthenticatedNode::with_llave_mx(&start_llave_mx_mock(
+            &curp("XEXA400413MOCXXXA"),
+            level,
+        ))
+        .await;
         let mut anonymous = AccessServiceClient::new(node.anonymous());
         let page = v1::GetSignInPageRequest { state: "s 1".into() };
         let page = anonymous
@@ -182,7 +190,7 @@ async fn counter_sign_in_needs_staff_and_a_valid_credential() {
 #[tokio::test]
 async fn signed_credential_signs_in_and_a_forged_one_does_not() {
     let node = AuthenticatedNode::new().await;
-    let open_time = Some(crate::people::consent::later(-60));
+    let open_time = Some(crate::people::consent::from_now(-60));
     let cohorts = vec![v1::Cohort { born_from: 1900, born_through: 2100, open_time }];
     let put = v1::PutPolicyRequest {
         policy: Some(v1::Policy { cohorts, ..crate::people::consent::policy() }),

@@ -98,7 +98,7 @@ pub async fn scenario() -> Scenario {
 
 impl Scenario {
     /// Returns a reference to Ana by person id.
-    pub fn by_number(&self) -> Option<v1::PersonReference> {
+    pub fn by_person_id(&self) -> Option<v1::PersonReference> {
         let person = Some(v1::person_reference::Person::Number(self.number.clone()));
         Some(v1::PersonReference { person, ..Default::default() })
     }
@@ -148,7 +148,7 @@ impl Scenario {
                 purposes: vec![v1::Purpose::ReferralDocuments.into()],
                 institution_codes: vec!["IMB".into()],
                 from_time: None,
-                until_time: Some(later(3_600)),
+                until_time: Some(from_now(3_600)),
             }),
             given: Some(v1::Utterance { channel: v1::Channel::Counter.into(), witness: Some(5) }),
             author: Some(DESK),
@@ -191,7 +191,7 @@ impl Scenario {
     pub async fn revoke(&self, consent: u64) {
         let revoke = v1::RevokeConsentRequest {
             id: consent,
-            given: Some(app()),
+            given: Some(app_utterance()),
             author: Some(CITIZEN),
             request_id: request_id(),
             ..Default::default()
@@ -213,8 +213,8 @@ impl Scenario {
         let yes = v1::AnswerConsentRequestRequest {
             id: request.id,
             granted: true,
-            until_time: Some(later(86_400)),
-            given: Some(app()),
+            until_time: Some(from_now(86_400)),
+            given: Some(app_utterance()),
             author: Some(CITIZEN),
             request_id: request_id(),
             ..Default::default()
@@ -228,11 +228,11 @@ impl Scenario {
     }
 }
 
-fn app() -> v1::Utterance {
+fn app_utterance() -> v1::Utterance {
     v1::Utterance { channel: v1::Channel::App.into(), witness: None }
 }
 
-pub fn later(seconds: i64) -> Timestamp {
+pub fn from_now(seconds: i64) -> Timestamp {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     let now = now.expect("the clock is after 1970").as_secs();
     Timestamp { seconds: i64::try_from(now).expect("the time fits in i64") + seconds, nanos: 0 }
@@ -265,7 +265,7 @@ async fn verification_discloses_nothing_without_a_legal_basis() {
 async fn verification_reports_the_start_date_of_a_consent() {
     let scenario = scenario().await;
     let today = || {
-        let now = u64::try_from(later(0).seconds).expect("the clock is after 1970");
+        let now = u64::try_from(from_now(0).seconds).expect("the clock is after 1970");
         wire::time::day_text(Day::of(Moment::from_seconds(now)))
     };
     let before = today();
@@ -343,7 +343,7 @@ async fn cross_institution_hold_waits_for_consent() {
     assert_eq!(request.holds, [held.grants[0].name.clone()]);
     let no = v1::AnswerConsentRequestRequest {
         id: request.id,
-        given: Some(app()),
+        given: Some(app_utterance()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
@@ -377,7 +377,7 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     assert_eq!(consent.commitments.len(), 1);
     let revoke = v1::RevokeConsentRequest {
         id: consent.id,
-        given: Some(app()),
+        given: Some(app_utterance()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
@@ -397,7 +397,7 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let decide = v1::DecideBookingRequest {
         name: waiting.name,
         disposal: v1::Disposal::Keep.into(),
-        given: Some(app()),
+        given: Some(app_utterance()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()

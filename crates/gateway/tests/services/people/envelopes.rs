@@ -9,7 +9,7 @@ use wire::v1;
 
 /// Books a bed for Ana, the test patient. Returns the booking's name and the `Destination` to which
 /// its envelopes are sealed.
-async fn booked(scenario: &Scenario) -> (String, Destination) {
+async fn book_bed(scenario: &Scenario) -> (String, Destination) {
     let held = scenario.hold_with_consent().await;
     scenario.confirm(&held).await.expect("confirm the hold");
     let number = u128::from_be_bytes(scenario.number[..].try_into().expect("16 bytes"));
@@ -47,7 +47,7 @@ async fn publish(
 #[tokio::test]
 async fn envelope_must_be_sealed_to_a_published_key() {
     let scenario = scenario().await;
-    let (name, destination) = booked(&scenario).await;
+    let (name, destination) = book_bed(&scenario).await;
     scenario.grant_document_consent().await;
     let keys = [7, 8]
         .map(|fresh| FacilityKey::generate(destination.facility, &RandomBytes::new([fresh; 32])));
@@ -93,7 +93,7 @@ async fn envelope_must_be_sealed_to_a_published_key() {
 #[tokio::test]
 async fn envelope_is_released_only_to_the_facility_with_consent() {
     let scenario = scenario().await;
-    let ((name, destination), key) = (booked(&scenario).await, key());
+    let ((name, destination), key) = (book_bed(&scenario).await, key());
     let note = "Ana, 86 años, abdomen agudo".as_bytes();
     let sealed =
         seal(note, &key.public(), &destination, RandomBytes::new([9; 64])).expect("seal the note");
@@ -163,7 +163,7 @@ async fn envelope_is_released_only_to_the_facility_with_consent() {
 #[tokio::test]
 async fn returned_envelope_matches_the_journalled_release() {
     let scenario = scenario().await;
-    let ((name, destination), key) = (booked(&scenario).await, key().public());
+    let ((name, destination), key) = (book_bed(&scenario).await, key().public());
     scenario.grant_document_consent().await;
     publish(&scenario, key.as_bytes(), FACILITY).await.expect("the facility publishes its key");
     let mut desk = scenario.world.booking().await;

@@ -24,10 +24,10 @@ pub fn by_curp(curp: &str) -> Option<v1::PersonReference> {
 
 /// Returns settings with identity keys 1 to `current`. The older ones are being rotated out.
 pub fn keys(current: u8) -> Settings {
-    keys_since(1, current)
+    settings_with_keys(1, current)
 }
 
-pub fn keys_since(first: u8, current: u8) -> Settings {
+pub fn settings_with_keys(first: u8, current: u8) -> Settings {
     let key =
         |version: u8| format!("[[key]]\nversion = {version}\nsecret = \"{}\"\n", secret(version));
     let versions: String = (first..=current).map(key).collect();
@@ -70,7 +70,7 @@ fn line(curp: &str) -> v1::AffiliationLine {
     }
 }
 
-fn field(status: &Status) -> String {
+fn invalid_field(status: &Status) -> String {
     let details = status.get_error_details();
     let violation = details.bad_request().and_then(|bad| bad.field_violations.first());
     violation.map(|violation| violation.field.clone()).unwrap_or_default()
@@ -111,8 +111,9 @@ async fn identifier_always_resolves_to_the_same_person() {
 #[tokio::test]
 async fn key_rotation_migrates_people_to_the_new_key() {
     let old = World::with_settings(1, keys(1)).await;
-    let gateway = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
-    let (both, new) = (gateway(keys(2)).await, gateway(keys_since(2, 2)).await);
+    let gateway =
+        async |settings| World::from_node(serve(old.nodes[0].replica.clone(), settings).await);
+    let (both, new) = (gateway(keys(2)).await, gateway(settings_with_keys(2, 2)).await);
     let all = [curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB")];
     let number = async |world: &World, curp: &str| {
         let response = world.people().await.register_person(register(curp)).await;
@@ -193,7 +194,7 @@ async fn invalid_curp_is_rejected_without_being_echoed() {
     let mut check = async |text: &str, message: &str| {
         let status = people.register_person(register(text)).await.expect_err("the CURP is invalid");
         assert_eq!(reason(&status), "INVALID_ARGUMENT", "{status:?}");
-        assert!(field(&status).starts_with("person.curp"), "{status:?}");
+        assert!(invalid_field(&status).starts_with("person.curp"), "{status:?}");
         let all = format!("{status:?}");
         assert!(text.len() < 4 || !all.contains(text), "the error echoes the CURP: {all}");
         assert!(status.message().contains(message), "{}", status.message());
@@ -215,7 +216,7 @@ async fn biometric_data_is_rejected_by_field_name() {
     person.iris = vec![1, 2, 3].into();
     let status = people.register_person(request).await.expect_err("biometric data is not accepted");
     assert_eq!(
-        (reason(&status), field(&status)),
+        (reason(&status), invalid_field(&status)),
         ("BIOMETRIC_REFUSED".into(), "person.iris".into())
     );
 }
@@ -264,7 +265,7 @@ async fn feed_parts_are_applied_in_sequence() {
     let mut invalid = feed(3, v1::Coverage::Active);
     invalid.lines[0].from_date = "13/04/2026".into();
     let status = people.feed_affiliations(invalid).await.expect_err("the date is invalid");
-    assert_eq!(field(&status), "lines[0].from_date");
+    assert_eq!(invalid_field(&status), "lines[0].from_date");
     let mut many = feed(3, v1::Coverage::Active);
     many.lines = vec![many.lines[0].clone(); 257];
     assert_eq!(

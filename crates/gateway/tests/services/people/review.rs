@@ -1,7 +1,7 @@
 //! The review worker: if an appointment falls after the patient's affiliation ends, the worker
 //! flags it as needing the patient's decision.
 
-use crate::people::consent::{DESK, HOSPITAL, OPERATOR, Scenario, later, policy, scenario};
+use crate::people::consent::{DESK, HOSPITAL, OPERATOR, Scenario, from_now, policy, scenario};
 use crate::world::{book, request_id};
 use ledger::model::{Day, Moment};
 use std::time::{Duration, Instant};
@@ -15,7 +15,7 @@ const WORKER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Publishes slots for a consulting room in three days, and returns the first.
 async fn slot(scenario: &Scenario) -> String {
     let shape = v1::AgendaShape {
-        start_time: Some(later(3 * DAY)),
+        start_time: Some(from_now(3 * DAY)),
         step_seconds: 1_200,
         length_seconds: 1_200,
         columns: 6,
@@ -37,12 +37,12 @@ async fn slot(scenario: &Scenario) -> String {
 #[tokio::test]
 async fn booking_after_coverage_ends_is_flagged_in_advance() {
     let scenario = scenario().await;
-    let tomorrow = u64::try_from(later(DAY).seconds).expect("the clock is after 1970");
+    let tomorrow = u64::try_from(from_now(DAY).seconds).expect("the clock is after 1970");
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
         sequence: 1,
         lines: vec![v1::AffiliationLine {
-            person: scenario.by_number(),
+            person: scenario.by_person_id(),
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
             until_date: wire::time::day_text(Day::of(Moment::from_seconds(tomorrow))),

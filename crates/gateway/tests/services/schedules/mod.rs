@@ -25,9 +25,9 @@ async fn put_clinic(world: &World, zone: &str) {
 /// Starts a cluster with workers, and a clinic with slots at 8:00 and 9:00, beginning in three
 /// days.
 pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishScheduleRequest) {
-    crate::world::clock::fix();
+    crate::world::clock::use_fixed_start();
     let world = World::with_settings(1, Settings::default()).await;
-    world.newest_level().await;
+    world.upgrade_to_newest().await;
     put_clinic(&world, zone).await;
     let today = Zone::MEXICO_CITY.to_local(world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {

@@ -8,7 +8,7 @@ use wire::v1::{self, CommitmentStatus, VisitProblem};
 
 const ZONE: &str = "America/Tijuana";
 
-fn weekly(first: &v1::Slot, count: u32) -> v1::BookSeriesRequest {
+fn weekly_series(first: &v1::Slot, count: u32) -> v1::BookSeriesRequest {
     let (place, person) = (first.name.clone(), vec![7; 16].into());
     v1::BookSeriesRequest { place, person, count, request_id: request_id(), ..Default::default() }
 }
@@ -17,7 +17,7 @@ fn weekly(first: &v1::Slot, count: u32) -> v1::BookSeriesRequest {
 async fn rejected_series_names_its_cause() {
     let (world, _) = clinic(ZONE, 20).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
-    let far = v1::BookSeriesRequest { every_weeks: 3, ..weekly(&all[2], 2) };
+    let far = v1::BookSeriesRequest { every_weeks: 3, ..weekly_series(&all[2], 2) };
     let error = desk.book_series(far).await.expect_err("day 25 is not open");
     assert_eq!(reason(&error), "SERIES_BROKEN");
     assert!(error.message().contains("horizon"), "{error:?}");
@@ -25,7 +25,7 @@ async fn rejected_series_names_its_cause() {
     assert_eq!((&*metadata["cause"], &*metadata["timeZone"]), ("BEYOND_HORIZON", ZONE));
 
     desk.book(book(&all[16].name)).await.expect("book the slot");
-    let some = v1::BookSeriesRequest { best_effort: true, ..weekly(&all[2], 4) };
+    let some = v1::BookSeriesRequest { best_effort: true, ..weekly_series(&all[2], 4) };
     let visits = desk.book_series(some).await.expect("the first slot is free").into_inner().visits;
     let problems: Vec<_> = visits.iter().map(v1::Visit::problem).collect();
     let [none, full, no_slot] =
@@ -39,8 +39,11 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
     // always crosses a change.
     let (world, _) = clinic(ZONE, 300).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
-    let visits =
-        desk.book_series(weekly(&all[0], 40)).await.expect("all slots are free").into_inner();
+    let visits = desk
+        .book_series(weekly_series(&all[0], 40))
+        .await
+        .expect("all slots are free")
+        .into_inner();
     let name = visits.visits[1].booking.clone();
 
     let place = all[14 + 7].name.clone();
@@ -90,7 +93,7 @@ async fn stranded_series_keeps_its_gaps() {
     let (world, _) = clinic(ZONE, 40).await;
     // Two slots a day: the visits are on days 0, 7 and 14, and days 0 to 8 are closed.
     let (all, mut desk) = (slots(&world).await, world.booking().await);
-    desk.book_series(weekly(&all[0], 3)).await.expect("all slots are free");
+    desk.book_series(weekly_series(&all[0], 3)).await.expect("all slots are free");
     let (start_time, end_time) = (all[0].start_time, all[18].start_time);
     let window =
         Some(v1::SlotWindow { service: ROOM.to_owned(), start_time, end_time, blocked: true });

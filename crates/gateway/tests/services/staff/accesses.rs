@@ -36,9 +36,9 @@ async fn summary(
 #[tokio::test]
 async fn summary_counts_what_each_filter_selects() {
     let scenario = scenario().await;
-    scenario.world.newest_level().await;
+    scenario.world.upgrade_to_newest().await;
     make_rejected_bookings(&scenario, 3).await;
-    let (person, institution_code) = (scenario.by_number(), "IMS".to_owned());
+    let (person, institution_code) = (scenario.by_person_id(), "IMS".to_owned());
     let read = v1::GetPersonRequest { person, institution_code, author: Some(FACILITY) };
     for _ in 0..2 {
         scenario.world.people().await.get_person(read.clone()).await.expect("she is covered");
@@ -76,7 +76,7 @@ async fn summary_counts_what_each_filter_selects() {
 #[tokio::test]
 async fn pages_list_each_access_once_and_exports_are_journalled() {
     let scenario = scenario().await;
-    scenario.world.newest_level().await;
+    scenario.world.upgrade_to_newest().await;
     make_rejected_bookings(&scenario, 5).await;
     let mut client = Client::new(scenario.world.channel(0).await);
     let of = |viewer| Some(AccessFilter { viewer, ..Default::default() });
@@ -128,7 +128,7 @@ async fn review(client: &mut Client, name: &str, note: &str, reopen: bool) -> Re
 #[tokio::test]
 async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
     let scenario = scenario().await;
-    scenario.world.newest_level().await;
+    scenario.world.upgrade_to_newest().await;
     let client = &mut Client::new(scenario.world.channel(0).await);
     make_rejected_bookings(&scenario, 9).await;
     assert_eq!(finding(client).await, None);

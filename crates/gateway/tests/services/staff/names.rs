@@ -2,7 +2,7 @@
 
 use super::staff;
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::tokens::{accepting, citizen, token_claims};
+use crate::tokens::{citizen, settings_trusting, token_claims};
 use crate::world::{World, reason, request_id};
 use auth::BuiltInIssuer;
 use ledger::model::{Role, StaffMember, Text};
@@ -40,7 +40,7 @@ async fn get(by: &Connection, names: &[&str]) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn each_role_names_only_its_own() {
+async fn each_role_sets_only_its_own_display_names() {
     let node = AuthenticatedNode::new().await;
     let desk = staff(&node, Role::Desk, 1, HOSPITAL);
     let clinic = staff(&node, Role::Facility, 2, HOSPITAL);
@@ -108,7 +108,7 @@ async fn citizen_reads_practitioners_and_the_staff_in_their_log() {
 #[tokio::test]
 async fn name_claim_is_stored_from_level_9_and_never_replaces_a_name() {
     let issuer = BuiltInIssuer::generate("three").expect("a valid cluster name");
-    let world = World::with_settings(1, accepting(&issuer)).await;
+    let world = World::with_settings(1, settings_trusting(&issuer)).await;
     let (claims, channel) = (token_claims(1, Role::Desk), world.channel(0).await);
     let sign_in = async |name: &str| {
         let token = issuer.issue_with_name(&claims, Text::new(name).ok().as_ref());
@@ -124,7 +124,7 @@ async fn name_claim_is_stored_from_level_9_and_never_replaces_a_name() {
     let early = StaffServiceClient::new(channel.clone()).put_display_name(early).await;
     assert_eq!(reason(&early.expect_err("the level is too low")), "UPGRADE_UNFINISHED");
 
-    world.newest_level().await;
+    world.upgrade_to_newest().await;
     let stored = async {
         let member = StaffMember::Login { author: claims.author };
         while world.nodes[0].replica.view().display_name(member).is_none() {

@@ -1,6 +1,6 @@
 //! The clock of a test's cluster.
 //!
-//! A test whose result could depend on the hour, the weekday or the date calls [`fix`] before it
+//! A test whose result could depend on the hour, the weekday or the date calls [`use_fixed_start`] before it
 //! creates its `World`. Tests with tokens or JSON calls cannot fix the clock, because the token
 //! issuer and the JSON gateway read the system clock.
 
@@ -16,17 +16,17 @@ const START: &str = "2027-02-09T10:00:00-06:00";
 thread_local! {
     /// The calling test's fixed clock, if it has one. Each test runs on its own thread, so tests do
     /// not share it.
-    static FIXED: Cell<Option<Fixed>> = const { Cell::new(None) };
+    static FIXED: Cell<Option<FixedStartClock>> = const { Cell::new(None) };
 }
 
 /// A clock that starts at a known time and then runs, so that deadlines pass and workers wake up.
 #[derive(Clone, Copy)]
-struct Fixed {
+struct FixedStartClock {
     start: Moment,
     since: Instant,
 }
 
-impl Clock for Fixed {
+impl Clock for FixedStartClock {
     fn now(&self) -> Moment {
         Moment::from_micros(self.start.micros() + self.since.elapsed().as_micros() as u64)
     }
@@ -37,12 +37,12 @@ impl Clock for Fixed {
 }
 
 /// Gives the calling test's nodes and request ids a clock that starts at [`START`].
-pub fn fix() {
+pub fn use_fixed_start() {
     let start = calendar::rfc3339::parse(START).expect("a valid time");
-    FIXED.set(FIXED.get().or(Some(Fixed { start, since: Instant::now() })));
+    FIXED.set(FIXED.get().or(Some(FixedStartClock { start, since: Instant::now() })));
 }
 
-/// The calling test's clock: the fixed one after [`fix`], otherwise the system's.
+/// The calling test's clock: the fixed one after [`use_fixed_start`], otherwise the system's.
 pub fn current() -> Arc<dyn Clock> {
     match FIXED.get() {
         Some(fixed) => Arc::new(fixed),

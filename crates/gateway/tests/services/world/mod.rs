@@ -100,7 +100,7 @@ impl World {
     }
 
     /// Wraps a node that is already serving.
-    pub fn of(node: Node) -> Self {
+    pub fn from_node(node: Node) -> Self {
         Self { nodes: vec![node], mesh: Mesh::default() }
     }
 
@@ -199,7 +199,7 @@ impl World {
     }
 
     /// Raises the cluster to the newest feature level.
-    pub async fn newest_level(&self) {
+    pub async fn upgrade_to_newest(&self) {
         let author = Some(v1::Author { principal: 1, role: v1::Role::Operator.into() });
         let request = v1::UpgradeRequest { author, ..Default::default() };
         self.cluster().await.upgrade(request).await.expect("raise the feature level");

@@ -8,8 +8,8 @@ use proptest::prelude::*;
 use std::num::NonZeroU128;
 
 /// The issue time of the test lists: midnight UTC on 1 May 2026, in Unix seconds.
-const ISSUED: u64 = 20_574 * DAY_SECONDS;
-const NEXT: u64 = ISSUED + DAY_SECONDS;
+const ISSUED_AT: u64 = 20_574 * DAY_SECONDS;
+const NEXT_UPDATE_AT: u64 = ISSUED_AT + DAY_SECONDS;
 
 fn person(number: u128) -> PersonId {
     PersonId(NonZeroU128::new(number).expect("person IDs start at 1"))
@@ -22,12 +22,13 @@ fn issuer(seed: u8) -> Issuer {
 fn keys() -> PublishedKeys {
     let day = |text| Day::parse(text).expect("valid test date");
     let (from, until) = (day("2026-01-01"), day("2027-12-31"));
-    let key = PublishedKey::of(&issuer(1), from, until, until).expect("dates are in order");
+    let key =
+        PublishedKey::from_issuer(&issuer(1), from, until, until).expect("dates are in order");
     PublishedKeys::new(vec![key]).expect("a single key is valid")
 }
 
 fn list(count: u128) -> RevocationList {
-    RevocationList::new(ISSUED, NEXT, (1..=count).map(|n| (person(n), 1)))
+    RevocationList::new(ISSUED_AT, NEXT_UPDATE_AT, (1..=count).map(|n| (person(n), 1)))
         .expect("times are in order")
 }
 
@@ -57,7 +58,10 @@ fn list_contains_only_revoked_generations() {
         assert!(!list.contains(person(number + 1_000), 1));
     }
     let twice = [(person(1), 1), (person(1), 1)];
-    assert_eq!(RevocationList::new(ISSUED, NEXT, twice).map(|list| list.count()), Ok(1));
+    assert_eq!(
+        RevocationList::new(ISSUED_AT, NEXT_UPDATE_AT, twice).map(|list| list.count()),
+        Ok(1)
+    );
 }
 
 #[test]
@@ -84,12 +88,12 @@ fn new_rejects_bad_times_and_too_many_entries() {
             RevocationListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds };
         assert_eq!(actual, Err(expected));
     };
-    check_times(ISSUED, ISSUED);
-    check_times(NEXT, ISSUED);
-    check_times(ISSUED, u64::MAX);
+    check_times(ISSUED_AT, ISSUED_AT);
+    check_times(NEXT_UPDATE_AT, ISSUED_AT);
+    check_times(ISSUED_AT, u64::MAX);
     let bounded = |limit| {
         let thousand = (1..=1_000).map(|number| (person(number), 1));
-        RevocationList::with_limit(ISSUED, NEXT, thousand, limit)
+        RevocationList::with_limit(ISSUED_AT, NEXT_UPDATE_AT, thousand, limit)
     };
     assert_eq!(bounded(999), Err(RevocationListError::TooManyEntries { at_least: 1_000 }));
     assert_eq!(bounded(1_000), Ok(list(1_000)));
@@ -119,11 +123,11 @@ fn invalid_lists_fail_with_specific_errors() {
 #[test]
 fn an_older_list_does_not_replace_a_newer() {
     let mut verifier = Verifier::new(keys());
-    let newer =
-        RevocationList::new(ISSUED + 1, NEXT, [(person(1), 1)]).expect("times are in order");
+    let newer = RevocationList::new(ISSUED_AT + 1, NEXT_UPDATE_AT, [(person(1), 1)])
+        .expect("times are in order");
     verifier.set_revocation_list(&newer.sign(&issuer(1))).expect("signed by a published key");
     let older = list(0).sign(&issuer(1));
-    let (issued_at_seconds, current_issued_seconds) = (ISSUED, ISSUED + 1);
+    let (issued_at_seconds, current_issued_seconds) = (ISSUED_AT, ISSUED_AT + 1);
     let expected =
         RevocationListError::OlderThanCurrent { issued_at_seconds, current_issued_seconds };
     assert_eq!(verifier.set_revocation_list(&older).map(drop), Err(expected));

@@ -1,7 +1,7 @@
 //! Rows of the sheets of a workbook.
 
 use super::Line;
-use super::archive::{self, Layout};
+use super::archive::{self, WorkbookLayout};
 use super::error::TableError;
 use super::limits::{LINE_BYTES_MAX, LOADED_CELLS_MAX};
 use super::sheet_value::to_text;
@@ -32,7 +32,7 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 /// An open workbook that is within the size limits.
 pub(super) struct Workbook<'a> {
     book: Sheets<Cursor<&'a [u8]>>,
-    layout: Layout,
+    layout: WorkbookLayout,
 }
 
 impl<'a> Workbook<'a> {
@@ -46,7 +46,7 @@ impl<'a> Workbook<'a> {
         let mut options = XlsOptions::default();
         options.max_cells = LOADED_CELLS_MAX;
         match Xls::new_with_options(Cursor::new(bytes), options) {
-            Ok(book) => Ok(Self { book: Sheets::Xls(book), layout: Layout::default() }),
+            Ok(book) => Ok(Self { book: Sheets::Xls(book), layout: WorkbookLayout::default() }),
             Err(XlsError::CellLimitExceeded { .. }) => {
                 Err(TableError::TooManyCells { cells_max: LOADED_CELLS_MAX })
             }
@@ -66,7 +66,7 @@ impl<'a> Workbook<'a> {
     }
 
     /// Passes the non-empty rows of the sheet `name` to `on_line`, until `on_line` returns `Break`.
-    pub fn each_row(
+    pub fn for_each_row(
         &mut self,
         name: &str,
         on_line: impl FnMut(&Line<'_>) -> ControlFlow<()>,

@@ -16,7 +16,7 @@ fn archive(files: &[(&str, &str)]) -> Vec<u8> {
     archive.finish().expect("writing to memory succeeds").into_inner()
 }
 
-const MAIN: &str = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" \
+const XLSX_NAMESPACES: &str = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" \
     xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\"";
 
 /// Builds a workbook with a cover sheet and a second sheet with these rows.
@@ -38,7 +38,7 @@ fn two_sheets((state, first): (&str, &str), rows: &str, merges: &str) -> Vec<u8>
         format!("<Relationships xmlns=\"{schema}\">{all}</Relationships>")
     };
     let sheet = |rows: &str, merges: &str| {
-        format!("<worksheet {MAIN}><sheetData>{rows}</sheetData>{merges}</worksheet>")
+        format!("<worksheet {XLSX_NAMESPACES}><sheetData>{rows}</sheetData>{merges}</worksheet>")
     };
     let sheets = [
         relation(1, "worksheet", "worksheets/sheet1.xml"),
@@ -47,16 +47,16 @@ fn two_sheets((state, first): (&str, &str), rows: &str, merges: &str) -> Vec<u8>
         relation(4, "sharedStrings", "sharedStrings.xml"),
     ];
     let book = format!(
-        "<workbook {MAIN}><sheets><sheet name=\"Portada\" sheetId=\"1\" r:id=\"r1\" \
+        "<workbook {XLSX_NAMESPACES}><sheets><sheet name=\"Portada\" sheetId=\"1\" r:id=\"r1\" \
          state=\"{state}\"/>\
          <sheet name=\"Unidades\" sheetId=\"2\" r:id=\"r2\"/></sheets></workbook>"
     );
     // Style 1 is a date, 2 is `h:mm` and 3 is `[h]:mm:ss`.
     let styles = format!(
-        "<styleSheet {MAIN}><cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/>\
+        "<styleSheet {XLSX_NAMESPACES}><cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/>\
          <xf numFmtId=\"20\"/><xf numFmtId=\"46\"/></cellXfs></styleSheet>"
     );
-    let shared = format!("<sst {MAIN}><si><t>Clínica del Niño</t></si></sst>");
+    let shared = format!("<sst {XLSX_NAMESPACES}><si><t>Clínica del Niño</t></si></sst>");
     archive(&[
         ("[Content_Types].xml", "<Types/>"),
         ("_rels/.rels", &relations(&relation(1, "officeDocument", "xl/workbook.xml"))),

@@ -20,9 +20,9 @@ const ADULT_YEARS: u32 = 18;
 const ADOLESCENT_YEARS: u32 = 12;
 
 /// A care need parsed from the text that a clerk typed. It may be incomplete:
-/// [`TypedNeed::to_need`] reports what is missing.
+/// [`ParsedNeed::to_need`] reports what is missing.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TypedNeed {
+pub struct ParsedNeed {
     /// The bed's requirements. The area is 0 if no type of bed was named.
     pub bed: BedNeed,
     /// The specialty of an appointment; 0 for none.
@@ -39,7 +39,7 @@ pub struct TypedNeed {
     unclear_triage: Option<ValueError>,
 }
 
-impl TypedNeed {
+impl ParsedNeed {
     /// Parses words in Spanish or English, in any order. Everything after the keyword `motivo` or
     /// `reason` is kept as the reason for the referral.
     ///
@@ -128,7 +128,7 @@ impl TypedNeed {
         let (sex, age) = (self.summary.sex, self.summary.age_years);
         (sex != 0 && stored.sex != 0 && sex != stored.sex)
             || age.zip(stored.age_years).is_some_and(|(typed, years)| typed.abs_diff(years) > 1)
-            || is_outside(self.bed.age_group(), stored.age_years)
+            || is_outside_age_group(self.bed.age_group(), stored.age_years)
     }
 
     /// Returns a copy without the patient's age, sex and reason.
@@ -138,7 +138,7 @@ impl TypedNeed {
         Self { bed, summary: CaseSummary::default(), corrections: Vec::new(), ..self.clone() }
     }
 
-    /// Formats the need as text that [`TypedNeed::parse`] accepts.
+    /// Formats the need as text that [`ParsedNeed::parse`] accepts.
     #[must_use]
     pub fn to_text(&self, language: Language) -> String {
         let word = |es: &str, en: &str| Texts { es, en }.into_language(language).to_owned();
@@ -170,7 +170,7 @@ impl TypedNeed {
 }
 
 /// Returns whether a patient of this age cannot get a bed of this age group.
-const fn is_outside(group: AgeGroup, age_years: Option<u32>) -> bool {
+const fn is_outside_age_group(group: AgeGroup, age_years: Option<u32>) -> bool {
     matches!(
         (group, age_years),
         (AgeGroup::Adult, Some(..ADOLESCENT_YEARS)) | (AgeGroup::Paediatric, Some(ADULT_YEARS..))

@@ -1,7 +1,7 @@
 //! Parses the free text in which a clerk describes a care need.
 
 use super::vocabulary::{self, Meaning};
-use super::{TypedNeed, is_outside, unknown_words_error};
+use super::{ParsedNeed, is_outside_age_group, unknown_words_error};
 use crate::normalize::normalize;
 use crate::values;
 use crate::values::error::{ValueError, invalid};
@@ -26,16 +26,16 @@ impl Word<'_> {
     }
 }
 
-pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
+pub(super) fn parse(text: &str) -> Result<ParsedNeed, ValueError> {
     let (mut words, free_text) = split(text);
-    let mut need = TypedNeed::default();
+    let mut need = ParsedNeed::default();
     read_phrases(&mut words, &mut need)?;
     correct_spelling(&mut words, &mut need)?;
     for word in &words {
         apply(word, &mut need)?;
     }
-    if is_outside(need.bed.age_group(), need.summary.age_years) {
-        return Err(contradiction());
+    if is_outside_age_group(need.bed.age_group(), need.summary.age_years) {
+        return Err(contradiction_error());
     }
     read_area_or_specialty(&mut words, &mut need)?;
     let is_newborn = words.iter().any(|word| ["NACIDO", "NACIDA"].contains(&word.key.as_str()));
@@ -74,7 +74,7 @@ fn split(text: &str) -> (Vec<Word<'_>>, &str) {
 }
 
 /// Interprets two-word phrases, such as ages (`70 años`), durations and negations.
-fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+fn read_phrases(words: &mut [Word<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
     for second in 1..words.len() {
         let (before, [one, other, ..]) = words.split_at_mut(second - 1) else { continue };
         let previous = before.iter().rfind(|word| word.meaning != Some(Meaning::Filler));
@@ -131,22 +131,22 @@ fn read_age_or_duration(
     Some((Meaning::Reason, years))
 }
 
-fn set_age(need: &mut TypedNeed, years: u32) -> Result<(), ValueError> {
+fn set_age(need: &mut ParsedNeed, years: u32) -> Result<(), ValueError> {
     if years > AGE_YEARS_MAX {
         return Err(ValueError::FormattedMessage(t!("input-age-too-high", max = AGE_YEARS_MAX)));
     }
     match need.summary.age_years.replace(years) {
-        Some(before) if before != years => Err(contradiction()),
+        Some(before) if before != years => Err(contradiction_error()),
         _ => Ok(()),
     }
 }
 
 /// Corrects the spelling of unknown words, except those that resemble a triage level. Words of the
 /// reason for the referral keep their typed spelling.
-fn correct_spelling(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+fn correct_spelling(words: &mut [Word<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
     let mut unknown = Vec::new();
     for word in words.iter_mut().filter(|word| word.meaning.is_none()) {
-        let Some(spelling) = vocabulary::correct(&word.key) else {
+        let Some(spelling) = vocabulary::closest_known_word(&word.key) else {
             unknown.push(word.typed);
             continue;
         };
@@ -167,7 +167,7 @@ fn correct_spelling(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), 
     if unknown.is_empty() { Ok(()) } else { Err(unknown_words_error(&unknown.join(" "))) }
 }
 
-fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
+fn apply(word: &Word<'_>, need: &mut ParsedNeed) -> Result<(), ValueError> {
     match word.meaning {
         Some(Meaning::Negation) => return Err(unknown_words_error(word.typed)),
         Some(Meaning::Urgent) => {
@@ -191,16 +191,17 @@ fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
 /// Sets the bed area or specialty. A word such as `trauma` can name a specialty or be part of the
 /// reason for the referral. It is tried as a name first, unless the text has other reason words and
 /// no other name words, as in `dolor abdominal`.
-fn read_area_or_specialty(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+fn read_area_or_specialty(words: &mut [Word<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
     let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
-    let is_name = (has(Meaning::Name) || !has(Meaning::Reason)) && find_place(words, need).is_ok();
+    let is_name =
+        (has(Meaning::Name) || !has(Meaning::Reason)) && set_area_or_specialty(words, need).is_ok();
     for word in words.iter_mut().filter(|word| word.meaning == Some(Meaning::NameOrReason)) {
         word.meaning = Some(if is_name { Meaning::Name } else { Meaning::Reason });
     }
-    if is_name { Ok(()) } else { find_place(words, need) }
+    if is_name { Ok(()) } else { set_area_or_specialty(words, need) }
 }
 
-fn find_place(words: &[Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+fn set_area_or_specialty(words: &[Word<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
     let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
     let is_bed = has(Meaning::Bed) || need.bed.ventilator || need.bed.isolation;
     let is_name =
@@ -262,10 +263,10 @@ fn reason(words: &[Word<'_>]) -> String {
 fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
     match std::mem::replace(field, value) {
         before if before == 0 || before == value => Ok(()),
-        _ => Err(contradiction()),
+        _ => Err(contradiction_error()),
     }
 }
 
-fn contradiction() -> ValueError {
+fn contradiction_error() -> ValueError {
     invalid(t!("input-specify-only-triage-colour"))
 }

@@ -3,8 +3,8 @@
 use super::*;
 use wire::v1::Specialty;
 
-fn parse(text: &str) -> TypedNeed {
-    TypedNeed::parse(text).expect(text)
+fn parse(text: &str) -> ParsedNeed {
+    ParsedNeed::parse(text).expect(text)
 }
 
 #[test]
@@ -98,14 +98,14 @@ fn unknown_or_contradictory_word_is_rejected() {
         ("cirugía", "cirugía general o"),
         (&long, "120"),
     ] {
-        let result = TypedNeed::parse(text).and_then(|typed| typed.to_need());
+        let result = ParsedNeed::parse(text).and_then(|typed| typed.to_need());
         let message = result.expect_err(text).texts().es;
         assert!(message.contains(expected), "{text}: {message}");
     }
 }
 
 #[test]
-fn choosing_a_level_settles_a_misspelt_one() {
+fn setting_triage_overrides_a_misspelt_level() {
     let mut typed = parse("uci narnja");
     assert_eq!(typed.triage, 0);
     typed.set_triage(Triage::Red);
@@ -120,8 +120,8 @@ fn every_need_is_read_back_from_its_text() {
     let beds = areas.map(|area| BedNeed { area: area.into(), ventilator: true, ..base.bed });
     let specialties = (1..).take_while(|number| Specialty::try_from(*number).is_ok());
     let all = beds
-        .map(|bed| TypedNeed { bed, ..base.clone() })
-        .chain(specialties.map(|specialty| TypedNeed { specialty, ..base.without_summary() }));
+        .map(|bed| ParsedNeed { bed, ..base.clone() })
+        .chain(specialties.map(|specialty| ParsedNeed { specialty, ..base.without_summary() }));
     for need in all {
         for language in [Language::Es, Language::En] {
             let text = need.to_text(language);

@@ -142,7 +142,7 @@ pub(super) fn meaning(word: &str) -> Option<Meaning> {
 /// Returns the known word closest to a misspelt `word`, or `None` if none is close enough or
 /// equally close words differ in meaning. Longer words may have more typos; in the shortest words,
 /// only swapped letters are corrected.
-pub(super) fn correct(word: &str) -> Option<&'static str> {
+pub(super) fn closest_known_word(word: &str) -> Option<&'static str> {
     if word.contains(|letter: char| !letter.is_ascii_alphabetic()) {
         return None;
     }

@@ -51,7 +51,7 @@ pub enum NeedKind {
 impl NeedKind {
     /// Returns the time after which the need cannot be met: the end of a slot's window, or never
     /// for a bed.
-    pub(crate) const fn latest(self) -> Moment {
+    pub(crate) const fn deadline(self) -> Moment {
         match self {
             Self::Bed { .. } => Moment::MAX,
             Self::Slot { latest, .. } => latest,

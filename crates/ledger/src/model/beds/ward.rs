@@ -129,7 +129,7 @@ pub struct Ward {
     /// The registered number of beds.
     pub registered: Registered,
     /// The latest report. Beds beyond the confirmed number are not offered: see
-    /// [`Ward::gross_available`].
+    /// [`Ward::gross_free_beds`].
     pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<ExcessClaim>,
@@ -185,7 +185,7 @@ impl Ward {
     /// plus those returned since, minus those beyond the confirmed total. Unconfirmed beds are
     /// conservatively assumed to be among the free ones.
     #[must_use]
-    pub fn gross_available(&self) -> u32 {
+    pub fn gross_free_beds(&self) -> u32 {
         let (Registered::Confirmed(beds), Some(report)) = (self.registered, self.current_report())
         else {
             return 0;
@@ -198,7 +198,7 @@ impl Ward {
     /// Returns the number of beds that can be held or booked now.
     #[must_use]
     pub fn available(&self) -> u32 {
-        self.gross_available().saturating_sub(*self.unaccounted)
+        self.gross_free_beds().saturating_sub(*self.unaccounted)
     }
 
     /// Returns the occupancy in thousandths of the confirmed beds.
@@ -213,7 +213,7 @@ impl Ward {
     /// include, minus its free beds. The ward is *overcommitted* if the result is above zero.
     #[must_use]
     pub fn overcommitted(&self) -> u32 {
-        self.unaccounted.saturating_sub(self.gross_available())
+        self.unaccounted.saturating_sub(self.gross_free_beds())
     }
 
     /// Sets the number of beds confirmed by an operator.
@@ -250,7 +250,7 @@ impl Ward {
 
     /// Counts the live commitments that the report does not include.
     #[must_use]
-    pub fn count_unaccounted(&self) -> u32 {
+    pub fn count_unreported_commitments(&self) -> u32 {
         let count = self.live.keys().filter(|number| !self.accounts_for(**number)).count();
         u32::try_from(count).unwrap_or(u32::MAX)
     }

@@ -113,7 +113,7 @@ impl Roles {
 
     /// Returns the set of exactly these roles.
     #[must_use]
-    pub const fn of(roles: &[Role]) -> Self {
+    pub const fn from_slice(roles: &[Role]) -> Self {
         let (mut mask, mut next) = (0, 0);
         while next < roles.len() {
             mask |= 1 << roles[next] as u8;

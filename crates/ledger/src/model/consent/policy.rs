@@ -93,7 +93,7 @@ pub struct JournalDays(pub u16);
 impl JournalDays {
     /// Returns the time before which entries may be pruned, or `None` if retention is unlimited.
     #[must_use]
-    pub fn retained_from(self, now: Moment) -> Option<Moment> {
+    pub fn retention_cutoff(self, now: Moment) -> Option<Moment> {
         let retention_micros = u64::from(self.0) * 86_400_000_000;
         (retention_micros > 0)
             .then(|| Moment::from_micros(now.micros().saturating_sub(retention_micros)))

@@ -1,6 +1,6 @@
 //! The audit record of a routing decision: the inputs that explain why a place was offered.
 
-use crate::limits::{DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX};
+use crate::limits::{DECISION_CANDIDATES_MAX, EXCLUSION_REASONS_MAX};
 use crate::model::added_field::AddedField;
 use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
@@ -69,8 +69,8 @@ impl Decision {
     /// Whether the record is within its size limits and lists each exclusion reason once, in order.
     #[must_use]
     pub fn is_valid(&self) -> bool {
-        self.rows.len() <= DECISION_ROWS_MAX
-            && self.excluded.len() <= DECISION_EXCLUDED_MAX
+        self.rows.len() <= DECISION_CANDIDATES_MAX
+            && self.excluded.len() <= EXCLUSION_REASONS_MAX
             && self.excluded.is_sorted_by(|a, b| a.reason < b.reason)
     }
 }

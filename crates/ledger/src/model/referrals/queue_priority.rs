@@ -26,7 +26,7 @@ impl QueuePriority {
 
     /// Returns the priority of a request with this triage level and request time.
     #[must_use]
-    pub fn of(triage: Triage, requested: Moment) -> Self {
+    pub fn new(triage: Triage, requested: Moment) -> Self {
         let at = requested.plus_seconds(QUEUE_DELAY_SECONDS.seconds_for(triage));
         Self { class: triage.min(Triage::Yellow), at }
     }

@@ -34,7 +34,7 @@ use super::queue_priority::QueuePriority;
 use super::stage::Stage;
 use super::times::ByTriage;
 use crate::limits::{
-    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
+    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, ESCALATION_DELAY_SECONDS_MIN,
 };
 use crate::model::added_field::AddedField;
 use crate::model::beds::need::Need;
@@ -132,7 +132,7 @@ impl Referral {
 
     /// Returns the facility where the patient is already known. Defaults to the referring facility.
     #[must_use]
-    pub fn known_at(&self) -> Option<FacilityId> {
+    pub fn known_at_facility(&self) -> Option<FacilityId> {
         self.known_at.0.or(self.origin)
     }
 
@@ -146,7 +146,7 @@ impl Referral {
     /// Returns its priority in the queue.
     #[must_use]
     pub fn queue_priority(&self) -> QueuePriority {
-        QueuePriority::of(self.urgency().unwrap_or(Triage::Blue), self.requested)
+        QueuePriority::new(self.urgency().unwrap_or(Triage::Blue), self.requested)
     }
 
     /// Returns the priority that this referral has when it is escalated: the patient's urgency
@@ -199,7 +199,7 @@ impl Referral {
             (Stage::Requested | Stage::Searching, Some(last)) => {
                 // Expire no later than the end of the requested slot window, because the search
                 // cannot succeed after that.
-                last.plus_seconds(timeouts.expire_seconds).min(self.need.kind.latest())
+                last.plus_seconds(timeouts.expire_seconds).min(self.need.kind.deadline())
             }
             (_, Some(last)) => last.plus_seconds(timeouts.expire_seconds),
         };
@@ -217,7 +217,7 @@ impl Referral {
             }
             Stage::Searching | Stage::Offered => {
                 let within = self.urgency().map_or(0, |triage| timeouts.within.seconds_for(triage));
-                self.since.plus_seconds(within.max(SEARCH_SECONDS_MIN))
+                self.since.plus_seconds(within.max(ESCALATION_DELAY_SECONDS_MIN))
             }
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
                 self.expected_arrival

@@ -1,7 +1,9 @@
 //! The weights used to rank places. They are part of the policy, so every routing decision cites
 //! the version that it used.
 
-use crate::limits::{SPEED_KMH_MAX, STATE_COUNT, WEIGHT_PERMILLE_MAX, WEIGHT_SECONDS_MAX};
+use crate::limits::{
+    MEXICAN_STATE_COUNT, RANKING_PENALTY_SECONDS_MAX, SPEED_KMH_MAX, WEIGHT_PERMILLE_MAX,
+};
 use alloc::vec::Vec;
 
 /// The ranking weights. A candidate's cost is its travel time plus penalties, all expressed in
@@ -86,15 +88,15 @@ impl Routing {
             self.newcomer_seconds,
         ];
         let states = self.detours.iter().map(|detour| detour.state);
-        self.detours.len() <= STATE_COUNT
-            && states.clone().all(|state| (1..=STATE_COUNT).contains(&usize::from(state)))
+        self.detours.len() <= MEXICAN_STATE_COUNT
+            && states.clone().all(|state| (1..=MEXICAN_STATE_COUNT).contains(&usize::from(state)))
             && states.is_sorted_by(|a, b| a < b)
             && roads.into_iter().all(|permille| (1_000..=WEIGHT_PERMILLE_MAX).contains(&permille))
             && (1..=self.country_kmh).contains(&self.town_kmh)
             && (self.country_kmh..=SPEED_KMH_MAX).contains(&self.highway_kmh)
             && self.wait_permille <= WEIGHT_PERMILLE_MAX
             && self.age_permille <= WEIGHT_PERMILLE_MAX
-            && weights.iter().all(|seconds| *seconds <= WEIGHT_SECONDS_MAX)
+            && weights.iter().all(|seconds| *seconds <= RANKING_PENALTY_SECONDS_MAX)
     }
 
     /// Returns the ratio of road distance to straight-line distance in this state, in thousandths.

@@ -1,7 +1,7 @@
 //! The search radius settings of the policy.
 
 use super::times::ByTriage;
-use crate::limits::{POLICY_SECONDS_MAX, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX};
+use crate::limits::{POLICY_TIMEOUT_SECONDS_MAX, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX};
 use crate::model::consent::basis::Triage;
 
 /// The initial search radius and how it widens over time. Emergency searches always cover the whole
@@ -45,6 +45,6 @@ impl SearchRadius {
     pub fn is_valid(&self) -> bool {
         (2..=RADIUS_GROWTH_MAX).contains(&self.growth)
             && self.radius.0.iter().all(|seconds| *seconds <= RADIUS_SECONDS_MAX)
-            && self.widen_after.0.iter().all(|seconds| *seconds <= POLICY_SECONDS_MAX)
+            && self.widen_after.0.iter().all(|seconds| *seconds <= POLICY_TIMEOUT_SECONDS_MAX)
     }
 }

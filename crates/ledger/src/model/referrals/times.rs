@@ -2,8 +2,9 @@
 
 use super::search_radius::SearchRadius;
 use crate::limits::{
-    BEDS_PER_SERVICE_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_SECONDS_MAX,
-    POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX, REFERRAL_INSTITUTIONS_MAX,
+    BEDS_PER_SERVICE_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX,
+    POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX,
+    REFERRAL_INSTITUTIONS_MAX,
 };
 use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
@@ -94,7 +95,7 @@ impl ReferralTimes {
 
     /// Returns the time limits for finding a place for patients referred by this institution.
     #[must_use]
-    pub fn within(&self, institution: Option<InstitutionCode>) -> ByTriage {
+    pub fn placement_limits(&self, institution: Option<InstitutionCode>) -> ByTriage {
         let own = institution.and_then(|code| {
             let position = self.institutions.binary_search_by_key(&code, |times| times.institution);
             position.ok().map(|at| self.institutions[at].within)
@@ -108,14 +109,17 @@ impl ReferralTimes {
     pub fn is_valid(&self) -> bool {
         let own = self.institutions.iter().map(|times| times.within);
         let mut all = core::iter::once(self.within).chain(own);
-        let within = |times: ByTriage| times.0.is_sorted() && times.0[4] <= POLICY_SECONDS_MAX;
+        let within =
+            |times: ByTriage| times.0.is_sorted() && times.0[4] <= POLICY_TIMEOUT_SECONDS_MAX;
         let seconds = [self.triage_seconds, self.return_seconds, self.expire_seconds];
         all.all(within)
             && self.institutions.len() <= REFERRAL_INSTITUTIONS_MAX
             && self.institutions.is_sorted_by(|a, b| a.institution < b.institution)
             && self.answer.0.iter().all(|s| (HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(s))
             && (1..=INVITATIONS_MAX).contains(&usize::from(self.invitations))
-            && seconds.iter().all(|s| (POLICY_SECONDS_MIN..=POLICY_SECONDS_MAX).contains(s))
+            && seconds
+                .iter()
+                .all(|s| (POLICY_TIMEOUT_SECONDS_MIN..=POLICY_TIMEOUT_SECONDS_MAX).contains(s))
             && self.search_radius.0.is_none_or(|search_radius| search_radius.is_valid())
             && self.overcapacity.0.as_ref().is_none_or(|overcapacity| {
                 overcapacity.extra_travel_seconds <= RADIUS_SECONDS_MAX

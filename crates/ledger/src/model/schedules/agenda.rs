@@ -5,7 +5,7 @@ use super::occupancy::Occupancy;
 use super::quota::Sessions;
 use super::staffing::Staffing;
 use crate::collections::derived::Derived;
-use crate::limits::UNREPORTED_AFTER_SECONDS;
+use crate::limits::OUTCOME_WINDOW_SECONDS;
 use crate::model::added_field::AddedField;
 use crate::model::ids::{FacilityId, ServiceId, SlotId};
 use crate::model::moment::Moment;
@@ -172,7 +172,7 @@ pub struct SlotList {
 impl Agenda {
     /// Returns the slots that had been blocked manually before they were removed from the schedule.
     #[must_use]
-    pub fn closed(&self) -> &[u16] {
+    pub fn closed_slots(&self) -> &[u16] {
         self.closed.0.as_ref().map_or(&[], |list| &list.slots)
     }
 
@@ -210,7 +210,7 @@ impl Agenda {
         let Range { start, end } = self.slot_range();
         let end = if self.is_weekly() { start.saturating_add(self.shape.columns) } else { end };
         let last_end = self.shape.slot_end(end.saturating_sub(1));
-        (start..end, last_end.plus_seconds(UNREPORTED_AFTER_SECONDS))
+        (start..end, last_end.plus_seconds(OUTCOME_WINDOW_SECONDS))
     }
 
     /// Whether a slot is omitted from listings: the agenda is weekly, and the slot was removed from
@@ -245,7 +245,7 @@ impl Agenda {
         let slots = self.slots_between(from, before);
         // Most agendas have no slot on a given day. In that case, do not read the booking counts,
         // which would cost a cache miss.
-        let counts = if slots.is_empty() { &[] } else { self.taken.counts_from(slots.start) };
+        let counts = if slots.is_empty() { &[] } else { self.taken.slot_counts_from(slots.start) };
         let mut counts = counts.iter().peekable();
         slots.filter_map(move |index| {
             let taken = counts.next_if(|(slot, _)| *slot == index).map_or(0, |(_, count)| *count);

@@ -30,7 +30,7 @@ impl Occupancy {
 
     /// Returns the index and commitment count of each occupied slot from `index` on, in order.
     #[must_use]
-    pub fn counts_from(&self, index: u16) -> &[(u16, u8)] {
+    pub fn slot_counts_from(&self, index: u16) -> &[(u16, u8)] {
         let counts = self.0.as_ref().map_or(&[][..], |lists| &lists.counts);
         &counts[counts.partition_point(|(slot, _)| *slot < index)..]
     }
@@ -38,7 +38,7 @@ impl Occupancy {
     /// How many commitments a slot has.
     #[must_use]
     pub fn count_at(&self, index: u16) -> u8 {
-        let next = self.counts_from(index).first();
+        let next = self.slot_counts_from(index).first();
         next.filter(|(slot, _)| *slot == index).map_or(0, |(_, count)| *count)
     }
 

@@ -40,7 +40,7 @@ impl AgendaShape {
     }
 
     /// Returns each row as a single-row grid.
-    pub fn each_row(self) -> impl Iterator<Item = Self> {
+    pub fn split_into_rows(self) -> impl Iterator<Item = Self> {
         let first = move |row: u16| row.saturating_mul(self.columns);
         (0..self.rows).filter_map(move |row| self.row_slice(first(row)..first(row + 1)))
     }

@@ -140,7 +140,7 @@ impl Report {
             ward.claim = ward.claim.filter(|_| has_excess);
             ward.returned = 0;
             ward.awaiting_return.clear();
-            ward.unaccounted.0 = ward.count_unaccounted();
+            ward.unaccounted.0 = ward.count_unreported_commitments();
             let contradicted = ward.count_contradictions(|id| commitments.get(id.0));
             ward.contradicted = AddedField((contradicted > 0).then_some(contradicted));
             let now = (ward.available(), ward.overcommitted());

@@ -53,7 +53,7 @@ impl BookSeries {
                 Err(Rejection::Taken)
             } else {
                 Hold::with_defaults(candidates, Terms::Book, self.person)
-                    .grant_as(booker, context, None)
+                    .grant_with_booker(booker, context, None)
             };
             match granted {
                 Ok(_) => booked |= 1 << index,

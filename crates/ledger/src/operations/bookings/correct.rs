@@ -5,7 +5,7 @@ use crate::limits::REASON_BYTES_MAX;
 use crate::model::{Action, Commitment, CommitmentId, Ending, Feature, Status, Text};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
-use crate::state::bookings::corrections::status_before;
+use crate::state::bookings::corrections::status_before_ending;
 use crate::state::{ApplyContext, rejection_for_ending};
 use alloc::vec::Vec;
 
@@ -66,7 +66,7 @@ impl Correct {
 
     fn restore(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.accessible_commitment(self.commitment)?.clone();
-        let before = status_before(self.ended)?;
+        let before = status_before_ending(self.ended)?;
         match booking.status {
             status
                 if status == before && context.state.level.supports(Feature::PatientConflicts) =>
@@ -89,9 +89,9 @@ impl Correct {
             Status::Booked => context.basis_for(self.commitment, Action::Book)?,
             // A patient who had already arrived gets the booking back even if no legal basis is
             // valid any more; the lost basis is replaced with `Kept`.
-            _ => context
-                .basis_for(self.commitment, Action::Receive)
-                .unwrap_or_else(|_| booking.basis().map(|basis| context.kept_basis(Some(basis)))),
+            _ => context.basis_for(self.commitment, Action::Receive).unwrap_or_else(|_| {
+                booking.basis().map(|basis| context.basis_for_kept_booking(Some(basis)))
+            }),
         };
 
         let deadline = context.restored_deadline(&booking, before);

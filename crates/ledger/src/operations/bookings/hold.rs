@@ -13,7 +13,7 @@ use crate::model::{
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
 use crate::state::{
-    AccessRequest, ApplyContext, BookedPlace, HeldClass, Patient, QueuedRequester, State,
+    AccessRequest, ApplyContext, BookedPlace, HeldServiceClass, Patient, QueuedRequester, State,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -130,11 +130,11 @@ impl Hold {
         referral: Option<ReferralId>,
     ) -> Result<Granted, Rejection> {
         let booker = if referral.is_some() { Booker::default() } else { context.booker() };
-        self.grant_as(booker, context, referral)
+        self.grant_with_booker(booker, context, referral)
     }
 
     /// Like `grant`, but takes the `booker` that determines which slot quotas may be used.
-    pub(crate) fn grant_as(
+    pub(crate) fn grant_with_booker(
         &self,
         booker: Booker,
         context: &mut ApplyContext<'_>,
@@ -152,7 +152,7 @@ impl Hold {
         if context.state.commitments.len().saturating_add(items) > COMMITMENTS_MAX {
             return Err(Rejection::TooManyCommitments);
         }
-        let Selection { person, choices, mut bases } =
+        let PlaceSelection { person, choices, mut bases } =
             self.choose_places(booker, context, referral)?;
 
         let first = CommitmentId(context.state.next_commitment);
@@ -160,7 +160,9 @@ impl Hold {
             Some(person) => {
                 let declared = referral.and_then(|id| context.state.referrals.find_open(id).ok());
                 let declarer = declared.map(Referral::triaged_by).or(context.author);
-                self.record_crossing(context, first, person, declarer, &choices, &mut bases)?
+                self.require_consent_or_justification(
+                    context, first, person, declarer, &choices, &mut bases,
+                )?
             }
             None => None,
         };
@@ -204,21 +206,21 @@ impl Hold {
         booker: Booker,
         context: &ApplyContext<'_>,
         referral: Option<ReferralId>,
-    ) -> Result<Selection, Rejection> {
+    ) -> Result<PlaceSelection, Rejection> {
         let (mut choices, mut bases) = ([0; HOLD_ITEMS_MAX], [None; HOLD_ITEMS_MAX]);
         let patient = context.state.patient(self.person, context.moment)?;
         context.state.check_alive(self.person)?;
         let action = self.requested_action();
         // Only an identified caller can declare an emergency.
         let triage = self.triage.filter(|_| context.author.is_some());
-        let priority = QueuePriority::of(triage.unwrap_or(Triage::Blue), context.moment);
+        let priority = QueuePriority::new(triage.unwrap_or(Triage::Blue), context.moment);
         let requester = context.queued_requester(referral, self.person, priority);
         // The rule of one hold per service class does not apply to referrals: they have their own
         // rule against duplicate places, and a desk's hold must not block them.
         let is_plain_hold = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
         let holder = self.person.filter(|_| is_plain_hold);
-        let mut held =
-            holder.map_or_else(Vec::new, |id| context.state.held_classes(id, context.moment));
+        let mut held = holder
+            .map_or_else(Vec::new, |id| context.state.held_service_classes(id, context.moment));
         // Skip the check for conflicting bookings for a referral, since an admitted patient may be
         // referred elsewhere. Also skip it for red triage, or if the caller allows conflicts.
         let conflict_allowed =
@@ -229,7 +231,7 @@ impl Hold {
         let checks_conflicts =
             checked_person.is_some() && context.state.level.supports(Feature::PatientConflicts);
         for (index, item) in self.items.iter().enumerate() {
-            let search = Search {
+            let search = PlaceSearch {
                 state: context.state,
                 now: context.moment,
                 booker,
@@ -267,7 +269,7 @@ impl Hold {
             }
         }
         let person = patient.map_or(self.person, |patient| Some(patient.id));
-        Ok(Selection { person, choices, bases })
+        Ok(PlaceSelection { person, choices, bases })
     }
 
     /// Returns the action (holding or booking) that this request needs a legal basis for.
@@ -281,7 +283,7 @@ impl Hold {
     /// Handles the side effects of cross-institution care: one consent request for all items, and
     /// one justification for an emergency. Returns the consent request's deadline, if one was
     /// created.
-    fn record_crossing(
+    fn require_consent_or_justification(
         &self,
         context: &mut ApplyContext<'_>,
         first: CommitmentId,
@@ -381,7 +383,7 @@ impl Hold {
 
 /// The selection for a hold: the patient's current ID, and each item's chosen candidate and legal
 /// basis.
-struct Selection {
+struct PlaceSelection {
     person: Option<PersonId>,
     choices: [u8; HOLD_ITEMS_MAX],
     bases: [Option<Basis>; HOLD_ITEMS_MAX],
@@ -400,7 +402,7 @@ fn set_basis_reference(
 }
 
 /// A search for a place that has capacity and a legal basis.
-pub(crate) struct Search<'a, W, T> {
+pub(crate) struct PlaceSearch<'a, W, T> {
     pub state: &'a State,
     pub now: Moment,
     pub booker: Booker,
@@ -411,7 +413,7 @@ pub(crate) struct Search<'a, W, T> {
     /// The requester's queue priority, compared with pending invitations. `None` skips that check.
     pub requester: Option<QueuedRequester>,
     /// The service classes in which the patient already has a hold.
-    pub held: &'a [HeldClass],
+    pub held: &'a [HeldServiceClass],
     /// The patient's bookings, which a new place must not conflict with.
     pub booked: &'a [BookedPlace],
     /// The booking that is being moved, if any. It is ignored when checking whether a practitioner
@@ -423,7 +425,9 @@ pub(crate) struct Search<'a, W, T> {
     pub taken: T,
 }
 
-impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> Search<'_, W, T> {
+impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
+    PlaceSearch<'_, W, T>
+{
     /// Returns the index and legal basis of the first acceptable candidate.
     pub fn first_acceptable(&self, candidates: &[Place]) -> Result<(u8, Option<Basis>), Rejection> {
         let mut best_rejection: Option<Rejection> = None;
@@ -431,9 +435,9 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
             match self.check_candidate(*place) {
                 Ok(basis) => return Ok((at as u8, basis)),
                 Err(rejection) => {
-                    let more_actionable = best_rejection
-                        .as_ref()
-                        .is_none_or(|best| actionability(&rejection) > actionability(best));
+                    let more_actionable = best_rejection.as_ref().is_none_or(|best| {
+                        rejection_priority(&rejection) > rejection_priority(best)
+                    });
                     if more_actionable {
                         best_rejection = Some(rejection);
                     }
@@ -464,7 +468,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
             (Err(Rejection::PractitionerBusy), Place::Slot(slot))
                 if self
                     .moving_booking
-                    .is_some_and(|id| !self.state.is_busy_without(slot, &[id])) => {}
+                    .is_some_and(|id| !self.state.is_practitioner_busy_ignoring(slot, &[id])) => {}
             (result, _) => result?,
         }
         if let Some(requester) = self.requester.as_ref().filter(|_| !self.overcapacity) {
@@ -484,7 +488,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
 
 /// Ranks a rejection by how much the caller can do about it; higher is more useful. Missing consent
 /// can be requested, a conflicting hold can be released, and a full place may be free soon.
-const fn actionability(rejection: &Rejection) -> u8 {
+const fn rejection_priority(rejection: &Rejection) -> u8 {
     match rejection {
         _ if rejection.denial().is_some() => 5,
         Rejection::HoldsAnother { .. }

@@ -76,7 +76,7 @@ impl ApplyContext<'_> {
                 if let Some(requester) = self.queued_requester(
                     None,
                     person,
-                    QueuePriority::of(Triage::Blue, participant.granted),
+                    QueuePriority::new(Triage::Blue, participant.granted),
                 ) {
                     self.state.check_invitation_reserve(place, self.moment, taken, &requester)?;
                 }

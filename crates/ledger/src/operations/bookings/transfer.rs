@@ -74,7 +74,7 @@ impl Transfer {
         let is_emergency = current.is_some_and(|basis| basis.kind == BasisKind::Emergency);
         let triage = if is_emergency { Triage::Red } else { Triage::Blue };
         let requester =
-            context.queued_requester(None, person, QueuePriority::of(triage, booking.granted));
+            context.queued_requester(None, person, QueuePriority::new(triage, booking.granted));
         let search = Search {
             state: context.state,
             now: context.moment,

@@ -99,7 +99,7 @@ impl AnswerConsentRequest {
             // The hold may already have been withdrawn in this loop, together with its group.
             let held = context.state.find_commitment(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
-                Some(_) => context.basis_with_current(id, Action::Hold, statement),
+                Some(_) => context.basis_given_current(id, Action::Hold, statement),
                 None => context.basis_for(id, Action::Hold),
             };
             match permitted {

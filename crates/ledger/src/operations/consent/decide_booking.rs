@@ -38,7 +38,7 @@ impl DecideBooking {
         let (mut kept, mut released) = (0, 0);
         match self.disposition {
             Disposition::Keep => {
-                let basis = context.kept_basis(lost.as_ref());
+                let basis = context.basis_for_kept_booking(lost.as_ref());
                 context.set_basis(self.commitment, Some(basis));
                 kept = 1;
             }

@@ -33,7 +33,7 @@ impl GrantConsent {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
         let (person, _) = context.state.people.person(self.person)?;
-        context.check_named_person(Some(person))?;
+        context.check_on_behalf_matches(Some(person))?;
         context.validate_scope(&self.scope)?;
         context
             .grant_consent(Consent {

@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    COHORTS_MAX, DETAILS_DAYS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX,
-    POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RULES_MAX,
+    COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX,
+    POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, RULES_MAX,
 };
 use crate::model::{Action, Actions, BasisKind, Policy, PolicyVersion};
 use crate::outcome::Done;
@@ -73,7 +73,9 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
         || policy.cohorts.iter().any(|cohort| cohort.born_from > cohort.born_through)
     {
         Limit::Cohorts
-    } else if !seconds.all(|s| (POLICY_SECONDS_MIN..=POLICY_SECONDS_MAX).contains(&s)) {
+    } else if !seconds
+        .all(|s| (POLICY_TIMEOUT_SECONDS_MIN..=POLICY_TIMEOUT_SECONDS_MAX).contains(&s))
+    {
         Limit::PolicySeconds
     } else if policy.credential_days == 0 {
         Limit::CredentialDays
@@ -81,7 +83,11 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
         Limit::Weights
     } else if (1..JOURNAL_DAYS_MIN).contains(&policy.journal_days.0) {
         Limit::JournalDays
-    } else if policy.details_days.0.is_some_and(|days| !(1..=DETAILS_DAYS_MAX).contains(&days)) {
+    } else if policy
+        .details_days
+        .0
+        .is_some_and(|days| !(1..=DETAILS_RETENTION_DAYS_MAX).contains(&days))
+    {
         Limit::DetailsDays
     } else if !policy.referral.is_valid() {
         Limit::ReferralTimes

@@ -26,7 +26,7 @@ impl ReviewBooking {
             return Err(Rejection::NothingToDecide);
         }
 
-        match context.state.basis_at_start(commitment) {
+        match context.state.basis_at_visit_start(commitment) {
             Ok(basis) => context.set_basis(self.commitment, basis),
             Err(_) => context.request_decision(self.commitment),
         }

@@ -2,7 +2,7 @@
 
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
-use crate::limits::{ENVELOPES_BYTES_MAX, ENVELOPES_MAX};
+use crate::limits::{ENVELOPES_MAX, TOTAL_ENVELOPE_BYTES_MAX};
 use crate::model::{
     Action, AddedField, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose,
     Sealed,
@@ -44,7 +44,7 @@ impl AttachEnvelope {
         let before = envelopes.get(id).map_or(0, |before| before.sealed.bytes().len() as u64);
         let bytes = context.state.envelope_bytes - before + self.sealed.bytes().len() as u64;
         let too_many = before == 0 && envelopes.len() >= ENVELOPES_MAX;
-        if too_many || bytes > ENVELOPES_BYTES_MAX {
+        if too_many || bytes > TOTAL_ENVELOPE_BYTES_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Envelopes });
         }
 

@@ -79,12 +79,12 @@ impl ChangeCredential {
             (CredentialChange::Issue { born }, None | Some(Revoked)) => {
                 let policy = context.state.legal_bases.policy().map(|(_, policy)| policy);
                 check_enrolment_open(policy, born, context.moment)?;
-                issue_next(context, current, today)
+                issue_next_credential(context, current, today)
             }
             // A lost card is suspended first, and can be replaced without being reinstated.
             (CredentialChange::Renew, Some(Active))
             | (CredentialChange::Replace, Some(Active | Suspended)) => {
-                issue_next(context, current, today)
+                issue_next_credential(context, current, today)
             }
             (CredentialChange::Suspend, Some(Active)) => with(Suspended).ok_or(wrong_status),
             (CredentialChange::Reinstate, Some(Suspended)) => with(Active).ok_or(wrong_status),
@@ -98,7 +98,7 @@ impl ChangeCredential {
 
 /// Returns a new credential with the next generation number, valid from today for the number of
 /// days that the policy sets.
-fn issue_next(
+fn issue_next_credential(
     context: &ApplyContext<'_>,
     current: Option<Credential>,
     today: Day,

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX,
+    AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, DUPLICATES_PER_PERSON_MAX,
     ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use crate::model::{AddedField, Credential, CredentialStatus, Day, Person, PersonId, PersonStatus};
@@ -100,7 +100,7 @@ fn check_limits(
         + context.state.legal_bases.orders_of(into).count();
     let bound = if affiliations > AFFILIATIONS_PER_PERSON_MAX {
         Limit::Affiliations
-    } else if merged >= MERGED_PER_PERSON_MAX {
+    } else if merged >= DUPLICATES_PER_PERSON_MAX {
         Limit::Merges
     } else if consents > CONSENTS_PER_PERSON_MAX {
         Limit::Consents

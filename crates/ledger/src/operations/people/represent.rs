@@ -57,7 +57,7 @@ impl EndRepresentation {
         let (people, today) = (&context.state.people, Day::of(context.moment));
         let both = [people.person(self.person)?.0, people.person(self.representative)?.0];
         let is_citizen = context.author.is_some_and(|author| author.role == Role::Citizen);
-        if is_citizen && !both.iter().any(|one| context.acts_for(Some(*one))) {
+        if is_citizen && !both.iter().any(|one| context.caller_acts_for(Some(*one))) {
             return Err(Rejection::OtherPerson);
         }
         let ended = people.representation(both[0], both[1], today);

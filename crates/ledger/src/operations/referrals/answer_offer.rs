@@ -100,7 +100,7 @@ impl ApplyContext<'_> {
                         self.on_offer_accepted(id, number, hold);
                     }
                     Err(Rejection::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
-                        self.on_offer_agreed(id, number, hold, offer.deadline);
+                        self.on_accepted_pending_consent(id, number, hold, offer.deadline);
                     }
                     Err(rejection) => return Err(rejection),
                 }
@@ -122,7 +122,7 @@ impl ApplyContext<'_> {
         offer: &Offer,
         overcapacity_reason: Option<&Text<REASON_BYTES_MAX>>,
     ) -> Result<(), Rejection> {
-        self.check_no_other_place(id, referral)?;
+        self.check_not_placed_elsewhere(id, referral)?;
         let hold = |terms| Hold {
             overcapacity: overcapacity_reason.cloned(),
             ..build_hold_request(referral, vec![offer.place], terms, offer.arrival_seconds)
@@ -140,7 +140,7 @@ impl ApplyContext<'_> {
         let pending_hold = hold(Terms::Hold { seconds });
         let granted = self.grant_for_referral(id, referral, &pending_hold).map_err(|_| cause)?;
         let deadline = self.state.find_commitment(granted.first)?.deadline;
-        self.on_offer_agreed(id, offer.number, granted.first, deadline);
+        self.on_accepted_pending_consent(id, offer.number, granted.first, deadline);
         Ok(())
     }
 

@@ -91,7 +91,7 @@ impl Offering {
         }
         let services = self.candidate_services(context, &referral)?;
         if self.mode != OfferMode::Invited && !self.candidates.is_empty() {
-            context.check_no_other_place(id, &referral)?;
+            context.check_not_placed_elsewhere(id, &referral)?;
         }
         let made = match self.mode {
             _ if self.candidates.is_empty() => Vec::new(),
@@ -151,7 +151,7 @@ impl Offering {
         services.collect()
     }
 
-    fn seconds(&self, context: &ApplyContext<'_>, triage: Triage) -> u32 {
+    fn offer_timeout_seconds(&self, context: &ApplyContext<'_>, triage: Triage) -> u32 {
         let default_seconds = || context.state.referral_times().answer.0[triage as usize - 1];
         if self.seconds == 0 { default_seconds() } else { self.seconds }
     }
@@ -165,7 +165,7 @@ impl Offering {
         services: &[ServiceId],
         triage: Triage,
     ) -> Result<Vec<Offer>, Rejection> {
-        let seconds = u64::from(self.seconds(context, triage));
+        let seconds = u64::from(self.offer_timeout_seconds(context, triage));
         let deadline = context.moment.plus_seconds(seconds);
         let (mut offers, mut left_out) = (Vec::new(), Vec::new());
         for (place, service) in self.candidates.iter().zip(services) {
@@ -203,7 +203,7 @@ impl Offering {
     ) -> Result<Offer, Rejection> {
         let terms = match self.mode {
             OfferMode::Notified => Terms::Book,
-            _ => Terms::Hold { seconds: self.seconds(context, triage) },
+            _ => Terms::Hold { seconds: self.offer_timeout_seconds(context, triage) },
         };
         let mut choices: Vec<usize> = (0..self.candidates.len()).collect();
         let hold = |choices: &[usize]| {

@@ -102,7 +102,7 @@ impl ApplyContext<'_> {
     }
 
     /// Records that a facility accepted an offer that still awaits the patient's consent.
-    pub(crate) fn on_offer_agreed(
+    pub(crate) fn on_accepted_pending_consent(
         &mut self,
         id: ReferralId,
         number: u32,

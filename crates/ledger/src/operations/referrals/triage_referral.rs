@@ -58,7 +58,7 @@ impl TriageReferral {
         );
         match raised_to.filter(|_| stage == Stage::Offered) {
             Some(triage) if context.state.is_emergency(triage) => {
-                context.place_emergency(self.referral, &self.initial_offering);
+                context.place_emergency_patient(self.referral, &self.initial_offering);
             }
             Some(triage) => context.shorten_offer_deadlines(self.referral, triage),
             None => {}
@@ -94,7 +94,7 @@ impl TriageReferral {
             // when the new limit passes.
             changed.escalated = None;
             if changed.urgency().is_some_and(is_emergency) {
-                changed.unskip_unanswered();
+                changed.retry_unanswered_services();
             }
         }
         changed
@@ -108,7 +108,7 @@ impl Referral {
 
     /// Makes services that did not answer an offer candidates again. An emergency patient is placed
     /// without waiting for an answer, and one of those services may be the nearest.
-    fn unskip_unanswered(&mut self) {
+    fn retry_unanswered_services(&mut self) {
         let offers = &self.offers;
         self.skipped_services.retain(|service| {
             let last_offer = offers.iter().rev().find(|offer| offer.service == *service);
@@ -147,7 +147,7 @@ impl ApplyContext<'_> {
     /// Places a patient whose referral became an emergency while it had open offers. The patient
     /// gets the place from `initial_offering` if that can be booked, and otherwise the place
     /// already held. The other offers end.
-    fn place_emergency(&mut self, id: ReferralId, initial_offering: &InitialOffering) {
+    fn place_emergency_patient(&mut self, id: ReferralId, initial_offering: &InitialOffering) {
         let Ok(referral) = self.state.referrals.find_open(id) else { return };
         let held = referral.open_offers().find_map(|offer| match offer.kind {
             OfferKind::Held(hold) => Some((offer.number, hold)),
@@ -174,7 +174,7 @@ impl ApplyContext<'_> {
         hold: CommitmentId,
     ) -> Result<(), Rejection> {
         let referral = self.state.referrals.find_open(id)?;
-        self.check_no_other_place(id, referral)?;
+        self.check_not_placed_elsewhere(id, referral)?;
         let triage = referral.urgency();
         if self.state.find_commitment(hold)?.deadline <= self.moment {
             return Err(Rejection::Expired);

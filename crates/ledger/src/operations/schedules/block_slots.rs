@@ -34,8 +34,10 @@ impl BlockSlots {
             return Err(Rejection::UnknownSlot);
         }
         let requested = self.first.max(record.slot_range().start)..self.first + self.count;
-        let (opened, still_closed): (Vec<u16>, _) =
-            record.closed().iter().partition(|slot| !self.blocked && requested.contains(slot));
+        let (opened, still_closed): (Vec<u16>, _) = record
+            .closed_slots()
+            .iter()
+            .partition(|slot| !self.blocked && requested.contains(slot));
         let slots: Vec<u16> = requested.filter(|slot| !record.is_dropped(*slot)).collect();
 
         let service = record.service;

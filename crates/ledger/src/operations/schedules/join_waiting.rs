@@ -30,7 +30,7 @@ impl JoinWaiting {
         let (Self { service, person, earliest, latest }, now) = (self.clone(), context.moment);
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         let record = context.state.require_open_clinic(service)?;
-        context.check_named_person(Some(person))?;
+        context.check_on_behalf_matches(Some(person))?;
         context.state.check_may_join_waiting(service, person, now)?;
         let latest = latest.min(now.plus_seconds(WAITING_SECONDS_MAX));
         let entry = match context.state.waiting_entry(record, person) {

@@ -12,7 +12,7 @@ const INVALID_SCHEDULE: Rejection = Rejection::OutOfBounds { bound: Limit::Sched
 
 /// The slots in a schedule command.
 #[derive(Clone, Copy)]
-pub(crate) struct Layout<'a> {
+pub(crate) struct ScheduleLayout<'a> {
     pub horizon: &'a Horizon,
     pub shapes: &'a [AgendaShape],
     pub practitioners: Option<&'a Practitioners>,
@@ -20,7 +20,7 @@ pub(crate) struct Layout<'a> {
 }
 
 /// The slots that a schedule requires for one practitioner, or those that have no practitioner.
-pub(crate) struct Lane {
+pub(crate) struct PractitionerLane {
     pub practitioner: Option<u32>,
     /// The slots in time order, as rows (runs of evenly spaced slots), excluding slots that have
     /// started.
@@ -39,7 +39,7 @@ pub(crate) struct DesiredSlot {
     pub closed: bool,
 }
 
-impl Layout<'_> {
+impl ScheduleLayout<'_> {
     /// Whether the command assigns any slots or sessions to practitioners.
     pub fn has_practitioners(self) -> bool {
         let mut sessions = self.sessions.iter().flat_map(|all| &all.list);
@@ -53,7 +53,7 @@ impl Layout<'_> {
         service: ServiceId,
         now: Moment,
         is_near: impl Fn(&AgendaShape) -> bool,
-    ) -> Result<Vec<Lane>, Rejection> {
+    ) -> Result<Vec<PractitionerLane>, Rejection> {
         self.validate_sessions()?;
         let count: u64 = self.shapes.iter().map(|shape| u64::from(shape.slot_count())).sum();
         if count > SLOTS_PER_SCHEDULE_MAX
@@ -67,7 +67,8 @@ impl Layout<'_> {
         for (at, &shape) in self.shapes.iter().enumerate() {
             PublishAgenda { service, shape }.validate_shape(now)?;
             let practitioner = self.practitioners.map(|all| all.numbers[at]).filter(|n| *n > 0);
-            let rows = shape.each_row().filter_map(|row| row.slice_between(next, Moment::MAX));
+            let rows =
+                shape.split_into_rows().filter_map(|row| row.slice_between(next, Moment::MAX));
             all.entry(practitioner).or_default().extend(rows);
         }
         let lane = |(practitioner, rows): (_, Vec<AgendaShape>)| {
@@ -80,7 +81,7 @@ impl Layout<'_> {
             let near = rows.partition_point(&is_near);
             let slots = rows[..near].iter().flat_map(|row| row.planned_slots());
             let desired = slots.map(|slot| DesiredSlot { slot, closed: false }).collect();
-            Ok(Lane { practitioner, rows, near, desired })
+            Ok(PractitionerLane { practitioner, rows, near, desired })
         };
         all.into_iter().map(lane).collect()
     }
@@ -98,7 +99,7 @@ impl Layout<'_> {
     }
 }
 
-impl Lane {
+impl PractitionerLane {
     /// Returns the index in `desired` of the slot that has exactly the same start and end as
     /// `slot`.
     pub fn find(&self, slot: PlannedSlot) -> Option<usize> {

@@ -21,7 +21,7 @@ impl LeaveWaiting {
         let service = self.service;
         let record =
             context.state.services.get(u64::from(service.0)).ok_or(Rejection::UnknownService)?;
-        context.check_named_person(Some(self.person))?;
+        context.check_on_behalf_matches(Some(self.person))?;
         let entry =
             context.state.waiting_entry(record, self.person).ok_or(Rejection::NotWaiting)?;
         if !context.state.is_entry_exhausted(service, entry, context.moment) {

@@ -1,6 +1,6 @@
 //! Set a service's schedule.
 
-use super::lanes::Layout;
+use super::lanes::ScheduleLayout;
 use super::reconcile::ReconcilePlan;
 use crate::digest::{Digester, Digestible};
 use crate::limits::LISTED_CONFLICTS_MAX;
@@ -42,8 +42,8 @@ impl Digestible for PutSchedule {
 }
 
 impl PutSchedule {
-    pub(crate) fn layout(&self) -> Layout<'_> {
-        Layout {
+    pub(crate) fn layout(&self) -> ScheduleLayout<'_> {
+        ScheduleLayout {
             horizon: &self.timetable.horizon,
             shapes: &self.shapes,
             practitioners: self.practitioners.0.as_ref(),
@@ -65,7 +65,7 @@ impl PutSchedule {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
         let plan = ReconcilePlan::plan(context, service, self.layout(), requested.horizon.until)?;
-        self.check_stranded(plan.stranded_commitments(context))?;
+        self.check_stranding_allowed(plan.stranded_commitments(context))?;
 
         let timetable = Arc::new(Timetable { version: context.revision, ..requested.clone() });
         context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
@@ -78,7 +78,10 @@ impl PutSchedule {
     ///
     /// # Errors
     /// [`Rejection::WouldStrand`] if there are any and the request does not allow it.
-    pub fn check_stranded(&self, mut stranded: Vec<CommitmentId>) -> Result<(), Rejection> {
+    pub fn check_stranding_allowed(
+        &self,
+        mut stranded: Vec<CommitmentId>,
+    ) -> Result<(), Rejection> {
         if self.allow_stranding || stranded.is_empty() {
             return Ok(());
         }

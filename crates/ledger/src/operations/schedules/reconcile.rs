@@ -10,7 +10,7 @@
 //! practitioner is replaced.
 
 use super::block_slots::consecutive_runs;
-use super::lanes::{Lane, Layout};
+use super::lanes::{PractitionerLane, ScheduleLayout};
 use super::weekly::{AgendaExtension, pack_into_weekly_agendas};
 use crate::limits::AGENDAS_PER_SERVICE_MAX;
 use crate::model::{
@@ -28,7 +28,7 @@ pub(crate) struct ReconcilePlan {
     facility: FacilityId,
     /// Whether new agendas are weekly ones.
     is_weekly: bool,
-    lanes: Vec<Lane>,
+    lanes: Vec<PractitionerLane>,
     changes: BTreeMap<AgendaId, AgendaChange>,
     /// The agendas to create or extend for the new slots, each with its index in `lanes`.
     new: Vec<(usize, AgendaExtension)>,
@@ -57,7 +57,7 @@ impl AgendaChange {
     /// are unused, and any agenda can be withdrawn if all of it is unused.
     fn plan_shrinking(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
         let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
-        let still_closed = self.kept_closed.as_deref().unwrap_or(agenda.closed());
+        let still_closed = self.kept_closed.as_deref().unwrap_or(agenda.closed_slots());
         let last = agenda.slot_range().rfind(|&index| {
             let was_dropped = agenda.is_dropped(index) && !has(&self.restored, index);
             !(was_dropped || has(&self.dropped, index))
@@ -78,7 +78,7 @@ impl ReconcilePlan {
     pub fn plan(
         context: &ApplyContext<'_>,
         service: ServiceId,
-        layout: Layout<'_>,
+        layout: ScheduleLayout<'_>,
         replaced: Moment,
     ) -> Result<Self, Rejection> {
         let record = context.state.require_open_clinic(service)?;
@@ -157,15 +157,21 @@ impl ReconcilePlan {
                     || slot.start >= replaced
                     || attended.contains(&index);
                 let in_use = !agenda.is_dropped(index);
-                let was_closed = agenda.closed().binary_search(&index).is_ok();
+                let was_closed = agenda.closed_slots().binary_search(&index).is_ok();
                 let closed = was_closed || (in_use && agenda.blocked.contains(&index));
-                let has_successor =
-                    self.apply_overlap(slot, agenda.practitioner(index), stays && in_use, closed);
+                let has_successor = self.adjust_overlapping_slots(
+                    slot,
+                    agenda.practitioner(index),
+                    stays && in_use,
+                    closed,
+                );
                 let stays_closed = if stays { was_closed } else { closed && !has_successor };
                 still_closed.extend(stays_closed.then_some(index));
                 replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
             }
-            if context.state.level.supports(Feature::Quotas) && still_closed != agenda.closed() {
+            if context.state.level.supports(Feature::Quotas)
+                && still_closed != agenda.closed_slots()
+            {
                 self.changes.entry(*id).or_default().kept_closed = Some(still_closed);
             }
         }
@@ -209,7 +215,7 @@ impl ReconcilePlan {
     /// `slot` was blocked manually (`closed`), they are blocked too. If `slot` is kept (`stays`),
     /// they are not created, unless they have a different practitioner. Returns whether any
     /// required slot overlaps.
-    fn apply_overlap(
+    fn adjust_overlapping_slots(
         &mut self,
         slot: PlannedSlot,
         practitioner: Option<u32>,

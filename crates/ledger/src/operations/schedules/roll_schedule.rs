@@ -1,6 +1,6 @@
 //! Advance a service's booking horizon.
 
-use super::lanes::Layout;
+use super::lanes::ScheduleLayout;
 use super::reconcile::ReconcilePlan;
 use crate::model::{
     AddedField, AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId,
@@ -31,8 +31,8 @@ pub struct RollSchedule {
 }
 
 impl RollSchedule {
-    pub(crate) fn layout(&self) -> Layout<'_> {
-        Layout {
+    pub(crate) fn layout(&self) -> ScheduleLayout<'_> {
+        ScheduleLayout {
             horizon: &self.horizon,
             shapes: &self.shapes,
             practitioners: self.practitioners.0.as_ref(),

@@ -87,17 +87,18 @@ impl ApplyContext<'_> {
     /// an operator.
     pub fn accessible_commitment(&self, id: CommitmentId) -> Result<&Commitment, Rejection> {
         let commitment = self.state.find_commitment(id)?;
-        self.check_named_person(commitment.person)?;
+        self.check_on_behalf_matches(commitment.person)?;
         let Some(owner) = commitment.author else { return Ok(commitment) };
         // A referral that a citizen requested has no referring facility, so any desk may manage its
         // commitment.
         let desk_manages =
             commitment.referral().is_some() && is_desk_for_citizen(owner, self.author);
-        let allowed = may_act(owner, self.author) && !self.is_other_facility(id, owner);
+        let allowed =
+            may_act_on_commitment(owner, self.author) && !self.is_unrelated_facility(id, owner);
         if allowed
             || desk_manages
             || self.is_own_record(commitment.person)
-            || self.is_at_own_desk(commitment.person)
+            || self.is_covering_desk_for(commitment.person)
         {
             return Ok(commitment);
         }
@@ -106,7 +107,7 @@ impl ApplyContext<'_> {
 
     /// Whether the caller has the facility role, is not the commitment's `owner`, and works at a
     /// facility other than the commitment's.
-    fn is_other_facility(&self, id: CommitmentId, owner: Author) -> bool {
+    fn is_unrelated_facility(&self, id: CommitmentId, owner: Author) -> bool {
         let other =
             |caller: Author| caller.role == Role::Facility && caller.principal != owner.principal;
         let caller_facility = self.caller.facility.0.filter(|_| self.author.is_some_and(other));
@@ -118,7 +119,7 @@ impl ApplyContext<'_> {
         let is_colleague = self.state.level.supports(Feature::SharedReferrals)
             && caller.role == Role::Desk
             && referral.origin.is_some_and(|origin| self.caller.facility.0 == Some(origin));
-        may_act(referral.author, Some(caller))
+        may_act_on_commitment(referral.author, Some(caller))
             || is_colleague
             || is_desk_for_citizen(referral.author, Some(caller))
             || self.is_own_record(referral.person)
@@ -153,7 +154,7 @@ impl ApplyContext<'_> {
 
 /// Whether the caller may act on a commitment made by `owner`: the caller must be that owner, a
 /// facility or an operator.
-fn may_act(owner: Author, caller: Option<Author>) -> bool {
+fn may_act_on_commitment(owner: Author, caller: Option<Author>) -> bool {
     caller.is_some_and(|caller| {
         caller.principal == owner.principal
             || matches!(caller.role, Role::Facility | Role::Operator)

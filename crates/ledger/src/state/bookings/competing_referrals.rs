@@ -53,7 +53,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Rejects if the patient already has a place of this kind through another referral.
-    pub fn check_no_other_place(
+    pub fn check_not_placed_elsewhere(
         &self,
         id: ReferralId,
         referral: &Referral,

@@ -18,7 +18,7 @@ impl State {
         let ended = self.ended.iter_from(0).filter_map(|(_, id)| self.commitments.get(id.0));
         let slots = ended.filter_map(|booking| match (booking.place, booking.status) {
             (Place::Slot(slot), Status::Ended(ending)) if agendas.contains(&slot.agenda) => {
-                status_before(Some(ending)).is_ok().then_some(slot)
+                status_before_ending(Some(ending)).is_ok().then_some(slot)
             }
             _ => None,
         });
@@ -67,7 +67,8 @@ impl ApplyContext<'_> {
                 self.state.check_slot_not_duplicated(place, booking.person, false, self.moment)?;
                 let capacity = if overcapacity { u8::MAX } else { agenda.capacity(slot.index) };
                 let group: Vec<_> = booking.group_ids(id).collect();
-                let is_busy = !overcapacity && self.state.is_busy_without(slot, &group);
+                let is_busy =
+                    !overcapacity && self.state.is_practitioner_busy_ignoring(slot, &group);
                 let free = agenda.taken.count_at(slot.index) < capacity && !is_busy;
                 if free { Ok(0) } else { Err(Rejection::GivenAway) }
             }
@@ -129,7 +130,9 @@ impl ApplyContext<'_> {
         deadline: Moment,
     ) {
         let record = self.state.commitments.get(id.0).cloned();
-        let (Some(booking), Ok(previous_status)) = (record, status_before(ended)) else { return };
+        let (Some(booking), Ok(previous_status)) = (record, status_before_ending(ended)) else {
+            return;
+        };
         let referral = self.restored_stage(id, &booking, previous_status).unwrap_or(None);
         if !booking.status.is_live() {
             self.reoccupy_place(id, &booking, number);
@@ -290,7 +293,7 @@ fn is_finished_offer_of(offer: &Offer, place: Place) -> bool {
 }
 
 /// Returns the status that a booking had before this ending or, for `None`, before the arrival.
-pub(crate) const fn status_before(ended: Option<Ending>) -> Result<Status, Rejection> {
+pub(crate) const fn status_before_ending(ended: Option<Ending>) -> Result<Status, Rejection> {
     match ended {
         None | Some(Ending::NoShow | Ending::Cancelled) => Ok(Status::Booked),
         Some(Ending::Fulfilled) => Ok(Status::Arrived),

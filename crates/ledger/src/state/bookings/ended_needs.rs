@@ -42,7 +42,7 @@ impl ApplyContext<'_> {
         };
         let own_referral = record.and_then(Commitment::referral);
         let class = self.state.services.get(u64::from(service.0)).map(|s| s.profile.kind.class());
-        let held = self.state.held_classes(person, self.moment).into_iter();
+        let held = self.state.held_service_classes(person, self.moment).into_iter();
         let held = held.filter(|(kind, _)| Some(*kind) == class);
         let holds = held.filter_map(|(_, hold)| hold).collect();
         let met = |state: &State, id, record: &Referral| {
@@ -71,7 +71,7 @@ impl ApplyContext<'_> {
             start.is_none_or(|start| start > self.moment).then_some((start, id, record.place))
         });
         let mut upcoming: Vec<_> = upcoming.collect();
-        let held = self.state.held_classes(person, self.moment).into_iter();
+        let held = self.state.held_service_classes(person, self.moment).into_iter();
         let holds = held.filter_map(|(_, hold)| hold).collect();
         self.close_referrals_and_holds(person, CloseReason::Died, |_, _, _| true, holds);
         if !self.state.level.supports(Feature::CancelOnDeath) {

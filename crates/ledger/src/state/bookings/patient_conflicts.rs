@@ -20,13 +20,13 @@ pub(crate) type BookedPlace = (Place, Option<CommitmentId>);
 
 /// A service class in which a patient has a hold, and the hold's ID. The ID is `None` if the
 /// current command is creating the hold.
-pub(crate) type HeldClass = (ServiceClass, Option<CommitmentId>);
+pub(crate) type HeldServiceClass = (ServiceClass, Option<CommitmentId>);
 
 impl State {
     /// Returns the service class and ID of each of a person's holds, including those under the IDs
     /// of merged duplicates. Holds of referrals are excluded, as are holds past their deadline even
     /// if their timer has not fired.
-    pub fn held_classes(&self, person: PersonId, now: Moment) -> Vec<HeldClass> {
+    pub fn held_service_classes(&self, person: PersonId, now: Moment) -> Vec<HeldServiceClass> {
         let held = self.live_commitments_of_person(person).filter_map(|id| {
             let hold = self.commitments.get(id.0).filter(|item| item.status == Status::Held)?;
             if hold.deadline <= now || hold.referral().is_some() {
@@ -200,14 +200,18 @@ impl State {
     /// Returns the service class of a bed, so that the command that takes the bed can be stopped
     /// from taking a second bed of that class. Returns `None` for a slot, because one command may
     /// take several slots of the same class.
-    pub fn held_bed_class(&self, place: Place) -> Option<HeldClass> {
+    pub fn held_bed_class(&self, place: Place) -> Option<HeldServiceClass> {
         let Place::Bed(service) = place else { return None };
         self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))
     }
 
     /// Rejects `place` if the patient already has a hold in its service class, according to `held`.
     /// The rejection names the oldest such hold.
-    pub fn check_no_second_hold(&self, place: Place, held: &[HeldClass]) -> Result<(), Rejection> {
+    pub fn check_no_second_hold(
+        &self,
+        place: Place,
+        held: &[HeldServiceClass],
+    ) -> Result<(), Rejection> {
         if held.is_empty() {
             return Ok(());
         }

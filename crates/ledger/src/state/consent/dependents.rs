@@ -13,9 +13,9 @@ const BASIS_KINDS_MAX: u64 = 8;
 /// basis and the commitment, and there are no values, so the map's leaves are plain bytes and cheap
 /// to copy.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Dependents(PersistentMap<()>);
+pub(crate) struct BasisDependents(PersistentMap<()>);
 
-impl Dependents {
+impl BasisDependents {
     /// Returns the live commitments that depend on a basis, oldest first.
     pub fn commitments_of(
         &self,

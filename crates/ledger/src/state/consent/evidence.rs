@@ -16,7 +16,7 @@ impl State {
         if !rules.accepts(attestation, request.purpose) {
             return false;
         }
-        if !attestation.is_lone_staff_statement() || request.continues_under_consent(id) {
+        if !attestation.is_lone_staff_statement() || request.already_relies_on_consent(id) {
             return true;
         }
         let reserves_place = matches!(request.action, Action::Hold | Action::Book);
@@ -35,7 +35,7 @@ impl State {
     /// Marks a consent that rests only on one staff member's statement as used, once its visit has
     /// taken place or was missed. A booking that was cancelled or moved can be replaced under the
     /// same consent.
-    pub(crate) fn mark_statement_used(&mut self, basis: &Basis, ending: Ending) {
+    pub(crate) fn use_up_statement_consent(&mut self, basis: &Basis, ending: Ending) {
         let consents = &mut self.legal_bases.consents;
         if basis.kind == BasisKind::Consent
             && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)
@@ -51,7 +51,7 @@ impl State {
 impl AccessRequest {
     /// Whether the action applies to, or replaces, a commitment that already depends on this
     /// consent.
-    pub(crate) fn continues_under_consent(&self, id: ConsentId) -> bool {
+    pub(crate) fn already_relies_on_consent(&self, id: ConsentId) -> bool {
         let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);
         current.is_some_and(|basis| basis.reference == id.0)
     }

@@ -2,7 +2,7 @@
 //! currently valid basis. Otherwise it is rejected with the most helpful reason.
 
 use crate::limit_kind::Limit;
-use crate::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX, HOLD_SECONDS_MAX};
+use crate::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_LEAD_SECONDS_MAX, HOLD_SECONDS_MAX};
 use crate::model::{
     Action, Affiliation, Basis, BasisKind, Commitment, CommitmentId, Consent, ConsentId,
     ConsentRequestId, Day, Feature, InstitutionCode, Modality, Moment, OrderId, Person, PersonId,
@@ -37,7 +37,7 @@ impl AccessRequest {
     /// Returns the time beyond which a requested consent must be valid for the hold to be
     /// confirmed. For a bed, this adds the longest hold duration, because the time allowed for
     /// arrival starts only at confirmation.
-    pub fn required_until(&self) -> Moment {
+    pub fn consent_required_until(&self) -> Moment {
         let has_arrival_period = self.valid_beyond > self.starts_at;
         self.valid_beyond.plus_seconds(if has_arrival_period {
             u64::from(HOLD_SECONDS_MAX)
@@ -152,12 +152,15 @@ impl State {
         commitment.status == Status::Booked
             && is_upcoming
             && !has_basis
-            && self.basis_at_start(commitment) != Ok(None)
+            && self.basis_at_visit_start(commitment) != Ok(None)
     }
 
     /// Returns the legal basis that a visit will have at its start time. A patient who is not in
     /// the register needs none.
-    pub fn basis_at_start(&self, commitment: &Commitment) -> Result<Option<Basis>, Rejection> {
+    pub fn basis_at_visit_start(
+        &self,
+        commitment: &Commitment,
+    ) -> Result<Option<Basis>, Rejection> {
         let begins = self.start_of(commitment.place);
         let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
         let basis =
@@ -222,7 +225,7 @@ impl State {
 impl ApplyContext<'_> {
     /// Returns the legal basis on which a commitment may proceed to this action now.
     pub fn basis_for(&self, id: CommitmentId, action: Action) -> Result<Option<Basis>, Rejection> {
-        self.basis_with_current(
+        self.basis_given_current(
             id,
             action,
             self.state.find_commitment(id)?.effective_basis().copied(),
@@ -231,7 +234,7 @@ impl ApplyContext<'_> {
 
     /// Returns the legal basis that permits `action` on a commitment now, treating `current` as the
     /// commitment's existing basis.
-    pub fn basis_with_current(
+    pub fn basis_given_current(
         &self,
         id: CommitmentId,
         action: Action,
@@ -289,7 +292,8 @@ impl ApplyContext<'_> {
         };
         let request = self.state.access_request_of(commitment, action, self.moment)?;
         let resolved = patient.authorise(&AccessRequest { current, triage, ..request });
-        let resolved = resolved.map_err(|rejection| self.explain_if_undecided(id, rejection))?;
+        let resolved =
+            resolved.map_err(|rejection| self.refine_undecided_rejection(id, rejection))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
         // Skip the limit on commitments per legal basis for an arrival, so that it never turns away
@@ -304,7 +308,7 @@ impl ApplyContext<'_> {
 impl ApplyContext<'_> {
     /// If the booking awaits the patient's decision to keep or release it, replaces
     /// `NeedsPermission` with `AwaitingDecision`, because the patient can resolve that immediately.
-    fn explain_if_undecided(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
+    fn refine_undecided_rejection(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
         let booking =
             self.state.commitments.get(id.0).and_then(|booking| booking.extras.as_deref());
         let until = booking.and_then(|extras| extras.decision_deadline);
@@ -381,7 +385,7 @@ impl<'a> Patient<'a> {
             (BasisKind::Consent, _) => self.find_consent(request, policy),
             (BasisKind::JudicialOrder, _) => self.find_order(request),
             (BasisKind::Emergency, _)
-                if request.starts_at > self.now.plus_seconds(EMERGENCY_SECONDS_MAX) =>
+                if request.starts_at > self.now.plus_seconds(EMERGENCY_LEAD_SECONDS_MAX) =>
             {
                 BasisLookup::Missing(None)
             }
@@ -413,7 +417,7 @@ impl<'a> Patient<'a> {
             )
         };
         newest(&|_, consent| !consent.is_lone_staff_statement())
-            .or_else(|| newest(&|id, _| request.continues_under_consent(id)))
+            .or_else(|| newest(&|id, _| request.already_relies_on_consent(id)))
             .or_else(|| newest(&|_, _| true))
     }
 

@@ -2,7 +2,7 @@
 //! commitments that depend on them.
 
 use super::basis_index::{BasisIndex, BasisRecord};
-use super::dependents::Dependents;
+use super::dependents::BasisDependents;
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::{Crossing, EventKind};
@@ -36,7 +36,7 @@ pub(crate) struct LegalBases {
     /// records.
     pub by_person: BasisIndex,
     /// The live commitments that depend on each legal basis. Derived from the commitments.
-    pub dependents: Dependents,
+    pub dependents: BasisDependents,
     /// Live bookings that await the patient's decision to keep or release them, under the person ID
     /// of the booking. Derived from the commitments.
     pub undecided: OrdSet<(PersonId, CommitmentId)>,
@@ -250,7 +250,7 @@ impl ApplyContext<'_> {
                 // `Kept`, so that an emergency declared by mistake cannot carry over to a later
                 // transfer.
                 (Status::Arrived, Some(basis)) if kind == BasisKind::Emergency => {
-                    let basis = self.kept_basis(Some(basis));
+                    let basis = self.basis_for_kept_booking(Some(basis));
                     self.set_basis(id, Some(basis));
                     continue;
                 }
@@ -258,13 +258,13 @@ impl ApplyContext<'_> {
                 // loop, when another member of its group was withdrawn.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
-            if let Ok(other) = self.basis_with_current(id, action, None) {
+            if let Ok(other) = self.basis_given_current(id, action, None) {
                 self.set_basis(id, other);
                 continue;
             }
             match (status, disposition, basis) {
                 (Status::Booked, Some(Disposition::Keep), Some(basis)) => {
-                    let basis = self.kept_basis(Some(&basis));
+                    let basis = self.basis_for_kept_booking(Some(&basis));
                     self.set_basis(id, Some(basis));
                 }
                 (Status::Booked, None, _) => self.request_decision(id),
@@ -323,7 +323,7 @@ impl ApplyContext<'_> {
 
     /// Returns the `Kept` basis for a booking that is kept after losing the basis `lost`. `lost` is
     /// `None` if the booking relied on coverage by the patient's own institution.
-    pub fn kept_basis(&self, lost: Option<&Basis>) -> Basis {
+    pub fn basis_for_kept_booking(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
             (self.state.legal_bases.policy_version(), lost.map_or(0, |lost| lost.reference));
         Basis { kind: BasisKind::Kept, reference, policy }
@@ -360,7 +360,7 @@ impl ApplyContext<'_> {
             institutions,
             through: access_requests
                 .iter()
-                .map(AccessRequest::required_until)
+                .map(AccessRequest::consent_required_until)
                 .max()
                 .unwrap_or(self.moment),
             deadline,

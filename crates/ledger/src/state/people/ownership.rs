@@ -6,7 +6,7 @@ use crate::state::ApplyContext;
 
 impl ApplyContext<'_> {
     /// Whether the command is made on this person's behalf.
-    pub fn acts_for(&self, person: Option<PersonId>) -> bool {
+    pub fn caller_acts_for(&self, person: Option<PersonId>) -> bool {
         self.caller.person.0.zip(person).is_some_and(|(named, person)| {
             let current_id =
                 |id| self.state.people.person(id).map_or(id, |(current_id, _)| current_id);
@@ -18,13 +18,13 @@ impl ApplyContext<'_> {
     /// record.
     pub fn is_own_record(&self, person: Option<PersonId>) -> bool {
         let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
-        citizen && self.acts_for(person)
+        citizen && self.caller_acts_for(person)
     }
 
     /// Whether the caller is a desk that acts for this person and belongs to an institution that
     /// covers them. Any such desk may change the person's bookings, because staff change shifts and
     /// patients bring bookings made elsewhere.
-    pub fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+    pub fn is_covering_desk_for(&self, person: Option<PersonId>) -> bool {
         let covers = || {
             let caller_facility = self.state.facilities.get(self.caller.facility.0?.0.into())?;
             let patient = self.state.patient(person, self.moment).ok()??;
@@ -34,14 +34,15 @@ impl ApplyContext<'_> {
         };
         self.state.level.supports(Feature::Representatives)
             && self.author.is_some_and(|author| author.role == Role::Desk)
-            && self.acts_for(person)
+            && self.caller_acts_for(person)
             && covers().is_some()
     }
 
     /// Rejects a command made on behalf of one person about another's record, so that a mistyped ID
     /// cannot mix up two patients.
-    pub fn check_named_person(&self, person: Option<PersonId>) -> Result<(), Rejection> {
-        let mismatch = self.caller.person.0.is_some() && person.is_some() && !self.acts_for(person);
+    pub fn check_on_behalf_matches(&self, person: Option<PersonId>) -> Result<(), Rejection> {
+        let mismatch =
+            self.caller.person.0.is_some() && person.is_some() && !self.caller_acts_for(person);
         if mismatch { Err(Rejection::OtherPerson) } else { Ok(()) }
     }
 
@@ -53,7 +54,7 @@ impl ApplyContext<'_> {
         person: Option<PersonId>,
         mut affected: impl Iterator<Item = CommitmentId>,
     ) -> Result<(), Rejection> {
-        self.check_named_person(person)?;
+        self.check_on_behalf_matches(person)?;
         let Some(caller) = self.author else { return Err(Rejection::RoleMissing) };
         let is_owner = |id: CommitmentId| {
             let commitment =
@@ -62,7 +63,7 @@ impl ApplyContext<'_> {
         };
         let allowed = !self.state.level.supports(Feature::OwnershipChecks)
             || caller.role == Role::Operator
-            || self.acts_for(person)
+            || self.caller_acts_for(person)
             || affected.any(is_owner);
         if allowed { Ok(()) } else { Err(Rejection::OtherPerson) }
     }

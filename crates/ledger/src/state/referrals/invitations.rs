@@ -29,7 +29,7 @@ impl State {
         taken: usize,
         requester: &QueuedRequester,
     ) -> Result<(), Rejection> {
-        let invited = self.invitations_ahead(place, now, requester);
+        let invited = self.count_invitations_ahead(place, now, requester);
         let free = || match place {
             Place::Bed(id) => {
                 let service = self.services.get(u64::from(id.0));
@@ -46,7 +46,12 @@ impl State {
     /// Counts the open invitations to a place whose referrals have a higher priority than the
     /// requester. Returns zero if the requester's referral is invited too, because the ward then
     /// chooses among the invited patients.
-    fn invitations_ahead(&self, place: Place, now: Moment, requester: &QueuedRequester) -> usize {
+    fn count_invitations_ahead(
+        &self,
+        place: Place,
+        now: Moment,
+        requester: &QueuedRequester,
+    ) -> usize {
         if !self.level.supports(Feature::PlaceProtection)
             || self.referrals.by_offered_service.is_empty()
         {

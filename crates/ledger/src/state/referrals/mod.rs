@@ -152,7 +152,7 @@ impl State {
         let times = self.referral_times();
         let origin = origin.and_then(|id| self.facilities.get(u64::from(id.0)));
         StageTimeouts {
-            within: times.within(origin.map(|facility| facility.profile.institution)),
+            within: times.placement_limits(origin.map(|facility| facility.profile.institution)),
             triage_seconds: u64::from(times.triage_seconds),
             return_seconds: u64::from(times.return_seconds),
             expire_seconds: u64::from(times.expire_seconds),

@@ -157,7 +157,7 @@ impl ApplyContext<'_> {
 
     /// Handles a discharge. A patient referred from another facility must be referred back.
     fn on_discharged(&mut self, id: ReferralId, booking: CommitmentId) {
-        if self.has_other_origin(id, booking) {
+        if self.is_referred_from_elsewhere(id, booking) {
             self.require_return(id);
         } else {
             self.close_referral(id, CloseReason::Discharged);
@@ -169,7 +169,7 @@ impl ApplyContext<'_> {
     /// the referral now requires their return and is escalated to the worklist; otherwise it is
     /// closed as expired. The search does not resume.
     fn on_visit_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
-        if self.has_other_origin(id, booking) {
+        if self.is_referred_from_elsewhere(id, booking) {
             self.require_return(id);
             self.escalate(id);
         } else {
@@ -179,7 +179,7 @@ impl ApplyContext<'_> {
 
     /// Whether the referral has a referring facility, and that facility is not the one where the
     /// booking is.
-    fn has_other_origin(&self, id: ReferralId, booking: CommitmentId) -> bool {
+    fn is_referred_from_elsewhere(&self, id: ReferralId, booking: CommitmentId) -> bool {
         let origin = self.state.referrals.records.get(id.0).and_then(|record| record.origin);
         let surviving = |facility| self.state.surviving_facility(facility);
         origin.is_some() && origin.map(surviving) != self.facility_of(booking).map(surviving)

@@ -64,7 +64,7 @@ impl ApplyContext<'_> {
     pub fn set_agenda_weeks(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
             let (before, end) = (agenda.slot_range().end, rows.checked_mul(agenda.shape.columns)?);
-            if rows <= agenda.evicted_weeks.0? || !agenda.taken.counts_from(end).is_empty() {
+            if rows <= agenda.evicted_weeks.0? || !agenda.taken.slot_counts_from(end).is_empty() {
                 return None;
             }
             agenda.shape.rows = rows;
@@ -72,7 +72,7 @@ impl ApplyContext<'_> {
             Some((agenda.service, agenda.facility, agenda.shape, before))
         });
         let Some((service, facility, shape, before)) = changed.flatten() else { return false };
-        self.state.refresh_busy(id);
+        self.state.refresh_busy_slots(id);
         self.state.on_agenda_added(service, shape.slot_start(before), self.moment);
         let weekly = AddedField(Some(true));
         self.emit(

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 impl State {
     /// Returns the practitioner's agendas at the same facility as `own`, except those of the
     /// service that `own` belongs to.
-    fn other_agendas<'a>(
+    fn agendas_in_other_services<'a>(
         &'a self,
         own: &'a Agenda,
         practitioner: u32,
@@ -36,7 +36,7 @@ impl State {
     ) -> bool {
         let Some(practitioner) = practitioner else { return false };
         let time = agenda.shape.planned_slot(index);
-        self.other_agendas(agenda, practitioner).any(|(_, other)| {
+        self.agendas_in_other_services(agenda, practitioner).any(|(_, other)| {
             other.practitioner_slots(practitioner, time).any(|slot| {
                 let is_ignored =
                     |id: &&CommitmentId| other.taken.live().binary_search(&(**id, slot)).is_ok();
@@ -47,7 +47,7 @@ impl State {
 
     /// Whether the slot's practitioner would still have a patient in another service at that time
     /// if the `ignored` commitments did not exist.
-    pub fn is_busy_without(&self, slot: SlotId, ignored: &[CommitmentId]) -> bool {
+    pub fn is_practitioner_busy_ignoring(&self, slot: SlotId, ignored: &[CommitmentId]) -> bool {
         self.agenda_of(slot).is_ok_and(|agenda| {
             let practitioner = agenda.practitioner(slot.index);
             agenda.is_practitioner_busy(slot.index)
@@ -60,8 +60,8 @@ impl State {
     pub fn busy_slots(&self, agenda: &Agenda) -> BTreeSet<u16> {
         let mut busy = BTreeSet::new();
         for practitioner in agenda.practitioners().collect::<BTreeSet<_>>() {
-            for (_, other) in self.other_agendas(agenda, practitioner) {
-                for &(slot, _) in other.taken.counts_from(0) {
+            for (_, other) in self.agendas_in_other_services(agenda, practitioner) {
+                for &(slot, _) in other.taken.slot_counts_from(0) {
                     if other.practitioner(slot) == Some(practitioner) {
                         busy.extend(
                             agenda.practitioner_slots(practitioner, other.shape.planned_slot(slot)),
@@ -74,7 +74,7 @@ impl State {
     }
 
     /// Recomputes the busy slots of an agenda whose slots or practitioners changed.
-    pub fn refresh_busy(&mut self, id: AgendaId) {
+    pub fn refresh_busy_slots(&mut self, id: AgendaId) {
         let staffed =
             self.agendas.get(u64::from(id.0)).filter(|candidate| candidate.staffing.0.is_some());
         if let Some(busy) = staffed.map(|agenda| self.busy_slots(agenda)) {
@@ -115,7 +115,7 @@ impl State {
     ) {
         let Some(own) = self.agendas.get(u64::from(id.0)) else { return };
         let mut changed = Vec::new();
-        for (id, other) in self.other_agendas(own, practitioner) {
+        for (id, other) in self.agendas_in_other_services(own, practitioner) {
             for index in other.practitioner_slots(practitioner, time) {
                 let busy = self.has_patient_elsewhere((other, index), Some(practitioner), &[]);
                 if busy != other.is_practitioner_busy(index) {
@@ -146,8 +146,8 @@ impl State {
         let Some(after) = after else { return };
         self.unindex_practitioners(id, &before);
         self.index_practitioners(id, &after);
-        self.refresh_busy(id);
-        for &(index, _) in after.taken.counts_from(0) {
+        self.refresh_busy_slots(id);
+        for &(index, _) in after.taken.slot_counts_from(0) {
             let both = [&before, &after].map(|agenda| agenda.practitioner(index));
             for practitioner in both.into_iter().flatten().filter(|_| both[0] != both[1]) {
                 self.refresh_busy_in_other_services(

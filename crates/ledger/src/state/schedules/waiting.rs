@@ -88,7 +88,7 @@ impl ApplyContext<'_> {
             caller == entry.author
                 || caller.role == Role::Operator
                 || (caller.role == Role::Facility && here)
-                || self.acts_for(Some(entry.person))
+                || self.caller_acts_for(Some(entry.person))
         });
         if allowed { Ok(()) } else { Err(Rejection::NotYours) }
     }

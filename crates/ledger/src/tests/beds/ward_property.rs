@@ -53,7 +53,7 @@ enum Bed {
 
 /// A ward report, together with what was really true in the ward when its beds were counted.
 #[derive(Clone, Debug)]
-struct Counted {
+struct ReportWithTruth {
     report: Report,
     /// The numbers of the commitments that had a bed at the time of the count.
     with_bed: BTreeSet<u64>,
@@ -70,10 +70,10 @@ struct Scenario {
     highest_known: u64,
     /// The commitment numbers that the ward knows to have ended.
     ended: BTreeSet<u64>,
-    sent: VecDeque<Counted>,
+    sent: VecDeque<ReportWithTruth>,
     sequence: u64,
     /// The newest report that the ledger accepted.
-    accepted: Counted,
+    accepted: ReportWithTruth,
     /// The number of beds that the ward has acknowledged as free again since the `accepted` report.
     returned: u32,
     events: Vec<Event>,
@@ -90,7 +90,7 @@ impl Scenario {
             ended: BTreeSet::new(),
             sent: VecDeque::new(),
             sequence: 0,
-            accepted: Counted {
+            accepted: ReportWithTruth {
                 report: report(0, [0, 0], 0, Vec::new()),
                 with_bed: BTreeSet::new(),
             },
@@ -124,7 +124,7 @@ impl Scenario {
         outcome
     }
 
-    fn live(&self) -> BTreeMap<u64, CommitmentId> {
+    fn live_commitments(&self) -> BTreeMap<u64, CommitmentId> {
         let commitments = self.ledger.commitments_from(CommitmentId(0));
         commitments.filter(|(_, c)| c.status.is_live()).map(|(id, c)| (c.number, id)).collect()
     }
@@ -136,7 +136,7 @@ impl Scenario {
 
     fn step(&mut self, step: Step) {
         match step {
-            Step::Take { seconds } => self.take(seconds),
+            Step::Take { seconds } => self.request_bed(seconds),
             Step::Move { which, how } => self.advance_commitment(which, how),
             Step::Notify => self.deliver_notification(),
             Step::AdmitPatient { which } => self.admit_patient(which),
@@ -149,7 +149,7 @@ impl Scenario {
             }
             Step::Resize { opens } => self.resize(opens),
             Step::Count => self.count(),
-            Step::Arrive { which, duplicate } => self.arrive(which, duplicate),
+            Step::Arrive { which, duplicate } => self.deliver_report(which, duplicate),
             Step::Wait { seconds } => {
                 self.now = self.now.plus_seconds(seconds);
                 self.apply(Operation::Tick);
@@ -169,10 +169,10 @@ impl Scenario {
 
     /// Requests a bed. A grant is correct only if the beds reported free, plus those returned
     /// since, exceed the live commitments that had no bed at the time of the count.
-    fn take(&mut self, seconds: u32) {
+    fn request_bed(&mut self, seconds: u32) {
         self.apply(Operation::Tick);
         let without_bed =
-            self.live().keys().filter(|n| !self.accepted.with_bed.contains(n)).count();
+            self.live_commitments().keys().filter(|n| !self.accepted.with_bed.contains(n)).count();
         let capacity = (self.accepted.report.available + self.returned) as usize;
         let terms = if seconds.is_multiple_of(3) { Terms::Book } else { Terms::Hold { seconds } };
         let outcome = self.apply(Operation::Hold(Hold {
@@ -191,7 +191,7 @@ impl Scenario {
     }
 
     fn advance_commitment(&mut self, which: usize, how: u8) {
-        let live: Vec<_> = self.live().into_values().collect();
+        let live: Vec<_> = self.live_commitments().into_values().collect();
         if live.is_empty() {
             return;
         }
@@ -215,7 +215,7 @@ impl Scenario {
         let Some((number, granted)) = self.notifications.pop_front() else { return };
         if granted {
             self.highest_known = self.highest_known.max(number);
-            self.assign(number);
+            self.assign_bed(number);
             return;
         }
         self.ended.insert(number);
@@ -227,7 +227,7 @@ impl Scenario {
         }
     }
 
-    fn assign(&mut self, number: u64) {
+    fn assign_bed(&mut self, number: u64) {
         if self.ended.contains(&number) || self.beds.contains(&Bed::For(number)) {
             return;
         }
@@ -237,7 +237,7 @@ impl Scenario {
     }
 
     fn admit_patient(&mut self, which: usize) {
-        let live: Vec<_> = self.live().into_keys().collect();
+        let live: Vec<_> = self.live_commitments().into_keys().collect();
         if live.is_empty() {
             return;
         }
@@ -245,7 +245,7 @@ impl Scenario {
         // The patient's paperwork carries the commitment number, so the ward may learn of number 7
         // before number 5.
         self.highest_known = self.highest_known.max(number);
-        self.assign(number);
+        self.assign_bed(number);
     }
 
     fn count(&mut self) {
@@ -259,10 +259,10 @@ impl Scenario {
         let exceptions = (1..=self.highest_known).filter(|n| !with_bed.contains(n)).collect();
         self.sequence += 1;
         let report = report(self.sequence, counts, self.highest_known, exceptions);
-        self.sent.push_back(Counted { report, with_bed });
+        self.sent.push_back(ReportWithTruth { report, with_bed });
     }
 
-    fn arrive(&mut self, which: usize, duplicate: bool) {
+    fn deliver_report(&mut self, which: usize, duplicate: bool) {
         if self.sent.is_empty() {
             return;
         }
@@ -292,19 +292,19 @@ impl Scenario {
     }
 
     /// Delivers all notifications and a final report, then checks that no bed has leaked.
-    fn settle(&mut self) {
+    fn drain_and_check(&mut self) {
         while !self.notifications.is_empty() {
             self.deliver_notification();
         }
-        for number in self.live().into_keys() {
-            self.assign(number);
+        for number in self.live_commitments().into_keys() {
+            self.assign_bed(number);
         }
         self.sent.clear();
         self.count();
-        self.arrive(0, false);
+        self.deliver_report(0, false);
         let free = self.beds.iter().filter(|bed| **bed == Bed::Free).count();
         let without_bed =
-            self.live().keys().filter(|n| !self.beds.contains(&Bed::For(**n))).count();
+            self.live_commitments().keys().filter(|n| !self.beds.contains(&Bed::For(**n))).count();
         let capacity = free.saturating_sub(without_bed + self.unconfirmed_beds());
         assert_eq!(self.available() as usize, capacity, "a place leaked");
     }
@@ -353,7 +353,7 @@ proptest! {
     fn bed_is_never_granted_twice(steps in proptest::collection::vec(step(true), 1..120)) {
         let mut scenario = Scenario::new();
         steps.into_iter().for_each(|step| scenario.step(step));
-        scenario.settle();
+        scenario.drain_and_check();
     }
 
     /// Without admissions unknown to cupo, commitments never exceed the confirmed beds.
@@ -362,10 +362,10 @@ proptest! {
         let mut scenario = Scenario::new();
         for step in steps {
             scenario.step(step);
-            prop_assert!(scenario.live().len() <= BEDS as usize);
+            prop_assert!(scenario.live_commitments().len() <= BEDS as usize);
         }
-        scenario.settle();
+        scenario.drain_and_check();
         let beds = scenario.beds.len().min(BEDS as usize);
-        prop_assert_eq!(scenario.available() as usize, beds.saturating_sub(scenario.live().len()));
+        prop_assert_eq!(scenario.available() as usize, beds.saturating_sub(scenario.live_commitments().len()));
     }
 }

@@ -6,7 +6,7 @@ use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
 
 /// Two patients who occupy the last beds of two wards.
-const FULL: &str = "
+const FULL_WARDS_SETUP: &str = "
     0 o1 level 4 => ok
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
@@ -23,7 +23,7 @@ const FULL: &str = "
 #[test]
 fn patients_in_full_wards_exchange_beds_atomically() {
     let script = check(&alloc::format!(
-        "{FULL}
+        "{FULL_WARDS_SETUP}
         4 d1 exchange 0 1 => ok
         5 d1 book OCIMB000011/icu => Taken
         5 d1 book OCIMS000015/icu => Taken
@@ -49,7 +49,7 @@ fn patients_in_full_wards_exchange_beds_atomically() {
 #[test]
 fn exchange_is_rejected_if_either_patient_cannot_move() {
     check(&alloc::format!(
-        "{FULL}
+        "{FULL_WARDS_SETUP}
         4 d2 exchange 0 1 => NotYours
         4 d1 exchange 0 0 => SameWard
         4 d1 exchange 0 7 => UnknownCommitment

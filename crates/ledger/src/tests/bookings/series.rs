@@ -2,7 +2,7 @@
 
 use crate::model::CommitmentId;
 use crate::tests::schedules::practitioners::check;
-use crate::tests::schedules::publishing::free;
+use crate::tests::schedules::publishing::free_slots;
 
 #[test]
 fn cancelling_a_series_ends_this_and_following_visits() {
@@ -18,7 +18,7 @@ fn cancelling_a_series_ends_this_and_following_visits() {
         5 d1 cancel-series 5 => NotInSeries
         ",
     );
-    assert_eq!(free(&script), [(58, 1), (82, 1), (106, 1)]);
+    assert_eq!(free_slots(&script), [(58, 1), (82, 1), (106, 1)]);
 }
 
 #[test]
@@ -34,13 +34,13 @@ fn series_moves_into_its_own_slots_or_not_at_all() {
         6 d1 move-series 7 4-0 => series 9 11
         ",
     );
-    assert_eq!(free(&script), [(34, 1), (58, 1)]);
+    assert_eq!(free_slots(&script), [(34, 1), (58, 1)]);
     let rest = script.ledger.this_and_later_visits(CommitmentId(6));
     assert_eq!(rest, [6, 10, 9].map(CommitmentId));
 }
 
 #[test]
-fn two_slot_visit_moves_whole_with_one_practitioner() {
+fn two_slot_visit_moves_both_slots_to_one_practitioner() {
     let script = check(
         "
         1 f3 hours CARD 1 2 3 4 staff=7,8 => ok

@@ -2,7 +2,7 @@
 
 use crate::model::CommitmentId;
 use crate::tests::schedules::practitioners::check;
-use crate::tests::schedules::publishing::free;
+use crate::tests::schedules::publishing::free_slots;
 
 #[test]
 fn cancellation_is_undone_while_the_place_is_free() {
@@ -78,7 +78,7 @@ fn group_is_restored_whole_or_not_at_all() {
         7 d1 correct 0 cancel => ok
         ",
     );
-    assert_eq!(free(&script), []);
+    assert_eq!(free_slots(&script), []);
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn run(table: &str) -> Script {
 }
 
 #[test]
-fn lone_statement_permits_one_booking_and_no_records() {
+fn lone_staff_statement_permits_one_booking_but_no_disclosure() {
     run("
         0 d1 grant 1 STATEMENT => consent 0
         0 d1 look 1 IMB => NeedsPermission

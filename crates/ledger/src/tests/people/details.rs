@@ -29,17 +29,17 @@ fn setup() -> (Script, [PersonId; 2]) {
     for person in [first, second] {
         apply(&mut script, put_phone(person, 1)).unwrap();
     }
-    let summary = PutSummary { case: BOOKING, value: Some(value(9)) };
+    let summary = PutSummary { case: BOOKING, value: Some(encrypted_value(9)) };
     apply(&mut script, Operation::PutSummary(summary)).unwrap();
     (script, [first, second])
 }
 
-fn value(byte: u8) -> Encrypted {
+fn encrypted_value(byte: u8) -> Encrypted {
     Encrypted::new(&[1, byte]).unwrap()
 }
 
 fn put_phone(person: PersonId, byte: u8) -> Operation {
-    let set = vec![Detail { field: DetailField::Phone, value: value(byte) }];
+    let set = vec![Detail { field: DetailField::Phone, value: encrypted_value(byte) }];
     Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only: Vec::new() })
 }
 
@@ -101,7 +101,8 @@ fn erasure_destroys_details_and_summaries_of_merged_records() {
 #[test]
 fn only_a_different_phone_clears_its_verification() {
     let (mut script, [person, _]) = setup();
-    let verify = |byte| Operation::VerifyPhone(VerifyPhone { person, phone: value(byte) });
+    let verify =
+        |byte| Operation::VerifyPhone(VerifyPhone { person, phone: encrypted_value(byte) });
     assert_eq!(apply(&mut script, verify(2)), Err(Rejection::PhoneChanged));
     for (operation, is_verified) in
         [(verify(1), true), (put_phone(person, 1), true), (put_phone(person, 2), false)]

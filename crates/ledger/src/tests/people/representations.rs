@@ -7,7 +7,7 @@ use alloc::string::String;
 
 /// Person 1 is covered by IMS, and person 2 represents them as a parent for ten days. The agenda
 /// belongs to IMB.
-const FAMILY: &str = "
+const FAMILY_SETUP: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
@@ -19,7 +19,7 @@ const FAMILY: &str = "
 
 #[track_caller]
 fn check(table: &str) -> Script {
-    crate::tests::check(&[FAMILY, table].concat())
+    crate::tests::check(&[FAMILY_SETUP, table].concat())
 }
 
 #[test]

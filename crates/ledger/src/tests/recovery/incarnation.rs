@@ -6,10 +6,10 @@ use crate::tests::check;
 use crate::tests::script::{INCARNATION, START_SECONDS, Script};
 
 /// The first ID of the new incarnation.
-const FIRST: u64 = 5_000_000;
+const FIRST_NEW_ID: u64 = 5_000_000;
 
 /// Makes some bookings, then starts a new incarnation at second 100, as if restored from a backup.
-fn restored() -> Script {
+fn restored_script() -> Script {
     let mut script = check(
         "
         1 d1 book OCIMB000011/icu id=1.1 => granted 0 at 0
@@ -18,7 +18,7 @@ fn restored() -> Script {
         ",
     );
     let now = Moment::from_seconds(START_SECONDS + 100);
-    script.ledger.begin_incarnation(INCARNATION + 1, FIRST, now);
+    script.ledger.begin_incarnation(INCARNATION + 1, FIRST_NEW_ID, now);
     assert_eq!(script.ledger.find_violation(), None);
     assert_eq!(script.ledger.level(), Feature::Restore.level());
     assert_eq!(script.ledger.digest(), script.ledger.recomputed_digest());
@@ -34,26 +34,26 @@ fn check_lines(script: &mut Script, rows: &[(&str, &str)]) {
 
 #[test]
 fn ids_continue_after_a_gap() {
-    let mut script = restored();
+    let mut script = restored_script();
     let last = script.ledger.restorations()[0].last;
     check_lines(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
-    let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("the booking exists");
-    assert!(booked.fencing >= Revision(FIRST), "a fencing token is a revision");
+    let booked = script.ledger.commitment(CommitmentId(FIRST_NEW_ID)).expect("the booking exists");
+    assert!(booked.fencing >= Revision(FIRST_NEW_ID), "a fencing token is a revision");
     // IDs in the lost range are unknown, as are those not assigned yet.
-    for number in [3, FIRST - 1, FIRST + 1] {
+    for number in [3, FIRST_NEW_ID - 1, FIRST_NEW_ID + 1] {
         let line = alloc::format!("102 d1 cancel {number}");
         assert_eq!(script.line(&line), "UnknownCommitment");
     }
     assert!(script.ledger.restoration_that_lost(last).is_none());
     assert!(script.ledger.restoration_that_lost(last.next()).is_some());
-    assert!(script.ledger.restoration_that_lost(Revision(FIRST - 1)).is_some());
-    assert!(script.ledger.restoration_that_lost(Revision(FIRST)).is_none());
+    assert!(script.ledger.restoration_that_lost(Revision(FIRST_NEW_ID - 1)).is_some());
+    assert!(script.ledger.restoration_that_lost(Revision(FIRST_NEW_ID)).is_none());
     assert!(script.ledger.referral(ReferralId(0)).is_none());
 }
 
 #[test]
 fn old_requests_get_cached_outcome_or_are_rejected() {
-    let mut script = restored();
+    let mut script = restored_script();
     check_lines(
         &mut script,
         &[
@@ -72,7 +72,7 @@ fn old_requests_get_cached_outcome_or_are_rejected() {
 
 #[test]
 fn ward_must_report_again_before_beds_are_granted() {
-    let mut script = restored();
+    let mut script = restored_script();
     check_lines(
         &mut script,
         &[

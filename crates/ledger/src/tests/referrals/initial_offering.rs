@@ -20,7 +20,7 @@ fn request_with_initial_offering_returns_a_place() {
     assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted");
     // The `Decided` events have no author, just as when the cluster's background worker makes the
     // offers.
-    let decisions: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
+    let decisions: Vec<_> = script.events.iter().filter(|event| is_decision_event(event)).collect();
     assert!(
         decisions.len() == 3 && decisions.iter().all(|event| event.author.is_none()),
         "{decisions:?}"
@@ -57,6 +57,6 @@ fn retry_with_different_offering_is_the_same_request() {
     );
 }
 
-fn is_decided(event: &Event) -> bool {
+fn is_decision_event(event: &Event) -> bool {
     matches!(event.kind, EventKind::Referral { event: ReferralEvent::Decided { .. }, .. })
 }

@@ -156,7 +156,7 @@ fn known_at_defaults_to_the_origin() {
         1 d1 refer icu triage=green => referral 2 Searching round 0
         ",
     );
-    let record = |id| script.ledger.referral(ReferralId(id)).unwrap().known_at();
+    let record = |id| script.ledger.referral(ReferralId(id)).unwrap().known_at_facility();
     let (origin, other) = (script.facility("OCIMB000023"), script.facility("OCIMS000015"));
     assert_eq!([0, 1, 2].map(record), [Some(origin), Some(other), None]);
 }

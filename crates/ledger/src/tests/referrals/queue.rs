@@ -54,7 +54,7 @@ fn overtaking_is_limited_and_emergencies_go_first() {
 }
 
 /// The triage levels by their names in test tables.
-const LEVELS: [(&str, Triage); 5] = [
+const TRIAGE_LEVELS: [(&str, Triage); 5] = [
     ("red", Triage::Red),
     ("orange", Triage::Orange),
     ("yellow", Triage::Yellow),
@@ -73,7 +73,7 @@ proptest! {
         let (mut now, mut lines) = (0, String::new());
         for (at, (wait, level)) in arrivals.iter().enumerate() {
             now += wait;
-            let level = LEVELS[*level].0;
+            let level = TRIAGE_LEVELS[*level].0;
             let id = at + 2;
             lines += &format!(
                 "{} d1 refer icu triage={level} => referral {id} Searching round 0\n", now + 2

@@ -30,10 +30,10 @@ const SETUP: [&str; 14] = [
 ];
 
 const PLACES: [&str; 6] = ["OCIMB000011/icu", "OCIMS000015/icu", "0-0", "0-20", "1-3", "1-30"];
-const LEVELS: [&str; 5] = ["red", "orange", "yellow", "green", "blue"];
+const TRIAGE_LEVELS: [&str; 5] = ["red", "orange", "yellow", "green", "blue"];
 
 /// The ID of the desk that makes the referrals. This desk never books directly.
-const DESK: u64 = 1;
+const REFERRING_DESK: u64 = 1;
 
 /// One random step of the test: the kind of action, the referral to act on, a number that selects
 /// the action's variant, and the delay before it.
@@ -77,7 +77,7 @@ impl Scenario {
         for facility in ["OCIMB000011", "OCIMS000015"] {
             self.run(&format!("f1 heartbeat {facility}"));
         }
-        let level = LEVELS[next.variant % LEVELS.len()];
+        let level = TRIAGE_LEVELS[next.variant % TRIAGE_LEVELS.len()];
         if next.kind == 0 {
             let need = ["icu", "card", "tele", "icu"][next.variant % 4];
             let person = ["", "person=1", "person=2"][next.target % 3];
@@ -125,7 +125,7 @@ impl Scenario {
         let commitments = self.script.ledger.commitments_from(crate::model::CommitmentId(0));
         // Arrived patients may stay. All other commitments made for referrals must have ended.
         let leaked = commitments.filter(|(_, c)| {
-            let referred = c.author.is_some_and(|author| author.principal == DESK);
+            let referred = c.author.is_some_and(|author| author.principal == REFERRING_DESK);
             c.referral().is_some() || referred && matches!(c.status, Status::Held | Status::Booked)
         });
         let leaked: Vec<_> = leaked.filter(|(_, c)| c.status.is_live()).map(|(id, _)| id).collect();

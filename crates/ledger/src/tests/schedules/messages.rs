@@ -14,7 +14,7 @@ use crate::{Command, EventKind, Limit, Operation, Outcome, Rejection, ScheduleEv
 const BOOKING: CommitmentId = CommitmentId(0);
 
 /// Returns a ledger with one booking, and its patient.
-fn booked() -> (Script, PersonId) {
+fn script_with_booking() -> (Script, PersonId) {
     let script = check(
         "
         0 o1 level 9 => ok
@@ -39,7 +39,7 @@ fn run(script: &mut Script, seconds: u64, operation: Operation) -> Outcome {
 
 #[test]
 fn late_proposals_of_an_old_leader_change_nothing() {
-    let (mut script, _) = booked();
+    let (mut script, _) = script_with_booking();
     let queue = |sequence, topic| {
         let message = PatientMessage { sequence, topic, facts_hash: 1, lead_hours: 0, media: 3 };
         Operation::QueueMessage(QueueMessage { commitment: BOOKING, message })
@@ -69,7 +69,7 @@ fn late_proposals_of_an_old_leader_change_nothing() {
 
 #[test]
 fn link_answer_is_journalled_once_before_its_effects() {
-    let (mut script, person) = booked();
+    let (mut script, person) = script_with_booking();
     let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment: BOOKING });
     for (confirms, event_count) in [(true, 2), (true, 0), (false, 2)] {
         let operation = Operation::AnswerLink(AnswerLink { commitment: BOOKING, confirms });
@@ -91,7 +91,7 @@ fn code_is_void_after_one_use_too_many_guesses_or_its_expiry() {
         (CODE_GUESSES_MAX, 0, false),
         (0, CODE_VALID_SECONDS, false),
     ] {
-        let (mut script, person) = booked();
+        let (mut script, person) = script_with_booking();
         let enter = |hash, request| {
             Operation::EnterCode(EnterCode { person, hash: [hash; 16], request: [request; 16] })
         };
@@ -106,7 +106,7 @@ fn code_is_void_after_one_use_too_many_guesses_or_its_expiry() {
 
 #[test]
 fn person_gets_a_limited_number_of_codes_a_day() {
-    let (mut script, person) = booked();
+    let (mut script, person) = script_with_booking();
     let mut issue = |seconds| {
         run(&mut script, seconds, Operation::IssueCode(IssueCode { person, hash: [7; 16] }))
     };

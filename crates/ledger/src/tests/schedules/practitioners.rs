@@ -1,7 +1,7 @@
 //! A practitioner cannot be booked in two services at the same time. In these test tables, `CARD`
 //! and `TELECONSULTATION` are two services of one facility.
 
-use super::publishing::free;
+use super::publishing::free_slots;
 use crate::model::{AgendaId, Quota};
 use crate::tests::script::Script;
 use alloc::format;
@@ -35,10 +35,10 @@ fn booking_makes_overlapping_slots_of_other_services_busy() {
         2 d1 series TELE 10 12 person=2 => SeriesBroken
         ",
     );
-    assert_eq!(free(&script), [(10, 1), (12, 1)]);
+    assert_eq!(free_slots(&script), [(10, 1), (12, 1)]);
     assert_eq!(script.line("3 d1 cancel 0"), "ok");
     assert_eq!(script.line("3 d1 hold 2-0 person=2"), "granted 1 at 0");
-    assert_eq!(free(&script), [(12, 1)]);
+    assert_eq!(free_slots(&script), [(12, 1)]);
     assert_eq!(script.line("4 d1 correct 0 cancel"), "GivenAway");
     assert_eq!(script.line("63 d1 book 1-0 person=3"), "granted 2 at 0", "the hold expired");
 }

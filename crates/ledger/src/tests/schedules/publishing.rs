@@ -33,7 +33,7 @@ pub fn check(table: &str) -> Script {
 }
 
 /// Returns the hour and free places of each available slot.
-pub fn free(script: &Script) -> Vec<(u64, u8)> {
+pub fn free_slots(script: &Script) -> Vec<(u64, u8)> {
     let agendas = script.ledger.agendas_from(AgendaId(0));
     let open = agendas.flat_map(|(_, agenda)| agenda.available_slots(Moment::ZERO, Moment::MAX));
     let mut free: Vec<_> = open
@@ -62,7 +62,7 @@ fn schedule_checks_level_version_and_limits() {
 }
 
 #[test]
-fn stranding_needs_opt_in_and_only_schedule_restores_slots() {
+fn removing_booked_slots_needs_opt_in_and_only_schedule_restores_them() {
     let script = check(
         "
         1 d1 book 0-1 => granted 0 at 0
@@ -77,7 +77,7 @@ fn stranding_needs_opt_in_and_only_schedule_restores_slots() {
         5 d1 book 0-1 => Taken
         ",
     );
-    assert_eq!(free(&script), [(1, 1), (3, 1)]);
+    assert_eq!(free_slots(&script), [(1, 1), (3, 1)]);
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn capacity_increase_keeps_bookings_and_blocks() {
         3 f3 hours CARD 1 2 3 cap=3 => ok
         ",
     );
-    assert_eq!((free(&script), script.ledger.agenda_count()), ([(1, 2), (2, 3)].into(), 3));
+    assert_eq!((free_slots(&script), script.ledger.agenda_count()), ([(1, 2), (2, 3)].into(), 3));
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn horizon_cannot_move_back_from_level_eight() {
 }
 
 #[test]
-fn horizon_advances_once_on_time_around_existing_slots() {
+fn horizon_advances_once_when_due_and_skips_existing_slots() {
     let script = check(
         "
         1 f3 hours CARD 2 until=3 => ok
@@ -112,7 +112,7 @@ fn horizon_advances_once_on_time_around_existing_slots() {
         3600 - roll CARD 3 4 cap=2 next=2 => ScheduleMoved
         ",
     );
-    assert_eq!(free(&script), [(2, 1), (3, 1), (4, 2)]);
+    assert_eq!(free_slots(&script), [(2, 1), (3, 1), (4, 2)]);
 }
 
 #[test]
@@ -124,5 +124,5 @@ fn slot_of_an_arrived_patient_is_not_replaced() {
         2 f3 hours CARD 1 2 cap=3 => ok
         ",
     );
-    assert_eq!(free(&script), [(2, 3)]);
+    assert_eq!(free_slots(&script), [(2, 3)]);
 }

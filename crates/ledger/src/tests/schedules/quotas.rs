@@ -1,7 +1,7 @@
 //! Quotas, bookings at the facility's own counter, overbooking, exchanged appointments and
 //! teleconsultations.
 
-use super::publishing::{self, free};
+use super::publishing::{self, free_slots};
 use crate::model::{Attendance, CommitmentId, Ending, Modality};
 use crate::tests::script::Script;
 use alloc::format;
@@ -51,7 +51,7 @@ fn quotas_restrict_bookings_until_the_counter_opens() {
 }
 
 #[test]
-fn counter_books_unused_places_until_session_ends() {
+fn walk_in_counter_can_book_unused_places_until_session_ends() {
     check(
         "
         7300 d1 book 0-0 => SlotBegun
@@ -75,10 +75,10 @@ fn no_shows_allow_overbooking_up_to_declared_limit() {
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
         .collect();
     let after = |missed: &str, limit| check(&format!("{missed}{} => ok", hours(limit)));
-    assert_eq!(free(&after("", 20))[1..], [(10, 5), (11, 5), (12, 5), (13, 5)]);
-    assert_eq!(free(&after(&missed, 5))[1..], [(10, 5), (11, 5), (12, 5), (13, 6)]);
+    assert_eq!(free_slots(&after("", 20))[1..], [(10, 5), (11, 5), (12, 5), (13, 5)]);
+    assert_eq!(free_slots(&after(&missed, 5))[1..], [(10, 5), (11, 5), (12, 5), (13, 6)]);
     let mut script = after(&missed, 20);
-    assert_eq!(free(&script)[1..], [(10, 5), (11, 6), (12, 5), (13, 6)]);
+    assert_eq!(free_slots(&script)[1..], [(10, 5), (11, 6), (12, 5), (13, 6)]);
     for id in 12..18 {
         script.line("3800 c1 book 1-1");
         assert_eq!(script.ledger.commitment(CommitmentId(id)).unwrap().is_overcapacity(), id == 17);
@@ -117,7 +117,7 @@ fn two_appointments_are_exchanged_atomically() {
     );
     let moved = script.ledger.commitment(CommitmentId(4)).unwrap();
     assert_eq!(moved.place, script.ledger.commitment(CommitmentId(1)).unwrap().place);
-    assert!(moved.person.is_some() && moved.basis().is_some() && free(&script).len() == 2);
+    assert!(moved.person.is_some() && moved.basis().is_some() && free_slots(&script).len() == 2);
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn blocked_slot_stays_blocked_across_schedule_changes() {
         5 f3 hours CARD 1 2 3 cap=2 => ok
         ",
     );
-    assert_eq!(free(&script), [(2, 2), (3, 2)]);
+    assert_eq!(free_slots(&script), [(2, 2), (3, 2)]);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::practitioners::check;
 use crate::model::{CommitmentId, Ending, Status};
 
 #[test]
-fn direct_booking_narrows_the_entry_until_it_is_cancelled() {
+fn direct_booking_limits_waiting_offers_to_earlier_slots_until_cancelled() {
     check(
         "
         1 f3 hours CARD 10 11 12 => ok
@@ -38,7 +38,7 @@ fn direct_booking_passes_a_later_offer_to_the_next_patient() {
 }
 
 #[test]
-fn imminent_visit_series_or_group_ends_the_entry() {
+fn booking_an_imminent_visit_series_or_group_ends_the_waiting_entry() {
     check(
         "
         1 f3 hours CARD 1 2 3 4 5 => ok

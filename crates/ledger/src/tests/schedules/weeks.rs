@@ -1,7 +1,7 @@
 //! Tests of weekly agendas. The tables give slots as hours since the start of the test, so 24, 192,
 //! 360 and 528 are the same time in four consecutive weeks.
 
-use super::publishing::free;
+use super::publishing::free_slots;
 use crate::model::{AgendaId, Quota};
 use crate::tests::script::Script;
 use alloc::format;
@@ -33,7 +33,7 @@ fn weekly_agenda_grows_until_a_week_is_missing() {
         ",
     );
     assert_eq!(shapes(&script), [(1, 2, 3), (2, 1, 1), (3, 1, 1)]);
-    let hours: Vec<_> = free(&script).into_iter().map(|(hour, _)| hour).collect();
+    let hours: Vec<_> = free_slots(&script).into_iter().map(|(hour, _)| hour).collect();
     assert_eq!(hours, [24, 25, 96, 192, 361, 432]);
 }
 
@@ -51,7 +51,7 @@ fn week_is_evicted_three_days_after_it_ends() {
     };
     assert_eq!(until("349199 d1 book 1-0 => SlotBegun").ledger.live_count(), 2);
     let script = until("349200 d1 book 1-0 => UnknownSlot\n349200 d1 book 1-1 => Taken");
-    assert_eq!((script.ledger.live_count(), free(&script)), (1, [(360, 1)].into()));
+    assert_eq!((script.ledger.live_count(), free_slots(&script)), (1, [(360, 1)].into()));
     assert_eq!(until("1558800 d1 book 1-2 => UnknownAgenda").ledger.live_count(), 0);
 }
 
@@ -72,7 +72,7 @@ fn schedule_change_trims_and_restores_unused_weeks() {
 
     let script = check(&format!("{changed}4 f3 hours CARD 24 192 360 528 until=600 => ok"));
     assert_eq!(shapes(&script), [(1, 1, 4)]);
-    assert_eq!(free(&script), [(24, 1), (360, 1), (528, 1)]);
+    assert_eq!(free_slots(&script), [(24, 1), (360, 1), (528, 1)]);
 }
 
 #[test]
@@ -84,11 +84,11 @@ fn blocked_time_stays_blocked_in_a_new_row() {
         3 f3 hours CARD 24 192 360 length=7200 until=600 => ok
         ",
     );
-    assert_eq!(free(&script), [(24, 1), (360, 1)]);
+    assert_eq!(free_slots(&script), [(24, 1), (360, 1)]);
 }
 
 #[test]
-fn equal_weeks_share_quotas_and_old_weeks_keep_theirs() {
+fn identical_weeks_share_quotas_and_changes_affect_only_new_weeks() {
     let script = check(
         "
         1 f3 hours CARD 24 25 192 193 until=200 quotas=10000 => ok
@@ -104,7 +104,7 @@ fn equal_weeks_share_quotas_and_old_weeks_keep_theirs() {
 }
 
 #[test]
-fn week_keeps_its_overbooking_and_taken_extra_places() {
+fn week_keeps_its_overbooking_rate_and_overbooked_places() {
     // Record twelve no-shows, which is enough for the service to be allowed 12 % overbooking.
     let missed: String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
@@ -112,7 +112,7 @@ fn week_keeps_its_overbooking_and_taken_extra_places() {
     let terms = |limit| format!("cap=10 quotas=00000 until=600 overbook={limit} => ok\n");
     let hours = |limit| format!("3700 f3 hours CARD 24 25 192 193 {}", terms(limit));
     let free_places = |table: &str| -> Vec<u8> {
-        let all = free(&check(&format!("{missed}{table}"))).into_iter();
+        let all = free_slots(&check(&format!("{missed}{table}"))).into_iter();
         all.filter(|(hour, _)| *hour >= 24).map(|(_, free_places)| free_places).collect()
     };
     let rolled = format!("{}3700 - roll CARD 360 361 {}", hours(5), terms(10));

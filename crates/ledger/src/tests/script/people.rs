@@ -80,7 +80,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
         "feed" => Operation::FeedAffiliations(FeedAffiliations {
             institution: institution(words[1]),
             sequence: number(words[2]),
-            lines: words[3..].iter().map(|text| line(text)).collect(),
+            lines: words[3..].iter().map(|text| parse_affiliation_line(text)).collect(),
         }),
         "credential" => Operation::ChangeCredential(ChangeCredential {
             person: person(words[1]),
@@ -275,7 +275,7 @@ fn actions(text: &str) -> Actions {
 }
 
 /// Parses an affiliation line of the form `person[@link]:active|suspended:from:until`.
-fn line(text: &str) -> AffiliationLine {
+fn parse_affiliation_line(text: &str) -> AffiliationLine {
     let parts: Vec<&str> = text.split(':').collect();
     let (id, token) = parts[0].split_once('@').map_or((parts[0], None), |(w, t)| (w, Some(t)));
     AffiliationLine {

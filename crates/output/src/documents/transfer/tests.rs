@@ -18,7 +18,7 @@ fn party(clues: &str, name: &str, zone: &str) -> Party {
 }
 
 /// Builds a complete form. Each long text of its note repeats a phrase `words` times.
-fn full(words: usize) -> TransferForm {
+fn full_form(words: usize) -> TransferForm {
     let mut table: toml::Table = note::sample().parse().expect("the sample is TOML");
     for key in ["reason", "diagnosis", "illness", "studies", "prognosis"] {
         table.insert(key.into(), "evolución tórpida ".repeat(words).into());
@@ -78,7 +78,7 @@ fn rectangle(shape: &Shape) -> [u32; 4] {
 #[test]
 fn nothing_overlaps_or_leaves_the_page() {
     let empty = TransferForm::default();
-    for form in [empty, full(1), full(20), full(110)] {
+    for form in [empty, full_form(1), full_form(20), full_form(110)] {
         for page in render_pages(&form) {
             let texts: Vec<_> =
                 page.shapes().iter().filter(|s| matches!(s, Shape::Text { .. })).collect();
@@ -106,7 +106,7 @@ fn nothing_overlaps_or_leaves_the_page() {
 
 #[test]
 fn form_contains_all_given_data() {
-    let form = full(110);
+    let form = full_form(110);
     let rendered = render_pages(&form);
     assert!(rendered.len() >= 3, "a long note takes more pages: {}", rendered.len());
     let content = texts(&rendered);
@@ -135,7 +135,7 @@ fn form_contains_all_given_data() {
 
 #[test]
 fn missing_note_leaves_space_for_handwriting() {
-    let form = TransferForm { note: None, ..full(1) };
+    let form = TransferForm { note: None, ..full_form(1) };
     let rendered = render_pages(&form);
     let content = texts(&rendered);
     assert!(content.contains("Motivo de envío (6.3.3.1)") && !content.contains("Negados."));

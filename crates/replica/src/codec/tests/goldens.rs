@@ -2,7 +2,9 @@
 //! re-encode identically. They are stored in snapshots. `INSTA_UPDATE=always` adds bytes for fields
 //! that are not covered yet, and never changes existing ones.
 
-use super::{Generator, TestFields, TestValue, chunk, descriptor_of, is_known, records};
+use super::{
+    Generator, TestFields, TestValue, chunk, descriptor_of, has_no_unknown_fields, records,
+};
 use crate::codec::message::Message;
 use crate::codec::record::{Record, decode_meta, encode_meta};
 use crate::codec::{
@@ -92,7 +94,7 @@ pub fn load_goldens(snapshot: &str) -> Vec<(String, Vec<u8>)> {
 /// Collects every field that a message type can have, recursively.
 fn all_fields(message: &MessageDescriptor, into: &mut BTreeSet<String>) {
     for field in message.fields() {
-        let is_new = into.insert(name(field.full_name()));
+        let is_new = into.insert(strip_package(field.full_name()));
         if let (true, Kind::Message(inner)) = (is_new, field.kind()) {
             all_fields(&inner, into);
         }
@@ -103,7 +105,7 @@ fn all_fields(message: &MessageDescriptor, into: &mut BTreeSet<String>) {
 fn collect_set_fields(value: &Value, into: &mut BTreeSet<String>) {
     match value {
         Value::Message(message) => message.fields().for_each(|(field, value)| {
-            into.insert(name(field.full_name()));
+            into.insert(strip_package(field.full_name()));
             collect_set_fields(value, into);
         }),
         Value::List(values) => values.iter().for_each(|value| collect_set_fields(value, into)),
@@ -111,7 +113,7 @@ fn collect_set_fields(value: &Value, into: &mut BTreeSet<String>) {
     }
 }
 
-fn name(full: &str) -> String {
+fn strip_package(full: &str) -> String {
     full.trim_start_matches("cupo.internal.v1.").to_owned()
 }
 
@@ -122,7 +124,11 @@ pub fn decode_with_schema(name: &str, bytes: &[u8]) -> DynamicMessage {
     let message = DynamicMessage::decode(descriptor_of(name), bytes)
         .expect("the published schema decodes the codec's output");
     // Print the bytes, because the message's `Debug` output repeats its whole descriptor.
-    assert!(is_known(&Value::Message(message.clone())), "{name}: {}", hexadecimal(bytes));
+    assert!(
+        has_no_unknown_fields(&Value::Message(message.clone())),
+        "{name}: {}",
+        hexadecimal(bytes)
+    );
     assert_eq!(
         prost::Message::encoded_len(&message),
         bytes.len(),

@@ -37,32 +37,32 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// The published schema of stored messages.
-static PUBLISHED: LazyLock<DescriptorPool> = LazyLock::new(|| {
+static PUBLISHED_SCHEMA: LazyLock<DescriptorPool> = LazyLock::new(|| {
     let set = protox::compile(
-        [stored()],
-        [stored().ancestors().nth(4).expect("the file is under proto/")],
+        [stored_proto_path()],
+        [stored_proto_path().ancestors().nth(4).expect("the file is under proto/")],
     );
     let set = set.unwrap_or_else(|error| panic!("{error:?}"));
     DescriptorPool::from_file_descriptor_set(set).expect("the descriptor set was just compiled")
 });
 
-fn stored() -> PathBuf {
+fn stored_proto_path() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../proto/cupo/internal/v1/stored.proto")
 }
 
 fn descriptor_of(name: &str) -> MessageDescriptor {
     let name = format!("cupo.internal.v1.{name}");
-    PUBLISHED.get_message_by_name(&name).expect("the message is in the schema")
+    PUBLISHED_SCHEMA.get_message_by_name(&name).expect("the message is in the schema")
 }
 
 /// Returns whether a value has no fields that are unknown to the schema.
-fn is_known(value: &Value) -> bool {
+fn has_no_unknown_fields(value: &Value) -> bool {
     match value {
         Value::Message(message) => {
             message.unknown_fields().next().is_none()
-                && message.fields().all(|(_, value)| is_known(value))
+                && message.fields().all(|(_, value)| has_no_unknown_fields(value))
         }
-        Value::List(values) => values.iter().all(is_known),
+        Value::List(values) => values.iter().all(has_no_unknown_fields),
         _ => true,
     }
 }
@@ -88,7 +88,8 @@ fn declarations(text: &str) -> BTreeSet<String> {
 fn stored_proto_matches_the_codec_tables() {
     let mut types = Schema::new();
     test_value::publish(&mut types);
-    let (text, on_disk) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
+    let (text, on_disk) =
+        (types.text(), std::fs::read_to_string(stored_proto_path()).unwrap_or_default());
     let (now, before) = (declarations(&text), declarations(&on_disk));
     let removed: Vec<_> = before.difference(&now).collect();
     assert!(
@@ -96,7 +97,7 @@ fn stored_proto_matches_the_codec_tables() {
         "these declarations are used on disk and must not change: {removed:#?}"
     );
     if std::env::var_os("CUPO_GENERATE").is_some() {
-        std::fs::write(stored(), text).expect("proto/ is writable");
+        std::fs::write(stored_proto_path(), text).expect("proto/ is writable");
     } else {
         assert!(
             text == on_disk,
@@ -156,7 +157,7 @@ fn with_field(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
     bytes
 }
 
-fn in_entry(command: Vec<u8>) -> Bytes {
+fn wrap_in_entry(command: Vec<u8>) -> Bytes {
     assemble_entry(MOMENT, &[command.into()])
 }
 
@@ -195,12 +196,12 @@ fn data_from_a_newer_version_is_reported() {
     let booking = encode_command(&booking()).to_vec();
 
     check(
-        decode_entry(&in_entry(with_field(vec![], 59, b""))),
+        decode_entry(&wrap_in_entry(with_field(vec![], 59, b""))),
         &format!("entry.commands.act 59 {newer}"),
     );
     let mut format = booking.clone();
     format.extend([0x10, 2]);
-    check(decode_entry(&in_entry(format)), &format!("entry.commands.format 2 {newer}"));
+    check(decode_entry(&wrap_in_entry(format)), &format!("entry.commands.format 2 {newer}"));
     check(decode_entry(&[0x08, 9]), &format!("entry.format 9 {newer}"));
     check(decode_applied(&[0x08, 9]), &format!("answers.format 9 {newer}"));
     check(decode_events(&[0x08, 9]), &format!("events.format 9 {newer}"));
@@ -230,21 +231,21 @@ fn decode_errors_name_the_corrupt_field() {
     check(&[], "entry.format is missing; the data is corrupt or is another message type");
     check(&[0x08, 1], "entry.commands is missing; the data is corrupt or is another message type");
     check(
-        &in_entry(vec![]),
+        &wrap_in_entry(vec![]),
         "entry.commands.act is missing; the data is corrupt or is another message type",
     );
     check(&[0x08], "entry.format is truncated or has the wrong type; the data is corrupt");
     check(
-        &in_entry(with_field(vec![], 40, &[0x22, 2, 0, 0])),
+        &wrap_in_entry(with_field(vec![], 40, &[0x22, 2, 0, 0])),
         "entry.commands.act.Hold.person has a value out of range; the data is corrupt",
     );
     check(
-        &in_entry(with_field(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
+        &wrap_in_entry(with_field(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
         "entry.commands.unique is truncated or has the wrong type; the data is corrupt",
     );
     let both = encode_command(&booking()).to_vec();
     check(
-        &in_entry(with_field(both, 4, &with_field(vec![], 1, &[0; 16]))),
+        &wrap_in_entry(with_field(both, 4, &with_field(vec![], 1, &[0; 16]))),
         "entry.commands.request has a value out of range; the data is corrupt",
     );
     let many = [0x1a, 2, 0x0a, 0].repeat(ledger::limits::COMMANDS_PER_ENTRY_MAX + 1);
@@ -255,7 +256,7 @@ fn decode_errors_name_the_corrupt_field() {
 fn unknown_fields_are_skipped_but_kept_in_the_log() {
     let command = booking();
     let newer = with_field(encode_command(&command).to_vec(), 300, b"later");
-    let entry = in_entry(newer.clone());
+    let entry = wrap_in_entry(newer.clone());
     assert_eq!(decode_entry(&entry), Ok((MOMENT, vec![command])));
     assert!(entry.windows(newer.len()).any(|window| window == newer));
 }

@@ -9,7 +9,7 @@ use store::index::Change;
 
 #[test]
 fn person_events_are_returned_newest_first() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let mut by_person: BTreeMap<PersonId, Vec<Event>> = BTreeMap::new();
@@ -39,7 +39,7 @@ fn person_events_are_returned_newest_first() {
 
 #[test]
 fn merge_event_is_listed_for_both_people() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     let [duplicate, into] = world.merge();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
@@ -70,8 +70,8 @@ fn merge_event_is_listed_for_both_people() {
 }
 
 #[test]
-fn referral_events_are_its_own_and_oldest_first() {
-    let mut world = World::busy();
+fn referral_query_returns_only_its_events_oldest_first() {
+    let mut world = World::with_bookings();
     let ids = world.refer();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
@@ -96,7 +96,7 @@ fn referral_events_are_its_own_and_oldest_first() {
 
 #[test]
 fn trails_are_newest_first_and_backfilled_if_missing() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     world.refer();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
@@ -143,7 +143,7 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
 
 #[test]
 fn older_index_serves_its_trails_until_accesses_are_backfilled() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     world.refer();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());

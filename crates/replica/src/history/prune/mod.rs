@@ -63,7 +63,7 @@ impl JournalFollower {
         }
         let mut pruned = PrunedPrefix::read(index)?;
         if pruned.mark.revision < segment.last {
-            let tree = Tree::of(index)?.ok_or(HistoryError::NotReady)?;
+            let tree = Tree::load(index)?.ok_or(HistoryError::NotReady)?;
             let newest = tree.leaf_of(Revision(segment.last))?;
             if newest.is_none_or(|leaf| leaf.moment >= retention.from) {
                 return Ok(PruneResult::Nothing);
@@ -74,7 +74,7 @@ impl JournalFollower {
             if pruned.mark.revision >= segment.last || count >= self.rate.events_per_step {
                 break;
             }
-            count += pruned.absorb(&batch?, &mut changes)?;
+            count += pruned.prune_batch(&batch?, &mut changes)?;
         }
         if count > 0 {
             changes.push(pruned.to_change());
@@ -94,7 +94,11 @@ impl JournalFollower {
 impl PrunedPrefix {
     /// Extends the pruned prefix by the next batch, and adds the removal of that batch's index rows
     /// to `changes`. Returns the amount of work done: the batch's number of events plus one.
-    fn absorb(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
+    fn prune_batch(
+        &mut self,
+        batch: &Batch,
+        changes: &mut Vec<Change>,
+    ) -> Result<usize, HistoryError> {
         let (first, revision) = (batch.first, self.mark.revision);
         if first != revision + 1 {
             return Err(HistoryError::JournalStartsTooLate { first, revision });

@@ -86,7 +86,7 @@ fn prune_oldest(
 
 #[test]
 fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     for _ in 0..20 {
         world.book(60);
     }
@@ -152,7 +152,7 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
 
 #[test]
 fn segments_are_not_pruned_before_they_expire() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     for _ in 0..20 {
         world.book(60);
     }
@@ -186,7 +186,7 @@ fn segments_are_not_pruned_before_they_expire() {
 /// summary of the pruned batches. Without the summary, an up-to-date index is left as it is.
 #[test]
 fn stale_or_empty_index_restarts_at_the_journal_start() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     for _ in 0..20 {
         world.book(60);
     }

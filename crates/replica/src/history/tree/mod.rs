@@ -167,14 +167,14 @@ impl History {
     ) -> Result<T, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
-        let tree = Tree::of(index).and_then(|tree| tree.ok_or(HistoryError::NotReady));
+        let tree = Tree::load(index).and_then(|tree| tree.ok_or(HistoryError::NotReady));
         self.flag_if_unusable(tree.and_then(|tree| read(&tree)))
     }
 }
 
 impl<'a> Tree<'a> {
     /// Returns the Merkle tree stored in an index, if there is one.
-    pub(super) fn of(index: &'a dyn Index) -> Result<Option<Self>, HistoryError> {
+    pub(super) fn load(index: &'a dyn Index) -> Result<Option<Self>, HistoryError> {
         let state = TreeState::read(index, index.mark()?)?;
         let pruned = PrunedPrefix::read(index)?;
         Ok(state.map(|state| Self { index, size: state.frontier.size(), pruned }))

@@ -29,7 +29,7 @@ pub(crate) fn expected(world: &World) -> Vec<TreeHead> {
 
 #[test]
 fn every_batch_has_a_leaf_with_valid_proofs() {
-    let mut world = World::busy();
+    let mut world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     // Add more batches in separate steps, so that the tree's state is reloaded from the index.
@@ -64,7 +64,7 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
 
 #[test]
 fn rebuilt_index_has_the_same_tree() {
-    let world = World::busy();
+    let world = World::with_bookings();
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let newest = |history: &crate::history::History| {

@@ -228,7 +228,8 @@ impl Gossip {
         let mut all = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         let previous = all.get(&from).copied();
         let run = previous.map_or_else(ProcessRun::default, |previous| previous.run);
-        let run = message.run.as_ref().map_or(run, |message| run.updated(message, acknowledged));
+        let run =
+            message.run.as_ref().map_or(run, |message| run.with_message(message, acknowledged));
         let mismatched_key =
             handshake::mismatched_key_version(&self.core.identity_keys, &message.identity_keys);
         all.insert(

@@ -56,7 +56,7 @@ impl ProcessRun {
     /// Returns the updated record after receiving a node's message. `acknowledged` is the last
     /// entry that the sender acknowledged to the local node, if the local node is still its leader,
     /// and otherwise 0.
-    pub fn updated(self, message: &ProcessRunMessage, acknowledged: u64) -> Self {
+    pub fn with_message(self, message: &ProcessRunMessage, acknowledged: u64) -> Self {
         let ProcessRunMessage { started, applied, .. } = *message;
         let store = decode_store_id(&message.store);
         if store != self.store {
@@ -109,7 +109,7 @@ mod tests {
         ];
         for (previous, (store, started, applied), acknowledged, expected) in rows {
             let message = run(store, started, 0, 0).to_message(applied, 0, false);
-            assert_eq!(previous.updated(&message, acknowledged), expected);
+            assert_eq!(previous.with_message(&message, acknowledged), expected);
         }
     }
 }

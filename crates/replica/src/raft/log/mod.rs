@@ -12,7 +12,7 @@ use crate::limits::APPEND_BYTES_MAX;
 use crate::raft::config::{
     Entry, LogId, RaftStorageError, RaftTypes, Vote, read_error, write_error,
 };
-use crate::raft::early_send::EarlySend;
+use crate::raft::early_send::EarlyAppendStreams;
 use crate::raft::messages::{EntryMessage, LogIdMessage, VoteMessage};
 use crate::raft::pending::PendingProposals;
 use crate::raft::writer::{ReplySender, Request};
@@ -33,7 +33,7 @@ pub(crate) struct LogStore {
     reader: LogReader,
     requests: mpsc::Sender<Request>,
     pending: Arc<PendingProposals>,
-    early_send: Arc<EarlySend>,
+    early_send: Arc<EarlyAppendStreams>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
     checkpointed_index: watch::Receiver<u64>,
     /// The newest commit position, if it has not been written to the log yet. It is written
@@ -56,7 +56,7 @@ impl LogStore {
         reader: LogReader,
         requests: mpsc::Sender<Request>,
         pending: Arc<PendingProposals>,
-        early_send: Arc<EarlySend>,
+        early_send: Arc<EarlyAppendStreams>,
         checkpointed_index: watch::Receiver<u64>,
     ) -> Self {
         Self { node, reader, requests, pending, early_send, checkpointed_index, committed: None }
@@ -104,7 +104,7 @@ impl EntryReader {
 ///
 /// # Errors
 /// [`StartError::NeedsNewerVersion`] for the first entry that needs a newer version.
-pub(crate) fn check_tail(
+pub(crate) fn check_tail_levels(
     reader: &LogReader,
     covered: u64,
     supported: FeatureLevel,

@@ -109,7 +109,7 @@ async fn replay(set: &Path) -> Arc<Ledger> {
             status.log.applied > status.log.checkpointed,
             "the log continues after the checkpoint"
         );
-        assert_eq!(root(&replica, revision).await, end["root"]);
+        assert_eq!(merkle_root(&replica, revision).await, end["root"]);
         let report = replica.check_integrity();
         assert!(report.is_intact() && report.checkpoint_bytes > 0, "{report:?}");
         replica.stop().await;
@@ -143,7 +143,7 @@ async fn open(data: &Path, index: Box<dyn IndexStorage>, micros: u64) -> Replica
 }
 
 /// Returns the root of the journal's Merkle tree once the index has reached `revision`.
-async fn root(replica: &Replica, revision: Revision) -> String {
+async fn merkle_root(replica: &Replica, revision: Revision) -> String {
     let deadline = Instant::now() + READY_TIMEOUT;
     while replica.status().indexed_revision < Some(revision) {
         assert!(Instant::now() < deadline, "{:?}", replica.status());

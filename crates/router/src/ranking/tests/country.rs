@@ -80,7 +80,7 @@ impl Country {
         for (put, id) in services.iter().zip((first..).map(ServiceId)) {
             match (put.profile.kind, put.beds) {
                 (ServiceKind::Bed(bed), Some(beds)) => self.set_up_ward(id, bed.area, beds),
-                (ServiceKind::Outpatient(specialty), _) if !self.publishes(specialty) => {}
+                (ServiceKind::Outpatient(specialty), _) if !self.should_publish(specialty) => {}
                 _ => {
                     let matching_patterns =
                         patterns.iter().filter(|pattern| pattern.service == put.code);
@@ -130,7 +130,7 @@ impl Country {
 
     /// Decides at random whether a service of this specialty publishes a schedule. Dentists
     /// (specialty 36) rarely do, so that one kind of slot is as scarce as the rarest free beds.
-    fn publishes(&mut self, specialty: Specialty) -> bool {
+    fn should_publish(&mut self, specialty: Specialty) -> bool {
         self.rng.percent_chance(if specialty == Specialty(36) { 2 } else { 95 })
     }
 

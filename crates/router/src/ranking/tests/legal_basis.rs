@@ -32,7 +32,7 @@ fn other_institution_needs_consent_and_is_suggested() {
     let mut world = World::new();
     world.policy(Routing::standard());
     let person = world.person();
-    let own = world.beds(40, 1);
+    let own = world.add_ward(40, 1);
     let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
     world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: other, beds: 10 }));
     world.report(other, 3);
@@ -56,7 +56,7 @@ fn other_institution_needs_consent_and_is_suggested() {
 #[test]
 fn empty_result_suggests_beds_with_fewer_features() {
     let mut world = World::new();
-    let ward = world.beds(1, 1);
+    let ward = world.add_ward(1, 1);
     let suggestions = |world: &World, [isolation, ventilator]: [bool; 2]| {
         let query = Query::new(need(bed(AgeGroup::Any, isolation, ventilator)), 4);
         let found = relaxations_for(world, &query);
@@ -83,7 +83,7 @@ fn emergency_gets_nearest_regardless_of_institution_or_load() {
     let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
     world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: other, beds: 1_000 }));
     world.report(other, 1);
-    let own = world.beds(2, 10);
+    let own = world.add_ward(2, 10);
     let query_with = |triage| {
         let requester =
             Requester { person: Some(person), triage: Some(triage), request_consent: false };
@@ -134,8 +134,8 @@ fn consent_must_last_until_the_patient_arrives() {
     world.policy(Routing::standard());
     let person = world.person();
     world.consent(person, 300 * MINUTE);
-    let near = world.beds_of("SSA", 10, 1);
-    let far = world.beds_of("SSA", 900, 1);
+    let near = world.add_ward_for("SSA", 10, 1);
+    let far = world.add_ward_for("SSA", 900, 1);
     let found = world.rank(&bed_query_for(person));
     assert_eq!(services(&found), [near], "{far:?} is more than five hours away");
     assert_eq!(found.excluded.count(Exclusion::NotPermitted), 1);
@@ -144,7 +144,7 @@ fn consent_must_last_until_the_patient_arrives() {
 #[test]
 fn relaxations_suggest_farther_and_later_places() {
     let mut world = World::new();
-    let far = world.beds(30, 1);
+    let far = world.add_ward(30, 1);
     let near = Query { radius_metres: 10_000, ..bed_need() };
     let relaxations = relaxations_for(&world, &near);
     assert_eq!(relaxations.farther.map(|found| found.service), Some(far));
@@ -166,9 +166,9 @@ fn relaxations_suggest_farther_and_later_places() {
 fn only_free_bed_is_found_across_the_country() {
     let mut world = World::new();
     for kilometres in 1..200 {
-        world.beds(kilometres, 0);
+        world.add_ward(kilometres, 0);
     }
-    let only = world.beds(900, 1);
+    let only = world.add_ward(900, 1);
     let ranking = world.rank(&bed_need());
     assert_eq!(services(&ranking), [only]);
     assert_eq!(ranking.excluded.count(Exclusion::Full), 199, "the full wards are counted");

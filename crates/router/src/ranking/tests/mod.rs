@@ -23,9 +23,9 @@ fn services(ranking: &Ranking) -> Vec<ServiceId> {
 #[test]
 fn nearest_ranks_first_and_stale_report_adds_cost() {
     let mut world = World::new();
-    let stale = world.beds(1, 2);
+    let stale = world.add_ward(1, 2);
     world.now = START.plus_seconds(31 * MINUTE);
-    let (far, near) = (world.beds(3, 2), world.beds(2, 1));
+    let (far, near) = (world.add_ward(3, 2), world.add_ward(2, 1));
     let ranking = world.rank(&bed_need());
     assert_eq!(services(&ranking), [near, far, stale]);
     let metres: Vec<_> = ranking.candidates.iter().map(|c| c.distance_metres).collect();
@@ -43,7 +43,7 @@ fn isolation_beds_rank_last_unless_needed() {
     let isolated = world.facility(1, isolation, "IMB");
     world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
     world.report(isolated, 10);
-    let ward = world.beds(1, 1);
+    let ward = world.add_ward(1, 1);
     assert_eq!(services(&world.rank(&bed_need())), [ward, isolated]);
     let needed = Query::new(need(bed(AgeGroup::Any, true, false)), 10);
     assert_eq!(services(&world.rank(&needed)), [isolated]);
@@ -52,7 +52,7 @@ fn isolation_beds_rank_last_unless_needed() {
 #[test]
 fn limit_and_radius_bound_the_search() {
     let mut world = World::new();
-    let places: Vec<_> = (1..=5).map(|kilometres| world.beds(kilometres, 1)).collect();
+    let places: Vec<_> = (1..=5).map(|kilometres| world.add_ward(kilometres, 1)).collect();
     let ranking = world.rank(&Query { limit: 2, ..bed_need() });
     assert_eq!(services(&ranking), places[..2]);
     let ranking = world.rank(&Query { radius_metres: 3_500, ..bed_need() });
@@ -81,19 +81,19 @@ fn exclusions_are_counted_by_reason() {
     let only = Query { institutions: vec![institution_code("SSA")], ..bed_need() };
     let with = |age, isolation, ventilator| Query::new(need(bed(age, isolation, ventilator)), 10);
     let one_free_bed = |world: &mut World| {
-        world.beds(1, 1);
+        world.add_ward(1, 1);
     };
     check(one_free_bed, &only, Exclusion::OtherInstitution);
     check(one_free_bed, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
     check(one_free_bed, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
     check(one_free_bed, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
     let full = |world: &mut World| {
-        let service = world.beds(1, 1);
+        let service = world.add_ward(1, 1);
         world.book(Place::Bed(service));
     };
     check(full, &beds, Exclusion::Full);
     let silent = |world: &mut World| {
-        world.beds(1, 1);
+        world.add_ward(1, 1);
         world.now = START.plus_seconds(121 * MINUTE);
     };
     check(silent, &beds, Exclusion::Silent);
@@ -107,7 +107,7 @@ fn exclusions_are_counted_by_reason() {
     };
     check(unreported, &beds, Exclusion::NeverReported);
     let closed = |world: &mut World| {
-        let service = world.beds(1, 1);
+        let service = world.add_ward(1, 1);
         let facility = world.ledger.service(service).expect("the service is registered").facility;
         world.apply_ok(Operation::CloseFacility(CloseFacility { facility }));
     };

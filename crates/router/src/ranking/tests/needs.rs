@@ -95,7 +95,7 @@ fn ranking_matches_exhaustive_scan_in_synthetic_country() {
     let mut country = Country::new(FACILITIES);
     let travel_times = Arc::new(country.travel_times());
     let estimated = ServiceIndex::build(&country.world.ledger);
-    let measured = ServiceIndex::build(&country.world.ledger).with_measured(travel_times);
+    let measured = ServiceIndex::build(&country.world.ledger).with_travel_times(travel_times);
     let mut met = 0;
     for number in 0..NEEDS {
         let mut query = country.query();

@@ -86,7 +86,7 @@ proptest! {
             // The reports span two and a half hours, so by the end the earliest are too old for
             // those wards to be offered.
             world.now = world.now.max(START.plus_seconds(at * 60));
-            let service = world.beds(0, 0);
+            let service = world.add_ward(0, 0);
             let facility = world.ledger.service(service).expect("registered").facility;
             let registered = world.ledger.facility(facility).expect("registered");
             let (mut profile, clues) = (registered.profile.clone(), registered.clues);
@@ -103,7 +103,7 @@ proptest! {
         world.now = START.plus_seconds(151 * 60);
         let between = |(from, to, seconds)| ((20_001 + from, 20_001 + to), seconds);
         let travel_times: MeasuredTravelTimes = travel_times.into_iter().map(between).collect();
-        let atlas = ServiceIndex::build(&world.ledger).with_measured(Arc::new(travel_times));
+        let atlas = ServiceIndex::build(&world.ledger).with_travel_times(Arc::new(travel_times));
         for (longitude, latitude, limit, radius) in needs {
             let mut query = Query { limit, ..bed_need() };
             query.need.near = Some(Position {

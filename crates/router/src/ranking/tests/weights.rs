@@ -17,8 +17,8 @@ fn check(
     let order = |routing: Routing, prepare: &mut dyn FnMut(&mut World, ServiceId)| {
         let mut world = World::new();
         world.policy(routing);
-        let near = world.beds(2, 5);
-        let far = world.beds(3, 5);
+        let near = world.add_ward(2, 5);
+        let far = world.add_ward(3, 5);
         prepare(&mut world, near);
         let ranked = services(&world.rank(query));
         if ranked == [near, far] {

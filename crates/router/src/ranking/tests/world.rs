@@ -64,11 +64,16 @@ impl World {
         )
     }
 
-    pub fn beds(&mut self, kilometres: i32, available: u32) -> ServiceId {
-        self.beds_of("IMB", kilometres, available)
+    pub fn add_ward(&mut self, kilometres: i32, available: u32) -> ServiceId {
+        self.add_ward_for("IMB", kilometres, available)
     }
 
-    pub fn beds_of(&mut self, institution: &str, kilometres: i32, available: u32) -> ServiceId {
+    pub fn add_ward_for(
+        &mut self,
+        institution: &str,
+        kilometres: i32,
+        available: u32,
+    ) -> ServiceId {
         let service = self.facility(kilometres, ServiceKind::Bed(WARD), institution);
         self.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: 10 }));
         self.report(service, available);

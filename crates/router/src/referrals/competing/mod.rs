@@ -9,7 +9,7 @@ use ledger::model::{Moment, Referral, ReferralId, ServiceId};
 /// The maximum number of referrals ahead in the nationwide queue that `has_competing_referral`
 /// checks. If there are more, it assumes that one competes, and the place is left to the background
 /// worker, which plans all referrals in queue order.
-const COMPETING_MAX: usize = 256;
+const COMPETITORS_CHECKED_MAX: usize = 256;
 
 /// Returns whether a referral ahead of this one in the queue could use a place at this service.
 /// Also true if there are too many to check.
@@ -24,7 +24,7 @@ pub(crate) fn has_competing_referral(
     let mut ahead =
         queue.take_while(|(_, other)| other.queue_priority() <= referral.queue_priority());
     let competes = |(id, other)| could_get_place(index, view, id, other, service, now);
-    ahead.by_ref().take(COMPETING_MAX).any(competes) || ahead.next().is_some()
+    ahead.by_ref().take(COMPETITORS_CHECKED_MAX).any(competes) || ahead.next().is_some()
 }
 
 /// Returns whether a searching referral could get a place at this service now.

@@ -37,7 +37,7 @@ fn check(waiting: &[RequestReferral], expected: bool) {
     for queued in waiting {
         world.apply_as(Role::Desk, Operation::RequestReferral(queued.clone()));
     }
-    world.beds(1, 1);
+    world.add_ward(1, 1);
     let author = Author { principal: 1, role: Role::Desk };
     let request = request(Triage::Green, 0, Sex::Any);
     let advice = plan_initial_offers(
@@ -62,7 +62,7 @@ fn lower_priority_or_distant_referral_does_not_compete() {
     check(&[request(Triage::Blue, 0, Sex::Any)], true);
     // The bed is outside this non-urgent referral's current radius.
     check(&[request(Triage::Green, 900, Sex::Any)], true);
-    // Distant referrals do not compete, but only `COMPETING_MAX` are checked. With more than that
+    // Distant referrals do not compete, but only `COMPETITORS_CHECKED_MAX` are checked. With more than that
     // ahead in the queue, no initial offer is made.
     check(&vec![request(Triage::Green, 900, Sex::Any); 200], true);
     check(&vec![request(Triage::Green, 900, Sex::Any); 300], false);

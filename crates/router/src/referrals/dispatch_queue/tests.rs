@@ -44,7 +44,7 @@ fn referral_ids(proposals: &[MakeOffers]) -> Vec<u64> {
 #[test]
 fn queue_orders_by_wait_with_head_start_for_urgency() {
     let mut world = World::new();
-    world.beds(1, 5);
+    world.add_ward(1, 5);
     for triage in [Triage::Blue, Triage::Green, Triage::Yellow, Triage::Green] {
         world.request_bed(triage);
         world.now = world.now.plus_seconds(60);
@@ -55,7 +55,7 @@ fn queue_orders_by_wait_with_head_start_for_urgency() {
 #[test]
 fn referral_is_replanned_only_when_due() {
     let mut world = World::new();
-    let ward = world.beds(1, 5);
+    let ward = world.add_ward(1, 5);
     let (referral, mut queue) = (world.request_bed(Triage::Green), DispatchQueue::default());
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 0)), [0]);
     // The proposal has no outcome yet, so the queue waits before planning again.
@@ -67,7 +67,7 @@ fn referral_is_replanned_only_when_due() {
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 6)), [0]);
     // A new ward with free beds makes the referral due again, because more services have free
     // capacity than at the last attempt.
-    world.beds(2, 5);
+    world.add_ward(2, 5);
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 7)), [0]);
     // The referral is also due again when its round changes: here an offer is made and then
     // expires.
@@ -117,7 +117,7 @@ fn freed_place_is_offered_immediately_to_next_in_queue() {
 #[test]
 fn long_queue_of_another_class_starves_no_referral() {
     let mut world = World::new();
-    world.beds(1, 1);
+    world.add_ward(1, 1);
     let (earliest, latest) = (world.now, Moment::MAX);
     let visit = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
     for _ in 0..=REFERRALS_SCANNED_MAX {

@@ -36,9 +36,9 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
     fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {
         let mut world = World::new();
         world.policy_with_overcapacity(way_seconds);
-        world.beds(2, 0);
-        let free = if free_at > 0 { Some(world.beds(free_at, 1)) } else { None };
-        world.beds(400, 0);
+        world.add_ward(2, 0);
+        let free = if free_at > 0 { Some(world.add_ward(free_at, 1)) } else { None };
+        world.add_ward(400, 0);
         let id = world.refer(triage);
         let offering = world.plan_and_apply(id);
         let over_capacity = offering.overcapacity.is_some();
@@ -64,7 +64,7 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
 fn overcapacity_patients_are_spread_across_wards() {
     let mut world = World::new();
     world.policy_with_overcapacity(3_600);
-    let wards = [1, 2, 3].map(|kilometres| world.beds(kilometres, 0));
+    let wards = [1, 2, 3].map(|kilometres| world.add_ward(kilometres, 0));
     let mut sent = Vec::new();
     for _ in 0..6 {
         let id = world.refer(Triage::Red);
@@ -88,7 +88,7 @@ fn overcapacity_patients_are_spread_across_wards() {
 fn referring_facility_is_excluded_from_overcapacity() {
     let mut world = World::new();
     world.policy_with_overcapacity(3_600);
-    let (own, other) = (world.beds(0, 0), world.beds(20, 0));
+    let (own, other) = (world.add_ward(0, 0), world.add_ward(20, 0));
     let origin = world.ledger.service(own).expect("the service exists").facility;
     assert_eq!(world.refer_emergency(Some(origin)), Some((other, true)));
 }
@@ -97,7 +97,7 @@ fn referring_facility_is_excluded_from_overcapacity() {
 fn slightly_farther_free_bed_is_preferred_to_full_ward() {
     let mut world = World::new();
     world.policy_with_overcapacity(3_600);
-    let (full, free) = (world.beds(150, 0), world.beds(151, 1));
+    let (full, free) = (world.add_ward(150, 0), world.add_ward(151, 1));
     assert_eq!(world.refer_emergency(None), Some((free, false)));
     assert_eq!(world.refer_emergency(None), Some((full, true)));
 }
@@ -106,8 +106,8 @@ fn slightly_farther_free_bed_is_preferred_to_full_ward() {
 fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let mut world = World::new();
     world.policy_with_overcapacity(3_600);
-    let (near, far) = (world.beds(2, 1), world.beds(400, 5));
-    let full = world.beds(3, 0);
+    let (near, far) = (world.add_ward(2, 1), world.add_ward(400, 5));
+    let full = world.add_ward(3, 0);
     let id = world.refer(Triage::Red);
     let offering = world.plan(id).expect("a bed is available");
     assert_eq!(offering.candidates.len(), 1, "{far:?} is hours away");
@@ -119,7 +119,7 @@ fn distant_bed_is_not_a_fallback_for_a_near_one() {
 fn only_ward_is_offered_again_after_it_cancels() {
     let mut world = World::new();
     world.policy_with_overcapacity(3_600);
-    let full = world.beds(3, 0);
+    let full = world.add_ward(3, 0);
     let id = world.refer(Triage::Red);
     for _ in 0..2 {
         world.plan_and_apply(id);
@@ -137,7 +137,7 @@ fn only_ward_is_offered_again_after_it_cancels() {
 fn new_overcapacity_policy_applies_to_waiting_referrals() {
     let mut world = World::new();
     world.policy(Routing::standard());
-    world.beds(3, 0);
+    world.add_ward(3, 0);
     let id = world.refer(Triage::Red);
     assert_eq!(world.plan_and_apply(id).candidates, []);
     assert_eq!(world.plan(id), None, "nothing has changed");

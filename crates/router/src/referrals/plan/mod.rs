@@ -74,7 +74,7 @@ pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandi
         Some(version) => routing_weights(view, version)?.clone(),
     };
     let rows = decision.rows.iter().map(|row| {
-        let cost = Cost::of(&cost_inputs(row), &routing, decision.emergency);
+        let cost = Cost::compute(&cost_inputs(row), &routing, decision.emergency);
         RecomputedCandidate { row: *row, cost, matches: cost.total() == row.cost }
     });
     let rows: Vec<RecomputedCandidate> = rows.collect();

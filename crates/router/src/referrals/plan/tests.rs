@@ -102,7 +102,7 @@ fn offer_mode_depends_on_triage_level() {
             world.policy(Routing::standard());
         }
         for kilometres in 1..=5 {
-            world.beds(kilometres, 2);
+            world.add_ward(kilometres, 2);
         }
         let id = world.refer(triage);
         let planned = world.plan_and_apply(id);
@@ -123,13 +123,13 @@ fn offer_mode_depends_on_triage_level() {
 fn bed_with_higher_priority_invitation_is_not_offered() {
     let mut world = World::new();
     world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
-    world.beds(1, 1);
+    world.add_ward(1, 1);
     let (before, after) = (world.refer(Triage::Yellow), world.refer(Triage::Green));
     world.plan_and_apply(before);
     let empty_result = world.plan(after).expect("an empty result is recorded");
     assert!(empty_result.candidates.is_empty());
     assert_eq!(empty_result.decision.excluded[0].reason, Exclusion::Full as u16);
-    let farther = world.beds(2, 1);
+    let farther = world.add_ward(2, 1);
     assert_eq!(world.plan_and_apply(after).candidates, [Place::Bed(farther)]);
 }
 
@@ -139,7 +139,7 @@ fn initial_offers_match_the_plan_made_after_commit() {
     fn check(triage: Option<Triage>) {
         let mut world = World::new();
         for kilometres in 1..=5 {
-            world.beds(kilometres, 2);
+            world.add_ward(kilometres, 2);
         }
         let author = Author { principal: 1, role: Role::Desk };
         let request = RequestReferral {
@@ -178,7 +178,7 @@ fn initial_offers_match_the_plan_made_after_commit() {
 fn declined_offer_moves_to_next_ward_then_retries_all() {
     let mut world = World::new();
     world.policy(Routing::standard());
-    let (near, far) = (world.beds(1, 1), world.beds(2, 1));
+    let (near, far) = (world.add_ward(1, 1), world.add_ward(2, 1));
     let id = world.refer(Triage::Green);
     for service in [near, far] {
         world.plan_and_apply(id);
@@ -218,8 +218,8 @@ fn institution_is_skipped_after_consent_is_not_given() {
     fn check(answer: Option<ConsentAnswer>) {
         let mut world = World::new();
         world.policy(Routing::standard());
-        let others = [1, 2].map(|kilometres| world.beds_of("SSA", kilometres, 5));
-        let own = world.beds(300, 5);
+        let others = [1, 2].map(|kilometres| world.add_ward_for("SSA", kilometres, 5));
+        let own = world.add_ward(300, 5);
         let person = Some(world.person());
         let id = world.refer_person(Triage::Green, None, person);
         world.plan_and_apply(id);
@@ -259,7 +259,7 @@ fn declining_ward_is_offered_again_after_a_delay() {
     fn check(triage: Triage) {
         let mut world = World::new();
         world.policy(Routing::standard());
-        let service = world.beds(1, 1);
+        let service = world.add_ward(1, 1);
         let id = world.refer(triage);
         world.plan_and_apply(id);
         let answer = OfferReply::Decline(DeclineReason::NoStaff);
@@ -291,7 +291,7 @@ fn declining_ward_is_offered_again_after_a_delay() {
 #[test]
 fn duplicate_offers_from_a_worker_are_rejected() {
     let mut world = World::new();
-    world.beds(1, 2);
+    world.add_ward(1, 2);
     let id = world.refer(Triage::Green);
     let offering = world.plan_and_apply(id);
     let again = Command::without_request_id(Operation::MakeOffers(MakeOffers {
@@ -309,7 +309,7 @@ fn arrival_deadline_covers_travel_time_to_distant_bed() {
     #[track_caller]
     fn check(kilometres: i32, expected: impl FnOnce(u32) -> u32) {
         let mut world = World::new();
-        world.beds(kilometres, 2);
+        world.add_ward(kilometres, 2);
         let id = world.refer(Triage::Red);
         let planned = world.plan_and_apply(id);
         let travel_seconds = planned.decision.rows[0].travel_seconds;
@@ -327,7 +327,7 @@ fn known_facility_is_preferred_except_in_an_emergency() {
         world.policy(Routing::standard());
         // One more kilometre costs less than the five-minute penalty for a facility that does not
         // know the patient.
-        let wards = [world.beds(1, 1), world.beds(2, 1)];
+        let wards = [world.add_ward(1, 1), world.add_ward(2, 1)];
         let known_at = world.ledger.service(wards[1]).expect("a ward").facility;
         let id = world.refer_known_at(triage, Some(known_at));
         let decision = world.plan_and_apply(id).decision;
@@ -347,7 +347,7 @@ fn known_facility_is_preferred_except_in_an_emergency() {
 #[test]
 fn referral_without_triage_gets_no_offers() {
     let mut world = World::new();
-    world.beds(1, 2);
+    world.add_ward(1, 2);
     let need = need(bed(AgeGroup::Any, false, false));
     world.apply_as(
         Role::Desk,
@@ -373,7 +373,7 @@ fn recompute_matches_costs_and_detects_tampering() {
     let far = world.facility(30, ServiceKind::Bed(WARD), "SSA");
     world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: far, beds: 20 }));
     world.report(far, 10);
-    world.beds(1, 1);
+    world.add_ward(1, 1);
     let id = world.refer(Triage::Green);
     let planned = world.plan_and_apply(id);
     // A new policy version does not affect decisions made under an older one.
@@ -397,7 +397,7 @@ fn recompute_matches_costs_and_detects_tampering() {
 fn waiting_referral_is_placed_when_a_bed_becomes_free() {
     let mut world = World::new();
     world.policy(Routing::standard());
-    let service = world.beds(1, 0);
+    let service = world.add_ward(1, 0);
     let id = world.refer(Triage::Green);
     let empty_result = world.plan_and_apply(id);
     assert_eq!((empty_result.candidates.len(), empty_result.decision.rows.len()), (0, 0));
@@ -417,10 +417,10 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
     fn check(held_km: i32, free: &[i32], triage: Triage, expected: usize) {
         let mut world = World::new();
         world.policy(Routing::standard());
-        world.beds(held_km, 1);
+        world.add_ward(held_km, 1);
         let id = world.refer(Triage::Green);
         world.plan_and_apply(id);
-        let others: Vec<_> = free.iter().map(|at| Place::Bed(world.beds(*at, 1))).collect();
+        let others: Vec<_> = free.iter().map(|at| Place::Bed(world.add_ward(*at, 1))).collect();
         let author = Author { principal: 1, role: Role::Desk };
         let request = set_triage(id, triage);
         let atlas = ServiceIndex::build(&world.ledger);
@@ -451,12 +451,12 @@ fn second_emergency_referral_is_not_sent_farther() {
         let mut world = World::new();
         world.policy(Routing::standard());
         let person = Some(world.person());
-        world.beds(booked, 1);
+        world.add_ward(booked, 1);
         let first = world.refer_person(Triage::Green, None, person);
         world.plan_and_apply(first);
         let accept = AnswerOffer { referral: first, offer: 1, answer: OfferReply::Accept };
         world.apply_as(Role::Facility, Operation::AnswerOffer(accept));
-        world.beds(free, 1);
+        world.add_ward(free, 1);
         let again = world.refer_person(Triage::Red, None, person);
         assert_eq!(world.plan(again).is_some(), expected);
     }

@@ -22,8 +22,8 @@ const SEARCH_RADIUS: SearchRadius = SearchRadius {
 fn world(reach: SearchRadius, kilometres: i32) -> World {
     let mut world = World::new();
     world.policy_with_radius(reach);
-    world.beds(20, 0);
-    world.beds(kilometres, 1);
+    world.add_ward(20, 0);
+    world.add_ward(kilometres, 1);
     world
 }
 
@@ -77,7 +77,7 @@ fn emergency_search_ignores_the_radius() {
 #[test]
 fn search_widens_immediately_when_all_nearby_decline() {
     let mut world = world(SEARCH_RADIUS, 60);
-    let near = world.beds(10, 1);
+    let near = world.add_ward(10, 1);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).decision.rows[0].service, near);
     assert_eq!(radius_hours(&world, id), Some(1));
@@ -99,7 +99,7 @@ fn overdue_referral_is_searched_nationwide() {
     // A green referral is escalated after two hours without a place, and from then on the whole
     // country is searched.
     world.now = world.now.plus_seconds(7_201);
-    let far = world.beds(300, 1);
+    let far = world.add_ward(300, 1);
     assert_eq!(world.plan_and_apply(id).decision.rows[0].service, far);
     assert_eq!((radius_hours(&world, id), world.stage(id)), (None, Stage::Offered));
 }
@@ -108,12 +108,12 @@ fn overdue_referral_is_searched_nationwide() {
 fn no_free_bed_anywhere_is_recorded_as_nationwide_result() {
     let mut world = World::new();
     world.policy_with_radius(SEARCH_RADIUS);
-    world.beds(20, 0);
+    world.add_ward(20, 0);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).candidates, []);
     assert_eq!(radius_hours(&world, id), None);
     // A distant bed becomes free, but nothing is proposed: the bed is outside the current radius,
     // and a result of "no place" is already recorded.
-    world.beds(300, 1);
+    world.add_ward(300, 1);
     assert_eq!(world.plan(id), None);
 }

@@ -14,7 +14,7 @@ pub(super) struct MemoryFile {
 }
 
 impl MemoryFile {
-    fn change<T>(
+    fn modify_file<T>(
         &self,
         operation: &'static str,
         action: impl FnOnce(&mut DiskState, u64) -> Result<T, StoreError>,
@@ -32,7 +32,7 @@ impl MemoryFile {
     /// Writes at `offset`, or appends if it is `None`.
     fn write(&self, offset: Option<u64>, bytes: &[u8]) -> Result<(), StoreError> {
         self.disk.call_hook(Operation::Append(bytes.len() as u64), &self.file);
-        self.change("write", |state, number| {
+        self.modify_file("write", |state, number| {
             let capacity = state.faults.capacity_bytes;
             let free_bytes =
                 capacity.map_or(u64::MAX, |bytes| bytes.saturating_sub(state.used_bytes()));
@@ -65,8 +65,8 @@ impl DiskFile for MemoryFile {
 
     fn sync(&mut self) -> Result<(), StoreError> {
         self.disk.call_hook(Operation::Sync, &self.file);
-        self.change("sync", |state, number| {
-            let fails = state.sync_fails();
+        self.modify_file("sync", |state, number| {
+            let fails = state.next_sync_fails();
             let (fake, deferred) = (state.faults.fake_syncs, state.faults.defer_syncs);
             state.complete_syncs();
             let inode = state.inodes.get_mut(&number).expect("the inode exists");
@@ -85,7 +85,7 @@ impl DiskFile for MemoryFile {
     }
 
     fn truncate(&mut self, size: u64) -> Result<(), StoreError> {
-        self.change("truncate", |state, number| {
+        self.modify_file("truncate", |state, number| {
             let inode = state.inodes.get_mut(&number).expect("the inode exists");
             inode.truncate(usize::try_from(size).unwrap_or(usize::MAX));
             Ok(())

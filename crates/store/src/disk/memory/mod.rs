@@ -210,7 +210,7 @@ impl DiskState {
         Ok(())
     }
 
-    fn sync_fails(&mut self) -> bool {
+    fn next_sync_fails(&mut self) -> bool {
         let Some(left) = self.faults.sync_fails_after else {
             return false;
         };
@@ -313,7 +313,7 @@ impl Disk for MemoryDisk {
     fn sync_directory(&self, directory: &str) -> Result<(), StoreError> {
         self.call_hook(Operation::SyncDirectory, directory);
         let mut state = self.state();
-        if state.sync_fails() {
+        if state.next_sync_fails() {
             return Err(StoreError::SyncFailed { file: directory.to_owned() });
         }
         state.complete_syncs();

@@ -50,18 +50,18 @@ impl DirectoryEntries {
     }
 
     pub(super) fn link(&mut self, name: &str, inode: u64) {
-        self.change(Change::Link { name: name.to_owned(), inode });
+        self.record_change(Change::Link { name: name.to_owned(), inode });
     }
 
     pub(super) fn unlink(&mut self, name: &str) {
-        self.change(Change::Unlink { name: name.to_owned() });
+        self.record_change(Change::Unlink { name: name.to_owned() });
     }
 
     pub(super) fn rename(&mut self, from: &str, to: &str, inode: u64) {
-        self.change(Change::Rename { from: from.to_owned(), to: to.to_owned(), inode });
+        self.record_change(Change::Rename { from: from.to_owned(), to: to.to_owned(), inode });
     }
 
-    fn change(&mut self, change: Change) {
+    fn record_change(&mut self, change: Change) {
         change.clone().apply(&mut self.current);
         self.changes.push(change);
     }

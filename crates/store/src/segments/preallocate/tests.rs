@@ -4,18 +4,20 @@
 use crate::disk::{Disk, MemoryDisk, RecordingDisk};
 use crate::error::StoreError;
 use crate::segments::scan::bytes_before_zeros;
-use crate::segments::{HEADER_BYTES, Header, RECORD_HEADER_BYTES, ReplayScope, Segments, Stream};
+use crate::segments::{
+    HEADER_BYTES, Header, RECORD_HEADER_BYTES, ReplayScope, Segments, StreamConfig,
+};
 use proptest::prelude::*;
 use std::sync::Arc;
 
 const FILE: &str = "log/00000001.seg";
 /// The size in bytes of a record written by [`push`].
-const RECORD: u64 = RECORD_HEADER_BYTES as u64 + 20;
+const RECORD_BYTES: u64 = RECORD_HEADER_BYTES as u64 + 20;
 
 fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
     let directory = "log".to_owned();
     let (segment_bytes, preallocate_bytes) = (1_500, 400);
-    let stream = Stream {
+    let stream = StreamConfig {
         name: "log",
         directory,
         segment_bytes,
@@ -39,7 +41,7 @@ fn push(segments: &mut Segments, number: u8) {
 }
 
 /// Writes records 1 to `count`, syncing after each.
-fn filled(count: u8) -> (MemoryDisk, Segments) {
+fn filled_segments(count: u8) -> (MemoryDisk, Segments) {
     let disk = MemoryDisk::new(1);
     let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
     for number in 1..=count {
@@ -51,7 +53,7 @@ fn filled(count: u8) -> (MemoryDisk, Segments) {
 
 #[test]
 fn preallocation_grows_in_steps_up_to_segment_size() {
-    let end = |count: u8| HEADER_BYTES as u64 + u64::from(count) * RECORD;
+    let end = |count: u8| HEADER_BYTES as u64 + u64::from(count) * RECORD_BYTES;
     // Each row is (number of records, expected file size).
     let rows = [
         (0, end(0)),
@@ -64,7 +66,7 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
         (38, end(38)),
     ];
     for (count, expected) in rows {
-        let (disk, segments) = filled(count);
+        let (disk, segments) = filled_segments(count);
         assert_eq!(disk.size(FILE).expect("the path exists"), expected, "{count} records");
         assert_eq!(segments.written_bytes(), end(count), "readers see only the records");
     }
@@ -72,7 +74,7 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
 
 #[test]
 fn large_writes_are_not_followed_by_preallocation() {
-    let (disk, mut segments) = filled(0);
+    let (disk, mut segments) = filled_segments(0);
     (1..=3).for_each(|number| push(&mut segments, number));
     segments.sync().expect("the write succeeds");
     assert_eq!(disk.size(FILE).expect("the path exists"), segments.written_bytes());
@@ -80,7 +82,7 @@ fn large_writes_are_not_followed_by_preallocation() {
 
 #[test]
 fn sealed_segment_has_no_preallocated_zeros() {
-    let (disk, mut segments) = filled(3);
+    let (disk, mut segments) = filled_segments(3);
     assert!(disk.size(FILE).expect("the path exists") > segments.written_bytes());
     let written = segments.written_bytes();
     segments.roll(0, [0; 64], &[]).expect("the write succeeds");
@@ -92,8 +94,8 @@ fn sealed_segment_has_no_preallocated_zeros() {
 #[test]
 fn records_are_written_when_preallocation_does_not_fit() {
     for spare in [0, 1, 362] {
-        let (disk, mut segments) = filled(0);
-        disk.set_capacity(Some(disk.used_bytes() + 2 * RECORD + spare));
+        let (disk, mut segments) = filled_segments(0);
+        disk.set_capacity(Some(disk.used_bytes() + 2 * RECORD_BYTES + spare));
         push(&mut segments, 1);
         segments.sync().expect("the record fits");
         assert_eq!(
@@ -114,17 +116,17 @@ fn records_are_written_when_preallocation_does_not_fit() {
 
 #[test]
 fn torn_tail_and_corruption_are_distinguished() {
-    let third = HEADER_BYTES as u64 + 2 * RECORD;
+    let third = HEADER_BYTES as u64 + 2 * RECORD_BYTES;
     // Each row is (name, offset to corrupt, records recovered or `None` for corruption, bytes from
     // the first invalid record to the zeros).
     let rows = [
         ("nothing", None, Some(5), 0),
-        ("a torn header", Some(third + 2 * RECORD + 3), Some(4), RECORD),
-        ("a torn payload", Some(third + 3 * RECORD - 1), Some(4), RECORD),
-        ("a durable record that others follow", Some(third + 20), None, 3 * RECORD),
+        ("a torn header", Some(third + 2 * RECORD_BYTES + 3), Some(4), RECORD_BYTES),
+        ("a torn payload", Some(third + 3 * RECORD_BYTES - 1), Some(4), RECORD_BYTES),
+        ("a durable record that others follow", Some(third + 20), None, 3 * RECORD_BYTES),
     ];
     for (name, corrupt_at, expected, cut) in rows {
-        let (disk, segments) = filled(5);
+        let (disk, segments) = filled_segments(5);
         let size = disk.size(FILE).expect("the path exists");
         assert!(size > segments.written_bytes(), "zeros follow");
         if let Some(offset) = corrupt_at {

@@ -83,7 +83,7 @@ impl BookingView {
         for other in all.filter(|other| is_held && *other != id) {
             fetched.group_holds.extend(if_permitted(Self::fetch(context, other).await)?);
         }
-        Self::name_practitioners(context, std::slice::from_mut(&mut fetched)).await;
+        Self::load_practitioner_names(context, std::slice::from_mut(&mut fetched)).await;
         if matches!(context.portal, Some(Portal::Desk | Portal::Ward)) {
             let case = &fetched.commitment.name;
             let patients = context.fetch_patients(vec![case]).await;
@@ -93,7 +93,7 @@ impl BookingView {
         Ok(fetched)
     }
 
-    async fn name_practitioners(context: &RequestContext<'_>, all: &mut [Self]) {
+    async fn load_practitioner_names(context: &RequestContext<'_>, all: &mut [Self]) {
         let resource = |Self { commitment, .. }: &Self| match commitment.practitioner {
             0 => String::new(),
             number => practitioner_resource(&commitment.service, number),
@@ -161,7 +161,7 @@ impl BookingView {
                 fetched.push(entry);
             }
         }
-        Self::name_practitioners(context, &mut fetched).await;
+        Self::load_practitioner_names(context, &mut fetched).await;
         Ok(fetched)
     }
 
@@ -273,7 +273,7 @@ impl BookingView {
     }
 
     /// Renders the buttons common to all bookings.
-    pub fn print_cancel_buttons(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn common_buttons(&self, context: &RequestContext<'_>) -> Markup {
         html! {
             button type="button" data-print { (t!(context, "web-booking-print")) }
             @if !self.commitment.series.is_empty() {

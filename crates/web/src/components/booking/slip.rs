@@ -52,7 +52,7 @@ impl BookingView {
                 (render_slip_lines(
                     context, self.destination(), self.kind(), time, self.is_from_home()
                 ))
-                (practitioner_lines(context, self.practitioner.as_ref(), self.has_room()))
+                (practitioner_lines(context, self.practitioner.as_ref(), self.shows_room()))
                 @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
                     dt { (t!(context, "web-booking-practitioner")) }
                     dd { (commitment.practitioner) }
@@ -89,7 +89,7 @@ impl BookingView {
 
     /// Returns whether the patient goes to the practitioner's room. In a teleconsultation, that
     /// room can be in another facility.
-    fn has_room(&self) -> bool {
+    fn shows_room(&self) -> bool {
         !self.is_from_home() && self.destination().name == self.facility.name
     }
 
@@ -162,7 +162,7 @@ fn render_slip_lines(
             dd {
                 strong { (capitalize(&context.date_time(start, zone))) }
                 br; (context.zone_label(zone))
-                @if is_from_home { (teleconsultation::in_other_zones(context, start, zone)) }
+                @if is_from_home { (teleconsultation::other_zone_times(context, start, zone)) }
             }
         }
         dt {

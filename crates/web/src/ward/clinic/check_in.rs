@@ -96,7 +96,7 @@ async fn check_in(context: &RequestContext<'_>, clinic: &Clinic) -> PageResult {
     found.sort_by_key(|booking| date_of(booking) != clinic.today);
     found.truncate(ROWS_MAX);
     let dated: Vec<_> = found.iter().map(|booking| (date_of(booking), booking)).collect();
-    let verdict = match decide(&dated, clinic.today) {
+    let verdict = match choose_appointment(&dated, clinic.today) {
         // Several people can share a name, so let the clerk choose the patient.
         _ if query == Query::Name => html! { p { (t!(context, "web-clinic-choose-patient")) } },
         Ok(booking) => {
@@ -113,7 +113,7 @@ async fn check_in(context: &RequestContext<'_>, clinic: &Clinic) -> PageResult {
 
 /// Chooses the appointment to check in: the patient's only booked appointment today. Otherwise
 /// returns a message that explains why the patient cannot be checked in.
-fn decide<'a>(
+fn choose_appointment<'a>(
     appointments: &[(LocalDate, &'a v1::Commitment)],
     today: LocalDate,
 ) -> Result<&'a v1::Commitment, Message> {
@@ -163,14 +163,14 @@ async fn find_by_name(
     let query = name.to_owned();
     let response = rpc!(context, Details.search_patients(SearchPatientsRequest { query }))?;
     if response.truncated {
-        return Err(rejected(context, t!("web-clinic-name-too-common")));
+        return Err(input_error(context, t!("web-clinic-name-too-common")));
     }
     let cases = response.matches.iter().flat_map(|patient| &patient.names);
     let cases = cases.filter(|case| case.starts_with("bookings/"));
     let ids: BTreeSet<u64> = cases.filter_map(|case| last_segment(case).parse().ok()).collect();
     let mut all = clinic.appointments(context, Period::day(clinic.today)).await?;
     all.retain(|booking| ids.contains(&booking.id));
-    if all.is_empty() { Err(rejected(context, t!("web-clinic-name-unknown"))) } else { Ok(all) }
+    if all.is_empty() { Err(input_error(context, t!("web-clinic-name-unknown"))) } else { Ok(all) }
 }
 
 async fn find_by_identifier(
@@ -184,19 +184,23 @@ async fn find_by_identifier(
     match verified.reason() {
         _ if verified.permitted => {}
         ErrorReason::UnknownPerson | ErrorReason::PersonErased => {
-            return Err(rejected(context, t!("web-clinic-no-appointment")));
+            return Err(input_error(context, t!("web-clinic-no-appointment")));
         }
-        _ => return Err(rejected(context, t!("web-clinic-no-legal-basis"))),
+        _ => return Err(input_error(context, t!("web-clinic-no-legal-basis"))),
     }
     if generation > 0 && !verified.credential_good {
-        return Err(rejected(context, t!("web-clinic-credential-void")));
+        return Err(input_error(context, t!("web-clinic-credential-void")));
     }
     let mut all = clinic.appointments(context, Period::day(clinic.today)).await?;
     all.retain(|booking| !booking.person.is_empty() && booking.person == verified.number);
-    if all.is_empty() { Err(rejected(context, t!("web-clinic-no-appointment"))) } else { Ok(all) }
+    if all.is_empty() {
+        Err(input_error(context, t!("web-clinic-no-appointment")))
+    } else {
+        Ok(all)
+    }
 }
 
-fn rejected(context: &RequestContext<'_>, text: Message) -> PageError {
+fn input_error(context: &RequestContext<'_>, text: Message) -> PageError {
     PageError::InvalidInput(context.translate(text).to_owned())
 }
 
@@ -262,7 +266,7 @@ mod tests {
                 })
                 .collect();
             let dated: Vec<_> = appointments.iter().map(|(date, _)| *date).zip(&bookings).collect();
-            let decided = decide(&dated, today).map(|booking| booking.id);
+            let decided = choose_appointment(&dated, today).map(|booking| booking.id);
             assert_eq!(decided.map_err(|text| text.id()), expected.map_err(|text| text.id()));
         }
     }

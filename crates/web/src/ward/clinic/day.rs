@@ -29,7 +29,7 @@ const STATUSES: [(&str, Status); 4] = [
 ];
 
 /// Redirects the old URL of a practitioner's day to the day's list, filtered by that practitioner.
-pub async fn of_practitioner(context: &RequestContext<'_>) -> PageResult {
+pub async fn redirect_practitioner(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day"))
 }
 
@@ -53,18 +53,20 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
     let schedules = clinic.schedules(context).await?;
     let all = clinic.appointments(context, Period::day(date)).await?;
     let day_of = |booking: &v1::Commitment| clinic.date_of(booking.slot_start_time);
-    let mut matching: Vec<_> = all.iter().filter(|entry| passes(&context.fields, entry)).collect();
+    let mut matching: Vec<_> =
+        all.iter().filter(|entry| matches_filters(&context.fields, entry)).collect();
     matching
         .retain(|entry| day_of(entry) == date || (date == clinic.today && day_of(entry) < date));
     matching.sort_by_key(|entry| day_of(entry) < date);
     if !name.is_empty() {
         let patients = context.fetch_patients(matching.iter().map(|one| &one.name).collect()).await;
-        matching
-            .retain(|entry| patients.name(&entry.name).is_some_and(|full| is_named(full, name)));
+        matching.retain(|entry| {
+            patients.name(&entry.name).is_some_and(|full| name_matches(full, name))
+        });
     }
     let skip = context.fields.parsed("skip").filter(|skip| *skip < matching.len()).unwrap_or(0);
     let shown: Vec<_> = matching.iter().copied().skip(skip).take(ROWS_MAX).collect();
-    let changed = visits::changed(context, &all);
+    let changed = visits::changed_booking(context, &all);
     let contacts = Contacts::fetch(context, &[&shown, changed.as_slice()].concat()).await;
     let back = context.fields.only(&FILTER_FIELDS);
     let list = VisitList { context, clinic: &clinic, contacts: &contacts, back };
@@ -103,7 +105,7 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
 }
 
 /// Returns whether a confirmed appointment passes the filters other than its day and name.
-fn passes(filters: &Fields, booking: &v1::Commitment) -> bool {
+fn matches_filters(filters: &Fields, booking: &v1::Commitment) -> bool {
     let status = STATUSES.iter().find(|(code, _)| *code == filters.text("status"));
     booking.status() != Status::Held
         && status.is_none_or(|(_, status)| *status == booking.status())
@@ -112,7 +114,7 @@ fn passes(filters: &Fields, booking: &v1::Commitment) -> bool {
 }
 
 /// Returns whether each word of `query` begins a word of `name`, ignoring case and accents.
-fn is_named(name: &str, query: &str) -> bool {
+fn name_matches(name: &str, query: &str) -> bool {
     let words: Vec<_> = name.split_whitespace().map(normalize).collect();
     let mut parts = query.split_whitespace().map(normalize);
     parts.all(|part| words.iter().any(|word| word.starts_with(&part)))
@@ -135,7 +137,7 @@ fn description(context: &RequestContext<'_>, clinic: &Clinic, date: LocalDate) -
 }
 
 /// Renders the links to the previous and the next day or week.
-pub fn arrows(context: &RequestContext<'_>, links: [(Message, String); 2]) -> Markup {
+pub fn prev_next_links(context: &RequestContext<'_>, links: [(Message, String); 2]) -> Markup {
     html! { @for ((label, url), arrow) in links.into_iter().zip(["‹", "›"]) {
         a.button.arrow href=(url) {
             span aria-hidden="true" { (arrow) } span.unseen { (context.translate(label)) }
@@ -159,7 +161,7 @@ fn toolbar(
     let closure = filters.only(&["practitioner"]).with("set", "closure").with("first_date", date);
     let links = [(t!("web-clinic-previous-day"), on(-1)), (t!("web-clinic-next-day"), on(1))];
     html! { div.row.toolbar.screen {
-        (arrows(context, links))
+        (prev_next_links(context, links))
         @if date != clinic.today {
             a href=(filters.clone().with("date", "").to_url("day")) {
                 (t!(context, "web-clinic-go-today"))
@@ -197,7 +199,7 @@ fn filter_form(
             }
         } } }
     };
-    let mut numbers = practitioners::scheduled(schedules);
+    let mut numbers = practitioners::scheduled_practitioners(schedules);
     numbers.extend(context.fields.parsed::<u32>("practitioner"));
     let people =
         numbers.iter().map(|one| (one.to_string(), clinic.practitioner_label(context, *one)));
@@ -247,7 +249,7 @@ mod tests {
             ("ose", false),
             ("josé ruiz", false),
         ] {
-            assert_eq!(is_named("José Ejemplo Peña", query), expected, "{query}");
+            assert_eq!(name_matches("José Ejemplo Peña", query), expected, "{query}");
         }
     }
 }

@@ -57,8 +57,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // Staff who may not read a patient's details may still add those that are missing.
     let stored =
         to_fields(&if_permitted(response)?.and_then(|one| one.details).unwrap_or_default());
-    let values =
-        stored.iter().fold(stored.clone(), |all, (name, value)| all.with(&original(name), value));
+    let values = stored
+        .iter()
+        .fold(stored.clone(), |all, (name, value)| all.with(&original_field_name(name), value));
     render(context, booking.id, &values, None)
 }
 
@@ -66,7 +67,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// kept.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
-    let (details, clear) = changes(&context.fields);
+    let (details, clear) = changed_fields(&context.fields);
     if details == v1::PersonDetails::default() && clear.is_empty() {
         return layout::redirect(&booking::url(booking.id));
     }
@@ -93,7 +94,7 @@ async fn fetch_booking(context: &RequestContext<'_>) -> Result<v1::Commitment, P
 
 /// Returns the name of the hidden field that stores the value that an input had when the form was
 /// opened.
-fn original(name: &str) -> String {
+fn original_field_name(name: &str) -> String {
     format!("was_{name}")
 }
 
@@ -108,9 +109,9 @@ fn to_fields(details: &v1::PersonDetails) -> Fields {
 }
 
 /// Returns the values that a submitted form changed, and the names of the fields that it emptied.
-fn changes(form: &Fields) -> (v1::PersonDetails, Vec<String>) {
+fn changed_fields(form: &Fields) -> (v1::PersonDetails, Vec<String>) {
     let changed = |name: &str| {
-        Some(form.text(name).trim()).filter(|value| *value != form.text(&original(name)))
+        Some(form.text(name).trim()).filter(|value| *value != form.text(&original_field_name(name)))
     };
     let value = |name| changed(name).unwrap_or_default().to_owned();
     let details = v1::PersonDetails {
@@ -140,7 +141,7 @@ fn render(
         None => failure.message(context),
     });
     let hidden = INPUTS.iter().fold(with("id", id), |all, (name, ..)| {
-        all.with(&original(name), values.text(&original(name)))
+        all.with(&original_field_name(name), values.text(&original_field_name(name)))
     });
     let content = html! {
         div.details { @for (name, label, kind) in INPUTS { label {
@@ -190,6 +191,6 @@ mod tests {
         );
         let (phone, sex) = ("5550000002".to_owned(), Sex::Female.into());
         let expected = v1::PersonDetails { phone, sex, ..Default::default() };
-        assert_eq!(changes(&form), (expected, vec!["email".to_owned()]));
+        assert_eq!(changed_fields(&form), (expected, vec!["email".to_owned()]));
     }
 }

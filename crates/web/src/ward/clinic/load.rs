@@ -9,7 +9,7 @@ use wire::v1::{self, CommitmentStatus as Status};
 
 /// The practitioner or service that a row of the weekly overview is about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Owner {
+pub enum RowKey {
     /// A practitioner. The row covers all the services in which they work.
     Practitioner(u32),
     /// A service, for its slots that have no practitioner. The name is empty for old appointments
@@ -17,10 +17,10 @@ pub enum Owner {
     Service(String),
 }
 
-impl Owner {
+impl RowKey {
     /// Returns the row that a slot or shift counts towards: its practitioner's or, if it has none,
     /// its service's.
-    pub fn of(practitioner: u32, service: &str) -> Self {
+    pub fn new(practitioner: u32, service: &str) -> Self {
         match practitioner {
             0 => Self::Service(service.to_owned()),
             number => Self::Practitioner(number),
@@ -54,23 +54,23 @@ pub struct Row {
 
 /// Builds the rows of the weekly overview by counting `slots`, which must be sorted by time, and
 /// the `appointments` of the same days.
-pub fn count(
+pub fn build_rows(
     slots: &[v1::Slot],
     appointments: &[&v1::Commitment],
     now: Moment,
     date_of: impl Fn(Option<Timestamp>) -> LocalDate,
-) -> BTreeMap<Owner, Row> {
-    let (mut rows, mut taken) = (BTreeMap::<Owner, Row>::new(), BTreeMap::<&str, u32>::new());
+) -> BTreeMap<RowKey, Row> {
+    let (mut rows, mut taken) = (BTreeMap::<RowKey, Row>::new(), BTreeMap::<&str, u32>::new());
     for booking in appointments {
-        let row = rows.entry(Owner::of(booking.practitioner, &booking.service)).or_default();
+        let row = rows.entry(RowKey::new(booking.practitioner, &booking.service)).or_default();
         row.services.insert(booking.service.clone());
         let load = row.days.entry(date_of(booking.slot_start_time)).or_default();
         *(if booking.stranded { &mut load.stranded } else { &mut load.booked }) += 1;
         *taken.entry(&booking.place).or_default() += u32::from(booking.status() != Status::NoShow);
     }
-    let mut latest = BTreeMap::<Owner, &v1::Slot>::new();
+    let mut latest = BTreeMap::<RowKey, &v1::Slot>::new();
     for slot in slots {
-        let owner = Owner::of(slot.practitioner, &slot.service);
+        let owner = RowKey::new(slot.practitioner, &slot.service);
         let row = rows.entry(owner.clone()).or_default();
         row.services.insert(slot.service.clone());
         let load = row.days.entry(date_of(slot.start_time)).or_default();
@@ -118,13 +118,13 @@ mod tests {
         };
         let appointments = [&booking("a-10", false), &booking("a-11", true)];
         let date = LocalDate::new(2027, 1, 5).unwrap();
-        let rows = count(&slots, &appointments, Moment::from_seconds(9 * 3_600), |_| date);
+        let rows = build_rows(&slots, &appointments, Moment::from_seconds(9 * 3_600), |_| date);
         assert_eq!(
-            rows[&Owner::Practitioner(7)].days[&date],
+            rows[&RowKey::Practitioner(7)].days[&date],
             Load { places: 4, booked: 1, free: 1, stranded: 1, has_closed_slots: true }
         );
         assert_eq!(
-            rows[&Owner::Service("c".to_owned())].days[&date],
+            rows[&RowKey::Service("c".to_owned())].days[&date],
             Load { places: 2, free: 2, ..Load::default() }
         );
     }

@@ -194,7 +194,7 @@ impl Clinic {
         );
         let mut ended = Vec::new();
         for history in histories.iter().filter(|history| !active.contains(&history.id)) {
-            ended.extend(match ending(history) {
+            ended.extend(match rebuild_ended_booking(history) {
                 Some(booking) => Some(booking),
                 // The history lags, so it may not yet have an outcome that was just recorded.
                 None => fetch_booking(context, &history.name).await,
@@ -239,7 +239,7 @@ async fn fetch_booking(context: &RequestContext<'_>, name: &str) -> Option<v1::C
 
 /// Rebuilds an ended booking from its events. Returns `None` if the booking has not ended, or its
 /// end was undone.
-fn ending(history: &v1::BookingHistory) -> Option<v1::Commitment> {
+fn rebuild_ended_booking(history: &v1::BookingHistory) -> Option<v1::Commitment> {
     let (event, change) = history.events.iter().rev().find_map(|event| match &event.happening {
         Some(v1::event::Happening::Commitment(change))
             if matches!(change.kind(), Change::Ended | Change::Corrected) =>
@@ -268,7 +268,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_booking_is_rebuilt_only_from_an_ending_that_stands() {
+    fn ended_booking_is_rebuilt_unless_undone() {
         let missed = (Change::Ended, Status::NoShow);
         let undone = (Change::Corrected, Status::Booked);
         for (changes, expected) in [
@@ -284,7 +284,11 @@ mod tests {
                 v1::Event { happening, ..Default::default() }
             });
             let history = v1::BookingHistory { events: events.collect(), ..Default::default() };
-            assert_eq!(ending(&history).map(|booking| booking.status()), expected, "{changes:?}");
+            assert_eq!(
+                rebuild_ended_booking(&history).map(|booking| booking.status()),
+                expected,
+                "{changes:?}"
+            );
         }
     }
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use wire::v1;
 
 /// Returns the staff numbers of the practitioners who have a shift or an extra session.
-pub fn scheduled(schedules: &[v1::Schedule]) -> BTreeSet<u32> {
+pub fn scheduled_practitioners(schedules: &[v1::Schedule]) -> BTreeSet<u32> {
     let shifts = schedules.iter().flat_map(|one| &one.shifts).map(|shift| shift.practitioner);
     let sessions = schedules.iter().flat_map(|one| &one.exceptions);
     let sessions = sessions.filter(|entry| entry.slot_minutes > 0).map(|entry| entry.practitioner);
@@ -43,7 +43,7 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
 
 async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> PageResult {
     let clinic = Clinic::fetch(context).await?;
-    let numbers = scheduled(&clinic.schedules(context).await?);
+    let numbers = scheduled_practitioners(&clinic.schedules(context).await?);
     let body = html! {
         @if let Some(failure) = failure {
             @let label = match failure.rejected_field().is_some_and(|one| one.ends_with("room")) {
@@ -90,7 +90,7 @@ pub fn suggestions(
     clinic: &Clinic,
     schedules: &[v1::Schedule],
 ) -> Markup {
-    html! { datalist id="practitioners" { @for number in scheduled(schedules) {
+    html! { datalist id="practitioners" { @for number in scheduled_practitioners(schedules) {
         option value=(number) { (clinic.practitioner_label(context, number)) }
     } } }
 }

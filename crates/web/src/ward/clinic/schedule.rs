@@ -116,14 +116,14 @@ fn remove_button(context: &RequestContext<'_>, field: &str, entry: &impl Message
 fn shift_list(context: &RequestContext<'_>, clinic: &Clinic, schedule: &v1::Schedule) -> Markup {
     let rows = schedule.shifts.iter().map(|entry| {
         let days = Cell::List(entry.weekdays.iter().copied().map(tables::weekday).collect());
-        let hours = timetable::hours(entry.from_minute, entry.until_minute);
+        let hours = timetable::format_hours(entry.from_minute, entry.until_minute);
         let cells = schedules::shift(schedule, entry);
         html! {
             div.entry {
                 p {
                     strong { (context.cell_title(days)) " · " (hours) }
                     (practitioner(context, clinic, entry.practitioner)) br;
-                    (listed(context, schedules::SHIFT.columns(), &cells))
+                    (settings_line(context, schedules::SHIFT.columns(), &cells))
                 }
                 (shifts::edit_form(context, schedule, entry, &content_key(entry)))
             }
@@ -151,7 +151,7 @@ fn exception_list(
                 (capitalize(&day(&entry.first_date).unwrap_or_default()))
                 @if let Some(last) = last { " – " (last) }
                 @if (entry.from_minute, entry.until_minute) != (0, 0) {
-                    " · " (timetable::hours(entry.from_minute, entry.until_minute))
+                    " · " (timetable::format_hours(entry.from_minute, entry.until_minute))
                 }
             }
             (practitioner(context, clinic, entry.practitioner)) br;
@@ -182,7 +182,7 @@ fn practitioner(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> M
 }
 
 /// Renders a shift's non-empty settings on one line.
-fn listed(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
+fn settings_line(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
     let pairs = columns
         .iter()
         .zip(cells)
@@ -251,7 +251,7 @@ fn settings_forms(
     let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = schedule;
     let open_date = LocalDate::parse(&schedule.open_date).map(|date| context.format_day(date));
     let open_date = open_date.unwrap_or_default();
-    let release = timetable::clock(schedule.release_minute);
+    let release = timetable::format_clock(schedule.release_minute);
     html! {
         div.card {
             h2 { (t!(context, "web-ward-when-slots-booked")) }

@@ -17,7 +17,7 @@ use wire::v1;
 const DESTINATION_PREFIX: &str = "to-";
 
 /// The result of a move: the new booking, or `None` if the old one is no longer stranded.
-type Moved = Result<Option<v1::Commitment>, PageError>;
+type MoveResult = Result<Option<v1::Commitment>, PageError>;
 
 /// Renders a facility's stranded bookings, each with its patient and its best alternative.
 pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Markup, PageError> {
@@ -98,7 +98,7 @@ pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Lists the result of moving each booking, with the name and phone of each patient who was moved.
-async fn outcome_page(context: &RequestContext<'_>, outcomes: &[(&str, Moved)]) -> PageResult {
+async fn outcome_page(context: &RequestContext<'_>, outcomes: &[(&str, MoveResult)]) -> PageResult {
     let moved: Vec<_> =
         outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref()).collect();
     let contacts = Contacts::fetch(context, &moved).await;
@@ -124,7 +124,7 @@ async fn outcome_page(context: &RequestContext<'_>, outcomes: &[(&str, Moved)]) 
     context.page(t!(context, "web-ward-appointments-rescheduled"), body)
 }
 
-async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> Moved {
+async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> MoveResult {
     let (name, candidates) = (format!("bookings/{id}"), calls::single_candidate(to));
     let (booking_name, consistency) = (name.clone(), calls::linearizable());
     let response =

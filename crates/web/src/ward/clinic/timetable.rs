@@ -1,6 +1,6 @@
 //! Shifts as a weekly timetable.
 
-use super::load::Owner;
+use super::load::RowKey;
 use super::period::Clinic;
 use crate::request::context::RequestContext;
 use calendar::DAY_MINUTES;
@@ -11,13 +11,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use wire::v1;
 
 /// Formats a minute of the day as `08:30`.
-pub fn clock(minute: u32) -> String {
+pub fn format_clock(minute: u32) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
 /// Formats the hours of a shift as `08:00–14:00`.
-pub fn hours(from: u32, until: u32) -> String {
-    format!("{}–{}", clock(from), clock(if until == 0 { DAY_MINUTES.into() } else { until }))
+pub fn format_hours(from: u32, until: u32) -> String {
+    format!(
+        "{}–{}",
+        format_clock(from),
+        format_clock(if until == 0 { DAY_MINUTES.into() } else { until })
+    )
 }
 
 /// Abbreviates a weekday, where Monday is 1.
@@ -29,13 +33,13 @@ pub fn short_weekday(context: &RequestContext<'_>, number: i32) -> String {
 pub fn row_heading(
     context: &RequestContext<'_>,
     clinic: &Clinic,
-    owner: &Owner,
+    owner: &RowKey,
     services: &BTreeSet<String>,
 ) -> Markup {
     html! { th scope="row" { @match owner {
-        Owner::Service(name) if name.is_empty() => (t!(context, "web-clinic-past-appointments")),
-        Owner::Service(name) => (clinic.service_label(context, name)),
-        Owner::Practitioner(number) => {
+        RowKey::Service(name) if name.is_empty() => (t!(context, "web-clinic-past-appointments")),
+        RowKey::Service(name) => (clinic.service_label(context, name)),
+        RowKey::Practitioner(number) => {
             @let services = services.iter().map(|name| clinic.service_label(context, name));
             @let room = clinic.room(*number);
             (clinic.practitioner_label(context, *number))
@@ -49,12 +53,12 @@ pub fn row_heading(
 
 /// Renders the shifts of these schedules, with a row for each practitioner.
 pub fn render(context: &RequestContext<'_>, clinic: &Clinic, schedules: &[v1::Schedule]) -> Markup {
-    let mut rows = BTreeMap::<Owner, (BTreeSet<String>, Vec<&v1::Shift>)>::new();
+    let mut rows = BTreeMap::<RowKey, (BTreeSet<String>, Vec<&v1::Shift>)>::new();
     let today = clinic.today.to_string();
     for schedule in schedules {
         let shifts = schedule.shifts.iter();
         for shift in shifts.filter(|shift| shift.last_date.is_empty() || shift.last_date >= today) {
-            let row = rows.entry(Owner::of(shift.practitioner, &schedule.service)).or_default();
+            let row = rows.entry(RowKey::new(shift.practitioner, &schedule.service)).or_default();
             row.0.insert(schedule.service.clone());
             row.1.push(shift);
             row.1.sort_by_key(|shift| shift.from_minute);
@@ -81,7 +85,7 @@ pub fn render(context: &RequestContext<'_>, clinic: &Clinic, schedules: &[v1::Sc
 
 fn session(context: &RequestContext<'_>, shift: &v1::Shift, today: &str) -> Markup {
     html! { span.load.session {
-        b { (hours(shift.from_minute, shift.until_minute)) }
+        b { (format_hours(shift.from_minute, shift.until_minute)) }
         small { (t!(context, "web-clinic-slot-minutes", minutes = shift.slot_minutes)) }
         @if shift.every_weeks > 1 || !shift.month_weeks.is_empty() {
             small { (t!(context, "web-clinic-some-weeks")) }

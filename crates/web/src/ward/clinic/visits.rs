@@ -174,7 +174,7 @@ impl VisitList<'_> {
 }
 
 /// Returns the booking in the `changed` field.
-pub fn changed<'a>(
+pub fn changed_booking<'a>(
     context: &RequestContext<'_>,
     bookings: &'a [v1::Commitment],
 ) -> Option<&'a v1::Commitment> {

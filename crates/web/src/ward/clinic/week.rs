@@ -2,7 +2,7 @@
 //! appointments.
 
 use super::contacts::Contacts;
-use super::load::{self, Load, Owner, Row};
+use super::load::{self, Load, Row, RowKey};
 use super::period::{Clinic, Period, add_days};
 use super::visits::{self, VisitList};
 use super::{check_in, day, timetable};
@@ -24,7 +24,7 @@ struct Week<'a> {
     clinic: &'a Clinic,
     period: Period,
     schedules: Vec<v1::Schedule>,
-    rows: BTreeMap<Owner, Row>,
+    rows: BTreeMap<RowKey, Row>,
 }
 
 /// Renders the week that contains `date`; by default this week or, once it is over, the next. The
@@ -36,7 +36,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let period = Period { first, last: add_days(first, 6) };
     let appointments = clinic.appointments(context, period).await?;
     let week = Week::fetch(context, &clinic, period, &appointments).await?;
-    if !context.fields.has("date") && week.days().into_iter().all(|day| week.is_over(day)) {
+    if !context.fields.has("date") && week.days().into_iter().all(|day| week.is_past_or_idle(day)) {
         let next = context.fields.clone().with("date", add_days(first, 7));
         return layout::redirect(&next.to_url("week"));
     }
@@ -75,7 +75,7 @@ async fn today_panel(
     today.retain(|booking| clinic.date_of(booking.slot_start_time) == clinic.today);
     let open = today.iter().copied().filter(|booking| booking.end_time.is_none());
     let next: Vec<_> = open.take(NEXT_APPOINTMENTS_SHOWN).collect();
-    let changed = visits::changed(context, appointments);
+    let changed = visits::changed_booking(context, appointments);
     let contacts = Contacts::fetch(context, &[&next, changed.as_slice()].concat()).await;
     let back = context.fields.only(&["date"]).with("page", "week");
     let list = VisitList { context, clinic, contacts: &contacts, back };
@@ -99,8 +99,8 @@ fn legend(context: &RequestContext<'_>) -> Markup {
         small { (t!(context, "web-clinic-week-hint")) }
         small.row.end.scale {
             (t!(context, "web-clinic-percent-booked"))
-            span.o1 { "< " (occupancy::STEPS[0]) }
-            @for step in occupancy::STEPS {
+            span.o1 { "< " (occupancy::COLOUR_THRESHOLDS[0]) }
+            @for step in occupancy::COLOUR_THRESHOLDS {
                 span class=(occupancy::colour_class(step)) { "≥ " (step) }
             }
         }
@@ -124,17 +124,19 @@ impl<'a> Week<'a> {
         });
         let in_week = |one: &&v1::Commitment| period.contains(clinic.date_of(one.slot_start_time));
         let appointments: Vec<_> = appointments.iter().filter(in_week).collect();
-        let mut rows = load::count(&slots, &appointments, context.now, |time| clinic.date_of(time));
+        let mut rows =
+            load::build_rows(&slots, &appointments, context.now, |time| clinic.date_of(time));
         // Add the practitioners who are away all week, and the services that have no slots.
         for schedule in &schedules {
             for shift in &schedule.shifts {
-                let row = rows.entry(Owner::of(shift.practitioner, &schedule.service)).or_default();
+                let row =
+                    rows.entry(RowKey::new(shift.practitioner, &schedule.service)).or_default();
                 row.services.insert(schedule.service.clone());
             }
         }
         for service in clinic.services() {
             if !rows.values().any(|row| row.services.contains(&service.name)) {
-                let row = rows.entry(Owner::Service(service.name.clone())).or_default();
+                let row = rows.entry(RowKey::Service(service.name.clone())).or_default();
                 row.services.insert(service.name.clone());
             }
         }
@@ -154,7 +156,7 @@ impl<'a> Week<'a> {
     }
 
     /// Returns whether a day has passed, or is a weekend day on which nothing happens.
-    fn is_over(&self, date: LocalDate) -> bool {
+    fn is_past_or_idle(&self, date: LocalDate) -> bool {
         date < self.clinic.today || self.is_idle_weekend(date)
     }
 
@@ -185,7 +187,7 @@ impl<'a> Week<'a> {
         let links = [(t!("web-clinic-previous-week"), on(-7)), (t!("web-clinic-next-week"), on(7))];
         let (first, last) = (context.format_day(first), context.format_day(last));
         html! { div.row.toolbar {
-            (day::arrows(context, links))
+            (day::prev_next_links(context, links))
             h2 id="week" { (t!(context, "web-clinic-week-range", first, last)) }
             div.row.end.screen {
                 @if !self.period.contains(self.clinic.today) {
@@ -241,12 +243,12 @@ impl<'a> Week<'a> {
             .or_else(|| calendar::official_holiday_on(date).map(|holiday| holiday.name))
     }
 
-    fn cell(&self, owner: &Owner, row: &Row, date: LocalDate) -> Markup {
+    fn cell(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Markup {
         let (context, load) = (self.context, row.days.get(&date).copied().unwrap_or_default());
         let Load { places, booked, free, stranded, .. } = load;
         let filter = match owner {
-            Owner::Practitioner(number) => with("practitioner", number),
-            Owner::Service(name) => with("service", last_segment(name)),
+            RowKey::Practitioner(number) => with("practitioner", number),
+            RowKey::Service(name) => with("service", last_segment(name)),
         };
         let url = filter.with("date", date).to_url("day");
         let to_reschedule = html! { @if stranded > 0 {
@@ -284,7 +286,7 @@ impl<'a> Week<'a> {
 
     /// Returns why a practitioner or service has no places on `date`: an absence, a holiday, a
     /// closure, or booking not being open yet. Returns `None` if none of these applies.
-    fn closure(&self, owner: &Owner, row: &Row, date: LocalDate) -> Option<Message> {
+    fn closure(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Option<Message> {
         let day = date.to_string();
         let schedules = self.schedules.iter().filter(|one| row.services.contains(&one.service));
         let entries =
@@ -293,7 +295,7 @@ impl<'a> Week<'a> {
             let last = (&entry.last_date).max(&entry.first_date);
             entry.slot_minutes == 0 && (&entry.first_date..=last).contains(&&day)
         });
-        if closures.clone().any(|entry| *owner == Owner::Practitioner(entry.practitioner)) {
+        if closures.clone().any(|entry| *owner == RowKey::Practitioner(entry.practitioner)) {
             Some(t!("web-clinic-absent"))
         } else if self.holiday(date).is_some() {
             Some(t!("web-clinic-holiday"))

@@ -37,14 +37,14 @@ pub fn read(input: &v1::Findings) -> Result<Findings, FieldError> {
         systolic: parse_measure("systolic", Measure::Systolic, input.systolic)?,
         diastolic: parse_measure("diastolic", Measure::Diastolic, input.diastolic)?,
         heart_rate: parse_measure("heart_rate", Measure::HeartRate, input.heart_rate)?,
-        consciousness: consciousness(input.consciousness)?,
+        consciousness: parse_consciousness(input.consciousness)?,
         temperature_tenths: parse_measure(
             "temperature_tenths",
             Measure::TemperatureTenths,
             input.temperature_tenths,
         )?,
         pain: parse_measure("pain", Measure::Pain, input.pain)?,
-        pregnancy: pregnancy(input.pregnancy)?,
+        pregnancy: parse_pregnancy(input.pregnancy)?,
         signs: signs.collect::<Result<_, _>>()?,
     })
 }
@@ -103,7 +103,7 @@ fn parse_measure(
     input.map(read).transpose()
 }
 
-fn consciousness(actual: i32) -> Result<Option<Consciousness>, FieldError> {
+fn parse_consciousness(actual: i32) -> Result<Option<Consciousness>, FieldError> {
     Ok(Some(match v1::Consciousness::try_from(actual) {
         Ok(v1::Consciousness::Unspecified) => return Ok(None),
         Ok(v1::Consciousness::Alert) => Consciousness::Alert,
@@ -117,7 +117,7 @@ fn consciousness(actual: i32) -> Result<Option<Consciousness>, FieldError> {
     }))
 }
 
-fn pregnancy(actual: i32) -> Result<Option<Pregnancy>, FieldError> {
+fn parse_pregnancy(actual: i32) -> Result<Option<Pregnancy>, FieldError> {
     Ok(Some(match v1::Pregnancy::try_from(actual) {
         Ok(v1::Pregnancy::Unspecified) => return Ok(None),
         Ok(v1::Pregnancy::No) => Pregnancy::No,

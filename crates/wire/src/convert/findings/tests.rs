@@ -15,8 +15,8 @@ fn proto_signs_match_rule_signs() {
 
 #[test]
 fn out_of_range_numbers_name_their_field() {
-    type Set = fn(&mut v1::Findings, u32);
-    let fields: [(&str, Measure, Set); 8] = [
+    type FieldSetter = fn(&mut v1::Findings, u32);
+    let fields: [(&str, Measure, FieldSetter); 8] = [
         ("age_months", Measure::AgeMonths, |findings, value| findings.age_months = Some(value)),
         ("respiratory_rate", Measure::RespiratoryRate, |findings, value| {
             findings.respiratory_rate = Some(value);

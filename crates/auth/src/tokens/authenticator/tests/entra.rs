@@ -5,9 +5,9 @@ use crate::tokens::authenticator::*;
 use ledger::model::Role;
 use serde_json::json;
 
-const V2: &str = "https://login.microsoftonline.com/sample-tenant/v2.0";
-const V1: &str = "https://sts.windows.net/sample-tenant/";
-const API: &str = "00000000-0000-4000-8000-00000000c0de";
+const ISSUER_V2: &str = "https://login.microsoftonline.com/sample-tenant/v2.0";
+const ISSUER_V1: &str = "https://sts.windows.net/sample-tenant/";
+const API_AUDIENCE: &str = "00000000-0000-4000-8000-00000000c0de";
 
 /// Checks a token that has these claims in addition to those of every Entra token.
 async fn check(extra: Value) -> Result<Role, AuthError> {
@@ -21,15 +21,15 @@ async fn check(extra: Value) -> Result<Role, AuthError> {
              claims.role = 'roles'\nroles = {{ 'Cupo.Camas' = 'facility' }}\n"
         )
     };
-    let text = issuer(V2, &format!("audience = '{API}'"))
-        + &issuer(V1, &format!("audience = ['{API}', 'api://{API}']"))
+    let text = issuer(ISSUER_V2, &format!("audience = '{API_AUDIENCE}'"))
+        + &issuer(ISSUER_V1, &format!("audience = ['{API_AUDIENCE}', 'api://{API_AUDIENCE}']"))
         + &issuer("https://login.example", "");
     std::fs::write(&file, text).expect("a writable directory");
     let authenticator = Authenticator::open(&file, "three").expect("a valid file");
     let issued = get_current_timestamp() - 300;
     let lifetime = extra["life"].as_u64().unwrap_or(3_900);
     let mut claims = json!({
-        "iss": V2, "aud": API, "iat": issued, "nbf": issued, "exp": issued + lifetime,
+        "iss": ISSUER_V2, "aud": API_AUDIENCE, "iat": issued, "nbf": issued, "exp": issued + lifetime,
         "sub": "sample", "oid": "sample", "tid": "sample-tenant", "roles": ["Cupo.Camas"],
     });
     for (name, value) in extra.as_object().expect("an object") {
@@ -46,8 +46,8 @@ async fn user_and_application_access_tokens_are_accepted() {
         json!({ "azp": "client", "azpacr": "1" }),
         json!({ "azp": "client", "idtyp": "app" }),
         json!({ "azp": "client", "azpacr": "2", "life": 86_700 }),
-        json!({ "iss": V1, "aud": format!("api://{API}"), "appid": "client", "appidacr": "2" }),
-        json!({ "iss": V1, "scp": "access", "appid": "client", "appidacr": "0" }),
+        json!({ "iss": ISSUER_V1, "aud": format!("api://{API_AUDIENCE}"), "appid": "client", "appidacr": "2" }),
+        json!({ "iss": ISSUER_V1, "scp": "access", "appid": "client", "appidacr": "0" }),
     ] {
         assert_eq!(check(claims.clone()).await, Ok(Role::Facility), "{claims}");
     }
@@ -59,7 +59,7 @@ async fn id_tokens_and_unauthorised_applications_are_rejected() {
         // These are ID tokens. An ID token has the same audience and roles as an access token, and
         // has no nonce if it came from the device flow.
         (json!({ "preferred_username": "sample@hospital.example" }), AuthError::WrongTokenType),
-        (json!({ "azp": API }), AuthError::WrongTokenType),
+        (json!({ "azp": API_AUDIENCE }), AuthError::WrongTokenType),
         (json!({ "azpacr": "1", "nonce": "1" }), AuthError::WrongTokenType),
         // Entra ID gives a token without roles to any application of the tenant, so such a token
         // must be rejected.
@@ -75,8 +75,8 @@ async fn id_tokens_and_unauthorised_applications_are_rejected() {
 async fn an_audience_applies_only_to_its_issuer() {
     let other = "https://login.example";
     for (issuer, audience, expected) in [
-        (V2, "three", Err(AuthError::WrongAudience)),
-        (other, API, Err(AuthError::WrongAudience)),
+        (ISSUER_V2, "three", Err(AuthError::WrongAudience)),
+        (other, API_AUDIENCE, Err(AuthError::WrongAudience)),
         (other, "three", Ok(Role::Facility)),
     ] {
         let claims = json!({ "iss": issuer, "aud": audience, "scp": "access" });

@@ -14,7 +14,7 @@ use std::num::NonZeroU128;
 use std::time::Duration;
 use tempfile::TempDir;
 
-const STAFF: &str = r#"
+const STAFF_CALLERS_TOML: &str = r#"
 trust_loopback = true
 [[issuer]]
 issuer = "https://login.example/realms/staff"
@@ -48,7 +48,7 @@ fn certificate(thumbprint: [u8; 32]) -> Certificate {
 #[tokio::test]
 async fn valid_token_yields_its_caller() {
     let rsa = Signer::rsa();
-    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &[rsa.public_jwk("1")]);
     let claims = clerk_claims();
     let caller = authenticator.check(&rsa.sign_token(&header("RS256", "1"), &claims), None).await;
     let expected = Caller {
@@ -73,7 +73,7 @@ async fn every_supported_algorithm_is_verified() {
         ("ES384", Signer::p384()),
         ("EdDSA", Signer::ed25519(1)),
     ] {
-        let (authenticator, _folder) = authenticator(STAFF, &[signer.public_jwk("1")]);
+        let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &[signer.public_jwk("1")]);
         let token = signer.sign_token(&header(algorithm, "1"), &clerk_claims());
         assert!(authenticator.check(&token, None).await.is_ok(), "{algorithm}");
         let without_key_id =
@@ -101,7 +101,7 @@ async fn invalid_token_is_rejected_with_its_reason() {
     use AuthError::*;
     let (rsa, foreign) = (Signer::rsa(), Signer::ed25519(2));
     let keys = [rsa.public_jwk("1"), Signer::ed25519(1).public_jwk("2")];
-    let (authenticator, _folder) = authenticator(STAFF, &keys);
+    let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &keys);
     let valid = header("RS256", "1");
     let (hour, day) = (3_600, 24 * 3_600);
     let claim = |changes: Value| {
@@ -171,7 +171,8 @@ async fn invalid_token_is_rejected_with_its_reason() {
 async fn hmac_token_keyed_with_the_public_key_is_rejected() {
     let rsa = Signer::rsa();
     let published = rsa.public_jwk("1");
-    let (authenticator, _folder) = authenticator(STAFF, std::slice::from_ref(&published));
+    let (authenticator, _folder) =
+        authenticator(STAFF_CALLERS_TOML, std::slice::from_ref(&published));
     let head = base64url(header("HS256", "1").to_string());
     let message = format!("{head}.{}", base64url(clerk_claims().to_string()));
     let key = hmac::Key::new(hmac::HMAC_SHA256, published["n"].as_str().expect("text").as_bytes());
@@ -182,7 +183,7 @@ async fn hmac_token_keyed_with_the_public_key_is_rejected() {
 #[tokio::test]
 async fn untyped_access_token_is_recognized_by_its_claims() {
     let rsa = Signer::rsa();
-    let untyped = STAFF.replace("institution", "untyped = true\ninstitution");
+    let untyped = STAFF_CALLERS_TOML.replace("institution", "untyped = true\ninstitution");
     let (authenticator, _folder) = authenticator(&untyped, &[rsa.public_jwk("1")]);
     let kind = json!({ "typ": "JWT", "alg": "RS256", "kid": "1" });
     for (fields, is_accepted) in [
@@ -210,7 +211,7 @@ async fn untyped_access_token_is_recognized_by_its_claims() {
 #[tokio::test]
 async fn certificate_bound_token_always_needs_its_certificate() {
     let rsa = Signer::rsa();
-    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &[rsa.public_jwk("1")]);
     let mut claims = clerk_claims();
     claims["cnf"] = json!({ "x5t#S256": base64url([7; 32]) });
     let token = rsa.sign_token(&header("RS256", "1"), &claims);
@@ -284,7 +285,7 @@ fn invalid_callers_file_error_names_the_problem() {
 async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
     use AuthError::{BadProof, KeyMismatch, Replayed, RequestMismatch, StaleProof};
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
-    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &[rsa.public_jwk("1")]);
     let Some(Binding::Key(key)) = crate::parse_binding(app.public_jwk("").to_string().as_bytes())
     else {
         panic!("the JWK yields a key binding")

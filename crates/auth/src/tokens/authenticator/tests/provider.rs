@@ -22,7 +22,7 @@ struct MockResponse {
 }
 
 /// A local mock issuer, and an authenticator that trusts it.
-struct World {
+struct ProviderFixture {
     issuer: String,
     mock: Arc<Mutex<MockResponse>>,
     authenticator: Authenticator,
@@ -45,7 +45,7 @@ async fn answer(
     now.keys
 }
 
-impl World {
+impl ProviderFixture {
     async fn new(signer: &Signer) -> Self {
         let listener =
             tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
@@ -84,7 +84,7 @@ fn callers(issuer: &str) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn rotated_keys_are_fetched_and_refreshes_are_throttled() {
     let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
-    let world = World::new(&old).await;
+    let world = ProviderFixture::new(&old).await;
     assert_eq!(world.check(&old, "1").await, Ok(()), "the first check waits for the keys");
     let both = json!({ "keys": [old.public_jwk("1"), new.public_jwk("2")] }).to_string();
     world.configure(|answer| answer.keys = both);
@@ -106,7 +106,7 @@ async fn rotated_keys_are_fetched_and_refreshes_are_throttled() {
 #[tokio::test(flavor = "multi_thread")]
 async fn slow_issuer_does_not_delay_tokens_with_cached_keys() {
     let (known, other) = (Signer::ed25519(1), Signer::ed25519(2));
-    let world = World::new(&known).await;
+    let world = ProviderFixture::new(&known).await;
     assert_eq!(world.check(&known, "1").await, Ok(()));
     world.configure(|answer| answer.delay = Duration::from_secs(60));
     let started = Instant::now();
@@ -126,7 +126,7 @@ async fn invalid_key_response_keeps_the_cached_keys() {
     for invalid_body in
         ["<html>", "{}", r#"{"keys":[]}"#, r#"{"keys":[{"kty":"oct"}]}"#, &long.to_string()]
     {
-        let world = World::new(&known).await;
+        let world = ProviderFixture::new(&known).await;
         assert_eq!(world.check(&known, "1").await, Ok(()));
         world.configure(|answer| answer.keys = invalid_body.to_owned());
         let excerpt = &invalid_body[..invalid_body.len().min(40)];
@@ -138,7 +138,7 @@ async fn invalid_key_response_keeps_the_cached_keys() {
 #[tokio::test(flavor = "multi_thread")]
 async fn callers_file_is_reloaded_unless_invalid() {
     let signer = Signer::ed25519(1);
-    let world = World::new(&signer).await;
+    let world = ProviderFixture::new(&signer).await;
     assert_eq!(world.check(&signer, "1").await, Ok(()));
     let write = |text: String| {
         std::fs::write(world.folder.path().join("callers.toml"), text)
@@ -183,7 +183,7 @@ async fn removing_a_key_invalidates_its_tokens() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn remote_key_check_reports_unusable_issuers() {
-    let world = World::new(&Signer::ed25519(1)).await;
+    let world = ProviderFixture::new(&Signer::ed25519(1)).await;
     let check = |text: String| {
         let file = world.folder.path().join("checked.toml");
         std::fs::write(&file, text).expect("a writable directory");
