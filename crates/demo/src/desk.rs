@@ -39,8 +39,8 @@ const ATTEMPTS_MAX: usize = 6;
 /// higher request rates, each tick sends several requests.
 const TICKS_PER_SECOND: u32 = 100;
 
-/// Limits the number of live bookings to `rate * BOOKING_LIFETIME_SECONDS`. Beyond that, each new booking
-/// cancels the oldest one.
+/// Limits the number of live bookings to `rate * BOOKING_LIFETIME_SECONDS`. Beyond that, each new
+/// booking cancels the oldest one.
 const BOOKING_LIFETIME_SECONDS: u32 = 60;
 
 /// The load generator: all simulated desks.

@@ -404,7 +404,8 @@ pub const COHORTS_MAX: usize = 128;
 /// Minimum time that a policy may allow for answering, deciding or justifying, in seconds: a
 /// minute.
 pub const POLICY_TIMEOUT_SECONDS_MIN: u32 = 60;
-/// Maximum time that a policy may allow, in seconds: ninety days. See [`POLICY_TIMEOUT_SECONDS_MIN`].
+/// Maximum time that a policy may allow, in seconds: ninety days. See
+/// [`POLICY_TIMEOUT_SECONDS_MIN`].
 pub const POLICY_TIMEOUT_SECONDS_MAX: u32 = 90 * 86_400;
 
 /// An emergency is a legal basis only for care that starts within this many seconds. An appointment

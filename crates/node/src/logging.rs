@@ -18,8 +18,9 @@ pub(crate) fn init(setting: &str) {
         .init();
 }
 
-/// For each filter directive that names a target in `RENAMED_LOG_TARGETS`, adds a copy for the current
-/// target. The copies come first, so a directive that names the current target overrides them.
+/// For each filter directive that names a target in `RENAMED_LOG_TARGETS`, adds a copy for the
+/// current target. The copies come first, so a directive that names the current target overrides
+/// them.
 fn with_renamed_targets(setting: &str) -> String {
     let copies = setting.split(',').filter_map(|directive| {
         let (target, level) = directive.split_at(directive.find('=').unwrap_or(directive.len()));

@@ -249,7 +249,8 @@ proptest! {
             prop_assert!(reported.offset >= starts[batch] as u64 && reported.offset < next as u64);
             if reported.offset == starts[batch] as u64 {
                 prop_assert_eq!(reported.batch, Some(batch as u64 + 1));
-                prop_assert_eq!(reported.first_revision, (before + batch as u64) * EVENTS_PER_BATCH + 1);
+                let first_revision = (before + batch as u64) * EVENTS_PER_BATCH + 1;
+                prop_assert_eq!(reported.first_revision, first_revision);
             }
         }
     }

@@ -112,10 +112,12 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (READ_RECORDS, &["LookUpRequest"]),
         (PATIENT_ACTIONS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
         (PATIENT_ACTIONS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
-        (PATIENT_ACTIONS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
+        (PATIENT_ACTIONS, &["BookSeries", "ConfirmAttendance"]),
+        (PATIENT_ACTIONS, &["JoinWaitingList", "LeaveWaitingList"]),
         (PATIENT_ACTIONS, &["CancelSeries", "TransferSeries"]),
         (READ_RECORDS, &["GetWaitingList"]),
-        (FACILITY_REPORTS, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
+        (FACILITY_REPORTS, &["RecordArrival", "RecordDischarge"]),
+        (FACILITY_REPORTS, &["RecordFulfilment", "RecordNoShow"]),
         (FACILITY_REPORTS, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
         (STAFF_ACTIONS, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
@@ -268,7 +270,8 @@ fn served_methods() -> Vec<String> {
     methods.collect()
 }
 
-/// Returns a served gRPC method that is missing from the access table `ACCESS_TABLE`, if there is one.
+/// Returns a served gRPC method that is missing from the access table `ACCESS_TABLE`, if there is
+/// one.
 pub(crate) fn method_without_rule() -> Option<String> {
     served_methods()
         .into_iter()

@@ -110,7 +110,8 @@ sheet! {
         "commitment" t!("column-referral-change-commitment") => Cell::text(&response.commitment);
         "round" t!("column-referral-change-round") => Cell::Number(response.round.into());
         "revision" t!("column-referral-change-revision") => Cell::Number(response.revision);
-        "suggestion" t!("column-referral-change-suggestion") => triage_cell(response.suggestion.as_ref());
+        "suggestion" t!("column-referral-change-suggestion") =>
+            triage_cell(response.suggestion.as_ref());
         "reasons" t!("column-referral-change-reasons") =>
             records_cell(&TRIAGE_RULE, triage_rules(response.suggestion.as_ref(), language));
         "others" t!("column-referral-change-others") => bookings::name_list(&response.others);

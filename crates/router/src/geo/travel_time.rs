@@ -194,7 +194,8 @@ mod tests {
             let times: MeasuredTravelTimes =
                 [((9_001, municipality), measured)].into_iter().collect();
             for measured in [None, Some((&times, 9_001))] {
-                let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at_utc_hour(hour));
+                let roads =
+                    TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at_utc_hour(hour));
                 let least = roads.min_seconds(metres);
                 prop_assert!(least <= roads.travel_seconds(metres, municipality));
                 prop_assert!(least <= roads.min_seconds(metres + more));

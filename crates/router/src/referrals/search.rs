@@ -182,8 +182,8 @@ fn may_offer_again(
 
 /// Returns whether a recent decision already found no place within this travel time (0 for the
 /// whole country), so that no new decision needs to be recorded. A decision counts as recent for
-/// `EMPTY_RESULT_INTERVAL_SECONDS`, or for the answer timeout if that is longer (after which facilities
-/// that declined may get another offer).
+/// `EMPTY_RESULT_INTERVAL_SECONDS`, or for the answer timeout if that is longer (after which
+/// facilities that declined may get another offer).
 fn has_recent_empty_result(
     referral: &Referral,
     travel_seconds: u32,

@@ -173,7 +173,9 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                     (t!(context, "web-citizen-reschedule-appointment"))
                 }
             }
-            @if let Some(search) = book::nearby_search_fields(&booking.facility, &commitment.service) {
+            @if let Some(search) =
+                book::nearby_search_fields(&booking.facility, &commitment.service)
+            {
                 @let start = datetime::moment(commitment.slot_start_time).seconds();
                 @let search = search.with("move", commitment.id).with("before", start);
                 a.button href=(search.to_url("book")) {

@@ -105,7 +105,9 @@ impl Worklists {
                     (forms::counted_list(context.translate(title), rows))
                 }
             }
-            @if self.visible_referrals().next().is_none() { p.card { (t!(context, "web-desk-no-referrals")) } }
+            @if self.visible_referrals().next().is_none() {
+                p.card { (t!(context, "web-desk-no-referrals")) }
+            }
             section id="list-justify" hidden[self.unjustified.is_empty()] {
                 (forms::counted_list(t!(context, "web-desk-emergencies-justify"),
                     self.unjustified.iter().map(justification)))

@@ -84,7 +84,9 @@ fn tiles(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
         (figures::tile(t!(context, "web-operator-stale"), &stale,
             t!(context, "web-operator-stale-hint")))
         @if let Some(outlook) = total.outlook {
-            @let range = html! { b { (figures::format_forecast(total)) } (figures::limit_badge(context, total)) };
+            @let range = html! {
+                b { (figures::format_forecast(total)) } (figures::limit_badge(context, total))
+            };
             @let note = match outlook.low_percent {
                 Some(_) => t!(context, "web-operator-range-hint"),
                 None => t!(context, "web-operator-no-history"),
@@ -167,7 +169,9 @@ fn table(
         @for value in [beds.stale, region.late_wards, region.overcommitted] {
             td { span.late[value > 0] { (number(value)) } }
         }
-        @if has_outlook { td { (figures::format_forecast(region)) } td { (figures::limit_badge(context, region)) } }
+        @if has_outlook {
+            td { (figures::format_forecast(region)) } td { (figures::limit_badge(context, region)) }
+        }
     } } };
     html! { @if !regions.is_empty() { (forms::table(context.translate(title), &headings, rows)) } }
 }

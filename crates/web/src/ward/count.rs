@@ -108,8 +108,8 @@ impl BedCounts {
         self.by_state.map(|beds| beds.to_string()).join("-")
     }
 
-    /// Encodes all the counts that a new report would overwrite, so that [`BedCounts::restore_snapshot`]
-    /// can bring them back for an undo.
+    /// Encodes all the counts that a new report would overwrite, so that
+    /// [`BedCounts::restore_snapshot`] can bring them back for an undo.
     pub fn snapshot(&self) -> String {
         format!("{}-{}-{}-{}", self.version_token(), self.not_offered, self.surge, self.closed)
     }

@@ -41,7 +41,9 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
             (forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows))
             @if all.is_empty() { (notice::empty_state(t!(context, "web-ward-no-admitted"))) }
         }
-        div id="endings" data-live { (record::render_recently_ended(context, &cases.facility.time_zone)) }
+        div id="endings" data-live {
+            (record::render_recently_ended(context, &cases.facility.time_zone))
+        }
     };
     board::live_page(context, &cases.facility, &body)
 }

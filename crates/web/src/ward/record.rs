@@ -145,7 +145,8 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
             @else { (t!(context, "web-ward-withdraw-referral")) }
         }
         div.actions {
-            (forms::main_button("record", fields, context.translate(BookingAction::Withdrawal.texts().0)))
+            @let label = context.translate(BookingAction::Withdrawal.texts().0);
+            (forms::main_button("record", fields, label))
             a.button href=(HOME) { (t!(context, "web-ward-change-nothing")) }
         }
     };

@@ -11,8 +11,8 @@ use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
 use synthetic::{Establishment, SeededRng};
 
-/// The minimum number of beds of the simulated kind (see `BedCategory`) that a hospital is assumed to
-/// have.
+/// The minimum number of beds of the simulated kind (see `BedCategory`) that a hospital is assumed
+/// to have.
 pub const BEDS_MIN: u32 = 2;
 
 /// Mean number of beds of an IMSS hospital: 56,753 in 276 hospitals (2022).

@@ -70,8 +70,8 @@ pub struct Desk {
     rng: ChaCha8Rng,
     request_count: u64,
     owned: Vec<OwnedCommitment>,
-    /// Commitments that the desk recently stopped tracking. `send_stale_request` sends operations for
-    /// them, as a user with an outdated page would.
+    /// Commitments that the desk recently stopped tracking. `send_stale_request` sends operations
+    /// for them, as a user with an outdated page would.
     given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
     last_revision: Revision,

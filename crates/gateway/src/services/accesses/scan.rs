@@ -49,8 +49,8 @@ pub(super) struct ScanProgress {
 }
 
 impl JournalRange {
-    /// Returns the days that a report covers, and the time up to which it may lack events. `truncated_at`
-    /// is the time of the first unread event, if the scan stopped early.
+    /// Returns the days that a report covers, and the time up to which it may lack events.
+    /// `truncated_at` is the time of the first unread event, if the scan stopped early.
     pub fn coverage(&self, filter: &Filter, truncated_at: Option<Moment>) -> v1::AccessCoverage {
         v1::AccessCoverage {
             first_day: time::day_text(filter.first_day),

@@ -41,9 +41,12 @@ impl BookingService for Booking {
         correct_booking(&CorrectBookingRequest) -> ChangeResponse = correct_booking;
         get_practitioner_day(&GetPractitionerDayRequest) -> GetPractitionerDayResponse =
             list::practitioner_day;
-        confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse = appointments::confirm_attendance;
-        join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse = appointments::join_waiting_list;
-        leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse = appointments::leave_waiting_list;
+        confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse =
+            appointments::confirm_attendance;
+        join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse =
+            appointments::join_waiting_list;
+        leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse =
+            appointments::leave_waiting_list;
         get_waiting_list(&GetWaitingListRequest)
             -> GetWaitingListResponse = appointments::waiting_list;
         get_booking(&GetBookingRequest) -> GetBookingResponse = list::find;

@@ -76,8 +76,8 @@ struct Candidates {
 }
 
 impl Candidates {
-    /// Collects the holds and bookings that new events mention during one `MESSAGE_POLL_INTERVAL`. Any
-    /// that are missed are found later by the sweep of all bookings.
+    /// Collects the holds and bookings that new events mention during one `MESSAGE_POLL_INTERVAL`.
+    /// Any that are missed are found later by the sweep of all bookings.
     async fn collect_changed(&mut self, gateway: &GatewayState) -> BTreeSet<CommitmentId> {
         let (mut changed, until) = (BTreeSet::new(), Instant::now() + MESSAGE_POLL_INTERVAL);
         let revision = || gateway.replica.with_latest_view(View::revision);

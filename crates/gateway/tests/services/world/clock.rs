@@ -1,8 +1,8 @@
 //! The clock of a test's cluster.
 //!
-//! A test whose result could depend on the hour, the weekday or the date calls [`use_fixed_start`] before it
-//! creates its `World`. Tests with tokens or JSON calls cannot fix the clock, because the token
-//! issuer and the JSON gateway read the system clock.
+//! A test whose result could depend on the hour, the weekday or the date calls [`use_fixed_start`]
+//! before it creates its `World`. Tests with tokens or JSON calls cannot fix the clock, because the
+//! token issuer and the JSON gateway read the system clock.
 
 use ledger::model::Moment;
 use replica::{Clock, SystemClock};

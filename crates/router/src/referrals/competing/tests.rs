@@ -62,8 +62,8 @@ fn lower_priority_or_distant_referral_does_not_compete() {
     check(&[request(Triage::Blue, 0, Sex::Any)], true);
     // The bed is outside this non-urgent referral's current radius.
     check(&[request(Triage::Green, 900, Sex::Any)], true);
-    // Distant referrals do not compete, but only `COMPETITORS_CHECKED_MAX` are checked. With more than that
-    // ahead in the queue, no initial offer is made.
+    // Distant referrals do not compete, but only `COMPETITORS_CHECKED_MAX` are checked. With more
+    // than that ahead in the queue, no initial offer is made.
     check(&vec![request(Triage::Green, 900, Sex::Any); 200], true);
     check(&vec![request(Triage::Green, 900, Sex::Any); 300], false);
 }
