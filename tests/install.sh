@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# Installs the missing servers and tools that tests need into target/tools/bin, which tests/run.sh
+# puts on PATH: Debian's Prometheus with promtool, and Garage and Helm from conda-forge. It starts
+# no service. Without apt-get or micromamba it says so, and their tests are skipped.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+tools=$PWD/target/tools
+mkdir -p "$tools/bin"
+PATH=$tools/bin:$PATH
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+installed() { command -v "$1" >/dev/null; }
+
+# The package is only unpacked, because installing it would start a server on port 9090.
+install_prometheus() {
+  local apt=(apt-get -qq -o APT::Sandbox::User=root) update=(apt-get -qq update)
+  [ "$(id -u)" = 0 ] || update=(sudo "${update[@]}")
+  cd "$work"
+  "${apt[@]}" download prometheus 2>/dev/null ||
+    { "${update[@]}" && "${apt[@]}" download prometheus; }
+  dpkg-deb --extract prometheus_*.deb prometheus
+  install prometheus/usr/bin/{prometheus,promtool} "$tools/bin"
+}
+
+# Installs the conda-forge package $2, which provides the program $1.
+install_from_conda_forge() {
+  rm -rf "${tools:?}/$1"
+  micromamba create --yes --quiet --prefix "$tools/$1" --override-channels -c conda-forge "$2"
+  ln -sf "../$1/bin/$1" "$tools/bin/$1"
+}
+
+if installed prometheus && installed promtool; then
+  :
+elif installed apt-get; then
+  (install_prometheus)
+else
+  echo 'not installed: prometheus, because apt-get is missing'
+fi
+
+for tool in garage:garage helm:kubernetes-helm; do
+  program=${tool%:*}
+  if installed "$program"; then
+    :
+  elif installed micromamba; then
+    install_from_conda_forge "$program" "${tool#*:}"
+  else
+    echo "not installed: $program, because micromamba is missing"
+  fi
+done
