@@ -9,14 +9,15 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  # The alert rules and the dashboard expect job="cupo".
-  jobLabel: app.kubernetes.io/name
   selector:
     matchLabels: {{- include "cupo.nodeSelector" . | nindent 6 }}
   endpoints:
     - port: metrics
       interval: {{ .Values.serviceMonitor.interval }}
       relabelings:
+        # The alert rules expect one job for each cluster, with "cupo" in its name.
+        - targetLabel: job
+          replacement: cupo/{{ .Release.Namespace }}/{{ .Release.Name }}
         # A pod's address changes at every restart, but its name does not.
         - sourceLabels: [__meta_kubernetes_pod_name]
           targetLabel: instance
