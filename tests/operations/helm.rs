@@ -1,0 +1,11 @@
+//! The Helm chart, as far as it can be checked without Kubernetes.
+
+use crate::support::program::{cupo, isolated_command, root, run};
+
+#[test]
+#[ignore = "needs Helm"]
+fn chart_renders_and_takes_its_secrets_from_setup() {
+    let mut script = isolated_command(&root().join("tests/deploy/chart.sh"));
+    script.arg(cupo(&[]).get_program());
+    run(script).expect_success();
+}
