@@ -1,7 +1,7 @@
 //! Tests of accepted and rejected configurations.
 
 use super::origin::Origin;
-use super::{ConfigurationError, NodeFlags, node, read};
+use super::{Address, ConfigurationError, NodeFlags, node, read};
 use crate::limits;
 use std::path::{Path, PathBuf};
 
@@ -72,6 +72,8 @@ fn invalid_configuration_error_names_the_problem() {
     let not_loopback = "is not a loopback address, and tls.certificate is not set";
     check(&members("127.0.0.1:1", "10.0.0.1:2"), NODE, not_loopback);
     check(&members("127.0.0.1:1", "0.0.0.0:2"), NODE, "members: 0.0.0.0:2 is not within the addr");
+    check(&members("127.0.0.1:1", "b.example:2"), NODE, "b.example:2");
+    check(&members("a.example:1", "A.example:1"), NODE, "nodes 1 and 2 both need a.example:1");
     check(&members("127.0.0.1:1", "127.0.0.1:1"), NODE, "nodes 1 and 2 both need 127.0.0.1:1");
     check(&members("127.0.0.1:1", "127.0.0.1:101"), NODE, "1 and 2 both need 127.0.0.1:101");
     check(
@@ -210,7 +212,7 @@ fn assert_example_is_valid(directory: &str) {
         let read = read(&file, None, &NodeFlags::default()).expect("the example files are valid");
         assert_eq!(read.node.node, number);
         let member = read.cluster.members.iter().find(|member| member.node == number);
-        assert_eq!(member.map(|member| member.address), Some(read.node.listen));
+        assert_eq!(member.map(|member| &member.address), Some(&Address::Ip(read.node.listen)));
         assert_eq!(limits::MEMBERS_MAX.min(3), read.cluster.members.len());
         fingerprints.push(read.cluster.fingerprint());
     }

@@ -22,8 +22,9 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
     }
     if let Some((files, node)) = node::tls_files_and_subject(config) {
         let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
-        let address = member.map_or(config.node.listen, |member| member.address).ip();
-        Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;
+        let listen = configuration::Address::Ip(config.node.listen);
+        let address = member.map_or(&listen, |member| &member.address);
+        Tls::check(&files, &node, (!address.is_unspecified()).then(|| address.host()).as_deref())?;
     }
     if let Some((certificate, key)) = web_ui::public_certificate_paths(config) {
         PublicCertificate::check(certificate, key)?;

@@ -14,11 +14,10 @@ use crate::tls::trust::{CertificateUsage, TrustStore, Verifier};
 use crate::{Certificate, CertificateRejection, FileError, Subject, TlsFiles};
 use i18n::t;
 use rustls::crypto::{CryptoProvider, ring};
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::version::{TLS12, TLS13};
 use rustls::{ClientConfig, ServerConfig, SupportedProtocolVersion};
 use std::fmt;
-use std::net::IpAddr;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::watch;
@@ -72,14 +71,14 @@ impl fmt::Debug for Tls {
 impl Tls {
     /// Loads the files as a starting node does, and also checks two things that would otherwise
     /// only fail later. Peers must accept the certificate as a client certificate, and it must be
-    /// valid for the node's `address`, if that is known.
+    /// valid for the node's `host` (a name or an IP address), if that is known.
     ///
     /// # Errors
     /// If one of the files is invalid or fails these checks.
     pub fn check(
         files: &TlsFiles,
         node: &Subject,
-        address: Option<IpAddr>,
+        host: Option<&str>,
     ) -> Result<Certificate, FileError> {
         let (contents, file) = (TlsFileContents::read(files)?, &files.certificate);
         let LoadedTls { own_certificate, trust, .. } = LoadedTls::new(files, &contents, node)?;
@@ -89,9 +88,13 @@ impl Tls {
             return Err(FileProblem::InvalidRequest(texts.into()).in_file(file));
         }
         let leaf = chain.first().and_then(|first| EndEntityCert::try_from(first).ok());
-        match address.zip(leaf) {
-            Some((ip, leaf)) if leaf.verify_is_valid_for_subject_name(&ip.into()).is_err() => {
-                let texts = t!("auth-not-valid-node-address", ip);
+        let is_valid_for = |leaf: &EndEntityCert<'_>, host: &str| {
+            let name = ServerName::try_from(host);
+            name.is_ok_and(|name| leaf.verify_is_valid_for_subject_name(&name).is_ok())
+        };
+        match host.zip(leaf) {
+            Some((host, leaf)) if !is_valid_for(&leaf, host) => {
+                let texts = t!("auth-not-valid-node-address", host);
                 Err(FileProblem::InvalidRequest(texts).in_file(file))
             }
             _ => Ok(own_certificate),

@@ -316,9 +316,9 @@ fn check_reports_node_certificates_that_fail_on_connection() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let three = authority(&folder, "three");
     let (name, good) = (node(&three, 1), issue(&three, node(&three, 1)));
-    Tls::check(&good, &name, Some([10, 0, 0, 1].into())).expect("the address is certified");
-    let error = Tls::check(&good, &name, Some([10, 0, 0, 2].into()))
-        .expect_err("the address is not certified");
+    Tls::check(&good, &name, Some("10.0.0.1")).expect("the address is certified");
+    let error =
+        Tls::check(&good, &name, Some("10.0.0.2")).expect_err("the address is not certified");
     assert!(error.to_string().ends_with("issue it with --address 10.0.0.2"), "{error}");
 
     let (certificate, key) = self_signed(&folder, "server", |params| {

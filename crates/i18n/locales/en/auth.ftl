@@ -43,7 +43,7 @@ auth-not-use-tls = it does not use TLS
 auth-peer-not-node = the peer is { $found }, not node { $wanted }
 
 auth-cannot-connect-other-nodes = it cannot connect to other nodes: issue it with serverAuth and clientAuth
-auth-not-valid-node-address = it is not valid for the node's address: issue it with --address { $ip }
+auth-not-valid-node-address = it is not valid for the node's address: issue it with --address { $host }
 
 auth-webhook-must-https-url = a webhook must be an https:// URL, or http:// on this machine
 auth-secret-must-bytes-base64 = the secret must be { $least } to { $most } bytes in base64: { $make }

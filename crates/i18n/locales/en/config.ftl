@@ -2,6 +2,7 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, sorted, no duplicates
 config-node-1-each-once = node ≥ 1, each once
+config-address-invalid = write the address as HOST:PORT, such as 10.0.0.1:7401 or node-1.example.mx:7401
 config-address-other-nodes-reach = the address at which other nodes reach it
 
 config-cannot-read = cannot read { $file }

@@ -43,7 +43,7 @@ auth-not-use-tls = no usa TLS
 auth-peer-not-node = el otro extremo es { $found }, no el nodo { $wanted }
 
 auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
-auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $ip }
+auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $host }
 
 auth-webhook-must-https-url = el webhook debe ser una URL https://, o http:// en esta máquina
 auth-secret-must-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }

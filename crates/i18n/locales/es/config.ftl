@@ -2,6 +2,7 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, en orden, sin repetir
 config-node-1-each-once = node ≥ 1, sin repetir
+config-address-invalid = escribe la dirección como HOST:PUERTO, por ejemplo 10.0.0.1:7401 o nodo-1.example.mx:7401
 config-address-other-nodes-reach = la dirección en la que los demás nodos lo contactan
 
 config-cannot-read = no se puede leer { $file }
