@@ -62,7 +62,7 @@ book_a_bed() {
   cupo facility import - <<CSV
 CLUES,CVE ENT,CVE MUN,UNIDAD,NIVEL ATENCION,TIPOLOGIA,LAT,LON
 $hospital,20,67,Hospital de Ejemplo 1,SEGUNDO NIVEL,HOSPITAL GENERAL,17.06,-96.72
-OCIMB000993,20,67,Hospital de Ejemplo 2,SEGUNDO NIVEL,HOSPITAL GENERAL,17.07,-96.71
+OCIMB000905,20,67,Hospital de Ejemplo 2,SEGUNDO NIVEL,HOSPITAL GENERAL,17.07,-96.71
 CSV
   cupo facility confirm $hospital bed-general --beds 20
   cupo ward report $hospital bed-general --free 20 --occupied 0

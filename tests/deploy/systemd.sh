@@ -88,7 +88,8 @@ check_secure_cluster() {
 }
 
 check_package() {
-  local install=(inside env DEBIAN_FRONTEND=noninteractive apt-get -qq --yes) before
+  local install=(inside env DEBIAN_FRONTEND=noninteractive apt-get -qq --yes -o Dpkg::Use-Pty=0)
+  local before
   step 'package: install'
   "${install[@]}" install "/opt/${artifact##*/}"
   diff -r cluster/monitoring /run/root/usr/share/cupo/monitoring
