@@ -104,7 +104,7 @@ class Pod:
             ip -n {self.network} link set lo up""")
 
     def prepare_volumes(self, secrets: Object, claims: Object) -> dict[str, Path] | None:
-        """Returns the folder of each volume, or None while a Secret or a claim is missing."""
+        """Returns the folder of each volume, or None while a Secret is missing."""
         folders, group = {}, self.spec["securityContext"]["fsGroup"]
         for volume in self.spec["volumes"]:
             folder = self.folder / "volumes" / volume["name"]
@@ -113,10 +113,7 @@ class Pod:
                     return None
                 project_secret(folder, secrets[source["secretName"]], source["defaultMode"], group)
             elif source := volume.get("persistentVolumeClaim"):
-                claim = claims.get(source["claimName"])
-                if not claim or "deletionTimestamp" in claim["metadata"]:
-                    return None
-                folder = STATE / "claims" / claim["metadata"]["uid"]
+                folder = STATE / "claims" / claims[source["claimName"]]["metadata"]["uid"]
             if not folder.exists():
                 shell(f"install -d -g {group} -m 2775 {folder}")
             folders[volume["name"]] = folder
@@ -241,6 +238,13 @@ class Pod:
         }})
 
 
+def is_schedulable(pod: Object, claims: Object) -> bool:
+    """Returns whether the pod's volume claims exist, and are not being deleted."""
+    sources = filter(None, (each.get("persistentVolumeClaim") for each in pod["spec"]["volumes"]))
+    found = (claims.get(source["claimName"]) for source in sources)
+    return all(claim and "deletionTimestamp" not in claim["metadata"] for claim in found)
+
+
 def publish_names() -> None:
     """Writes the names that the cluster's DNS would derive from the Services' endpoints."""
     lines = ["127.0.0.1 localhost"]
@@ -264,6 +268,8 @@ def main() -> None:
         for name, pod in by_name("pods").items():
             uid = pod["metadata"]["uid"]
             if uid not in pods:
+                if not is_schedulable(pod, claims):
+                    continue
                 binding = {"metadata": {"name": name}, "target": {"name": "machine"}}
                 api("POST", f"{CORE}/pods/{name}/binding", binding)
                 pods[uid] = Pod(pod)

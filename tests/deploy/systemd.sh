@@ -24,7 +24,8 @@ for hierarchy in /sys/fs/cgroup{,/unified,/systemd}; do
 done
 
 inside() {
-  nsenter --target "$init" --all env -i -C /root PATH=/usr/sbin:/usr/bin:/sbin:/bin CUPO_LANG=en "$@"
+  nsenter --target "$init" --all \
+    env -i -C /root PATH=/usr/sbin:/usr/bin:/sbin:/bin CUPO_LANG=en "$@"
 }
 
 boot() {
