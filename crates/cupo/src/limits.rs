@@ -3,6 +3,10 @@
 /// Maximum size of a message with one checkpoint chunk and its metadata, in bytes.
 pub const CHUNK_MESSAGE_BYTES_MAX: usize = replica::codec::limits::CHUNK_BYTES_MAX + 4_096;
 
+/// Maximum size of a settings or key file that `cupo setup` reads, in bytes. The largest, a callers
+/// file with every allowed issuer, has a few kilobytes.
+pub const SETUP_FILE_BYTES_MAX: usize = 1 << 20;
+
 /// Maximum number of history pages fetched for one referral. That is 10,000 events, which covers
 /// more than an hour at one routing decision per second and is about as much as a user can read.
 pub const HISTORY_PAGES_MAX: usize = 20;

@@ -39,6 +39,7 @@ mod referral;
 mod remind;
 mod schedule;
 mod server;
+mod setup;
 mod snapshot;
 mod staff;
 pub(crate) mod table_files;
@@ -98,6 +99,8 @@ pub enum Command {
     /// Benchmarks.
     #[command(subcommand, about = localize(t!("help-bench-run-benchmarks")))]
     Bench(bench::Bench),
+    #[command(about = localize(t!("setup-help")))]
+    Setup(setup::Setup),
     #[command(subcommand, about = localize(t!("help-server-about")))]
     Server(ServerCommand),
     /// Commands that call a cluster.
@@ -223,6 +226,7 @@ pub fn run(
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
             Ok(runtime.block_on(bench::run(&args, now()))?)
         }
+        Command::Setup(args) => setup::run(common, &args),
         Command::Server(ServerCommand::Run(files)) => Ok(node::run(&config::read(&files)?)?),
         Command::Config(Config::Check(files)) => config::run(common, &files),
         Command::Config(Config::Adopt(files)) => config::adopt_cluster_file(&files),

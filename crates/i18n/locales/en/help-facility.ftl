@@ -3,7 +3,7 @@
 help-facility-current-former = The facility's current or former CLUES
 help-facility-secret-key = The facility's secret key
 
-help-facility-import = Import the CLUES catalogue as published (xlsx or CSV)
+help-facility-import = Import a sheet of hospitals and their services, or the CLUES catalogue as published
 help-facility-list = List the facilities
 help-facility-get = Show a facility and its services
 help-facility-watch = Stream changes in a facility's availability
@@ -30,7 +30,7 @@ help-facility-new-service-age = The ward's age group [default: all]
 help-facility-new-service-isolation = Its beds have isolation
 help-facility-new-service-ventilator = Its beds have ventilators
 
-help-facility-import-file = The catalogue, .xlsx or CSV; - for stdin
+help-facility-import-file = The sheet or catalogue, .xlsx or CSV; - for stdin
 help-facility-import-dry-run = Check without changing anything
 
 help-facility-list-closed = Include closed and merged ones

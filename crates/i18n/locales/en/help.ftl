@@ -99,7 +99,7 @@ help-certificate-revoke = Revoke a subject's certificates; takes effect when the
 help-certificate-revoke-whose = The subject: node:3, facility:OCIMB000011 or operator:1
 help-certificate-show = Show a certificate, or all unexpired certificates of the CA
 help-certificate-show-file = The certificate file
-help-certificate-place-directory = The CA directory; do not store it on the nodes
+help-certificate-place-directory = The CA directory; if the default does not exist, that of --authority. Do not store it on the nodes
 help-certificate-term-days = Validity in days, from 7 to 365
 
 help-cluster-status = Show the servers and which one is the leader

@@ -3,7 +3,7 @@
 help-facility-current-former = CLUES de la unidad médica, actual o anterior
 help-facility-secret-key = Llave secreta de la unidad médica
 
-help-facility-import = Importa el catálogo CLUES como se publica (xlsx o CSV)
+help-facility-import = Importa una hoja de hospitales y sus servicios, o el catálogo CLUES como se publica
 help-facility-list = Lista las unidades médicas
 help-facility-get = Muestra una unidad médica y sus servicios
 help-facility-watch = Muestra los cambios de disponibilidad de una unidad médica
@@ -30,7 +30,7 @@ help-facility-new-service-age = Grupo de edad de la sala [predeterminado: todos]
 help-facility-new-service-isolation = Sus camas tienen aislamiento
 help-facility-new-service-ventilator = Sus camas tienen ventilador
 
-help-facility-import-file = El catálogo, .xlsx o CSV; - para stdin
+help-facility-import-file = La hoja o el catálogo, .xlsx o CSV; - para stdin
 help-facility-import-dry-run = Revisa sin cambiar nada
 
 help-facility-list-closed = Incluye las unidades cerradas y las fusionadas

@@ -99,7 +99,7 @@ help-certificate-revoke = Revoca los certificados de un titular; surte efecto cu
 help-certificate-revoke-whose = El titular: node:3, facility:OCIMB000011 u operator:1
 help-certificate-show = Muestra un certificado, o todos los de la CA que no han vencido
 help-certificate-show-file = Archivo del certificado
-help-certificate-place-directory = Directorio de la CA; guárdalo fuera de los nodos
+help-certificate-place-directory = Directorio de la CA; si el predeterminado no existe, el de --authority. Guárdalo fuera de los nodos
 help-certificate-term-days = Vigencia en días, de 7 a 365
 
 help-cluster-status = Muestra los servidores y cuál es el líder
