@@ -6,8 +6,7 @@ use crate::support::client::with_deadline;
 use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::node::Node;
-use crate::support::program::{cupo, root, run};
-use crate::support::terminal::{Section, Terminal};
+use crate::support::program::{cupo, run};
 use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
 use auth::ClientTls;
 use std::fs;
@@ -201,31 +200,6 @@ async fn only_browsers_get_the_public_certificate() {
         curl.args([format!("::{address}"), format!("https://{host}/web/")]).current_dir(&trusted.0);
         assert!(run(curl).expect_success().contains("Encuentra una cama o una cita"), "{host}");
     }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_machine_setup_in_the_manual_works() {
-    let mut terminal = Terminal::open().await;
-    let page =
-        fs::read_to_string(root().join("cluster/docs/install.md")).expect("the manual page exists");
-    let keys = page.lines().filter_map(|line| line.strip_prefix("$ "));
-    for line in keys.take_while(|line| !line.starts_with("export CUPO_NODE_IDENTITY_KEYS")) {
-        if line.contains("data") {
-            terminal.run(line).expect_success();
-        }
-    }
-    terminal.run_section(&Section::from_cluster_manual("install.md", "## Run on several machines"));
-    let until = Instant::now() + RELOAD_TIMEOUT;
-    let status_command = "cupo --cluster cluster/machines/cluster.toml cluster status -o csv \
-               --authority certificates/authority.pem --certificate certificates/operator-1.pem";
-    while terminal.run(status_command).out.lines().count() < 4 {
-        assert!(Instant::now() < until, "{}", terminal.log());
-        tokio::time::sleep(Duration::from_millis(200)).await;
-    }
-    terminal.run_section(&Section::from_cluster_manual("install.md", "### Initialise and connect"));
-    terminal.run_section(&Section::from_cluster_manual("security.md", "### Renew and revoke"));
-    let shown = terminal.run("cupo certificate show -o csv").expect_success();
-    assert!(shown.contains("facility/OCIMB000011") && shown.contains(",revoked,"), "{shown}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

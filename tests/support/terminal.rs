@@ -30,16 +30,15 @@ impl Terminal {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (exports, servers) = (vec!["export CUPO_LANG=en".to_owned()], Vec::new());
         let terminal = Self { folder, port: first_free_port(), exports, servers, _permit: permit };
-        for example in ["cluster/three", "cluster/machines"] {
-            let target = terminal.folder().join(example);
-            fs::create_dir_all(&target).expect("a new directory");
-            for entry in fs::read_dir(root().join(example)).expect("the example directory exists") {
-                let file = entry.expect("an entry").path();
-                let text = fs::read_to_string(&file).expect("the example file is readable");
-                let name = file.file_name().expect("a file has a name");
-                fs::write(target.join(name), terminal.with_test_ports(&text))
-                    .expect("the file is writable");
-            }
+        let example = "cluster/three";
+        let target = terminal.folder().join(example);
+        fs::create_dir_all(&target).expect("a new directory");
+        for entry in fs::read_dir(root().join(example)).expect("the example directory exists") {
+            let file = entry.expect("an entry").path();
+            let text = fs::read_to_string(&file).expect("the example file is readable");
+            let name = file.file_name().expect("a file has a name");
+            fs::write(target.join(name), terminal.with_test_ports(&text))
+                .expect("the file is writable");
         }
         terminal
     }

@@ -27,7 +27,7 @@ config-other-nodes-connect = other nodes connect to the address in cluster.toml
 config-set-listen-node-address = set listen to this node's address in cluster.toml
 config-not-loopback-address = { $address } is not a loopback address
 config-not-set = { $missing } is not set: anyone on another machine could read and book
-config-set-node-file-cluster = set { $missing } in the node's file, as in cluster/machines, or use 127.0.0.1
+config-set-node-file-cluster = set { $missing } in the node's file, as cupo setup does, or use 127.0.0.1
 config-fix-value = fix the value; cupo config check shows where each one comes from
 
 config-file-pem = a file (PEM)

@@ -27,7 +27,7 @@ config-other-nodes-connect = los demás nodos se conectan a la dirección indica
 config-set-listen-node-address = usa en listen la misma dirección que tiene este nodo en cluster.toml
 config-not-loopback-address = { $address } no es una dirección de loopback
 config-not-set = falta { $missing }: desde otra máquina, cualquiera podría leer y reservar
-config-set-node-file-cluster = indica { $missing } en el archivo del nodo, como en cluster/machines, o usa 127.0.0.1
+config-set-node-file-cluster = indica { $missing } en el archivo del nodo, como lo hace cupo setup, o usa 127.0.0.1
 config-fix-value = corrige el valor; cupo config check muestra el origen de cada uno
 
 config-file-pem = un archivo (PEM)
