@@ -1,7 +1,9 @@
 //! Parses a whole catalogue file and resolves conflicts between its rows.
 
+use super::columns::Column;
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
 use super::row::{ParsedRow, lacks_type_columns, read};
+use super::service_sheet::{self, ServiceSheet};
 use crate::table::{self, Line, TableError, Warnings};
 use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
@@ -22,6 +24,8 @@ pub struct Catalogue {
     /// Whether the file has no columns for the facility type or level, as is the case in plain
     /// lists of hospitals. If so, the cluster's existing data takes precedence.
     pub lacks_types: bool,
+    /// Present if the file has a row for each service, instead of one for each facility.
+    pub service_sheet: Option<ServiceSheet>,
     /// The columns and sheets that were not read.
     pub warnings: Warnings,
 }
@@ -55,12 +59,18 @@ impl Catalogue {
     /// # Errors
     /// Fails if the file as a whole cannot be parsed. Problems in single rows become diagnostics.
     pub fn read(bytes: &[u8], since: Moment) -> Result<Self, TableError> {
-        let mut catalogue = Self::default();
-        let warnings = table::read(bytes, |line, row| {
+        let (mut catalogue, mut unread) = (Self::default(), Vec::new());
+        let mut sheet: Option<service_sheet::Reader> = None;
+        let warnings = table::read::<Column>(bytes, |line, row| {
             catalogue.row_count += 1;
             let reading = match row {
+                Ok(row) if service_sheet::lists_services(&row) => {
+                    let sheet = sheet.get_or_insert_with(|| service_sheet::Reader::new(&row));
+                    return sheet.add_row(line.number, &row, since);
+                }
                 Ok(row) => {
                     catalogue.lacks_types = lacks_type_columns(&row);
+                    unread = service_sheet::service_headings(&row);
                     read(&row, since)
                 }
                 Err(broken) => ParsedRow::Rejected(RowRejection {
@@ -71,8 +81,26 @@ impl Catalogue {
             catalogue.add_row(line, reading);
         })?;
         catalogue.warnings = warnings;
+        catalogue.warnings.add_unread_columns(&unread);
+        if let Some(sheet) = sheet {
+            sheet.finish(&mut catalogue);
+        }
         catalogue.resolve_duplicate_codes();
         Ok(catalogue)
+    }
+
+    /// Returns whether any row was rejected.
+    #[must_use]
+    pub fn has_rejections(&self) -> bool {
+        self.diagnostics.iter().any(|entry| matches!(entry.kind, DiagnosticKind::Rejected(_)))
+    }
+
+    /// Returns the heading of a rejected cell's column. For a service sheet, which may be in either
+    /// language, it is spelled as in the file.
+    #[must_use]
+    pub fn heading(&self, rejection: &RowRejection) -> Option<&str> {
+        let sheet = self.service_sheet.as_ref();
+        sheet.and_then(|sheet| sheet.heading(rejection.column?)).or(rejection.heading())
     }
 
     /// Returns the number of facilities accepted.

@@ -1,8 +1,8 @@
 //! Maps the headings of a published catalogue to columns.
 //!
-//! Three formats are supported: the national DGIS catalogue with 68 columns (and its older version
-//! with beds), the IMSS-Bienestar list, and the output of `cupo facility list`. A column is
-//! recognised by any of its headings.
+//! Four formats are supported: the national DGIS catalogue with 68 columns (and its older version
+//! with beds), the IMSS-Bienestar list, the output of `cupo facility list`, and the service sheet
+//! that `cupo facility template` writes. A column is recognised by any of its headings.
 
 use crate::table;
 use output::tables::FACILITY;
@@ -64,6 +64,22 @@ pub enum Column {
     /// The number of services. This column appears in the output of `cupo facility list`, which
     /// counts a facility's services without naming them.
     Services,
+    /// A service's name, in a service sheet.
+    Service,
+    /// A ward's area, such as intensive care.
+    BedArea,
+    /// A ward's number of beds.
+    WardBeds,
+    /// The age group that a ward admits.
+    AgeGroup,
+    /// Whether a ward's beds are in isolation.
+    Isolation,
+    /// Whether a ward's beds have a ventilator.
+    Ventilator,
+    /// The specialty of a service with appointments.
+    Specialty,
+    /// Whether a service's appointments are remote.
+    Teleconsultation,
 }
 
 impl table::Column for Column {
@@ -72,11 +88,17 @@ impl table::Column for Column {
         (Self::CluesCurrent, &["CLUES IMB", "CLUES ACTUAL"]),
         (Self::CluesFormer, &["CLUES SSA Y SME", "CLUES SSA", "CLUES ANTERIOR"]),
         (Self::State, &["CLAVE DE LA ENTIDAD", "CLAVE ENTIDAD", "CVE ENT"]),
-        (Self::Municipality, &["CLAVE DEL MUNICIPIO", "CLAVE MUNICIPIO", "CVE MUN"]),
-        (Self::Name, &["NOMBRE DE LA UNIDAD", "NOMBRE UNIDAD", "UNIDAD", "DISPLAY NAME"]),
+        (
+            Self::Municipality,
+            &["CLAVE DEL MUNICIPIO", "CLAVE MUNICIPIO", "CVE MUN", "MUNICIPALITY CODE"],
+        ),
+        (
+            Self::Name,
+            &["NOMBRE DE LA UNIDAD", "NOMBRE UNIDAD", "UNIDAD", "DISPLAY NAME", "FACILITY NAME"],
+        ),
         (Self::CommercialName, &["NOMBRE COMERCIAL"]),
         (Self::Status, &["ESTATUS DE OPERACION", "ESTATUS OPERACION", "ESTATUS"]),
-        (Self::Level, &["NIVEL ATENCION", "NIVEL DE ATENCION"]),
+        (Self::Level, &["NIVEL ATENCION", "NIVEL DE ATENCION", "LEVEL OF CARE"]),
         (
             Self::Establishment,
             &["NOMBRE TIPO ESTABLECIMIENTO", "NOMBRE DEL TIPO DE ESTABLECIMIENTO"],
@@ -100,6 +122,14 @@ impl table::Column for Column {
         (Self::BedsMin, &["CAMAS MIN"]),
         (Self::BedsMax, &["CAMAS MAX"]),
         (Self::Services, &["SERVICE COUNT"]),
+        (Self::Service, &["SERVICIO", "NOMBRE DEL SERVICIO", "SERVICE", "SERVICE NAME"]),
+        (Self::BedArea, &["TIPO DE CAMA", "TIPO DE CAMAS", "TIPO CAMA", "BED TYPE"]),
+        (Self::WardBeds, &["CAMAS", "NUMERO DE CAMAS", "BEDS", "NUMBER OF BEDS"]),
+        (Self::AgeGroup, &["GRUPO DE EDAD", "AGE GROUP"]),
+        (Self::Isolation, &["AISLAMIENTO", "ISOLATION"]),
+        (Self::Ventilator, &["VENTILADOR", "VENTILATOR"]),
+        (Self::Specialty, &["ESPECIALIDAD", "SPECIALTY", "SPECIALITY"]),
+        (Self::Teleconsultation, &["TELECONSULTA", "TELECONSULTATION"]),
     ];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Clues, Self::CluesCurrent], &[Self::Name, Self::CommercialName]];

@@ -75,6 +75,23 @@ pub enum Warning {
         /// The cell's text.
         text: String,
     },
+    /// A service sheet changes a ward's confirmed number of beds.
+    BedsChanged {
+        /// The number in the cluster.
+        from: u32,
+        /// The number in the sheet.
+        to: u32,
+    },
+    /// A service sheet changes a facility's name, which may point to a mistyped code.
+    Renamed {
+        /// The name in the cluster.
+        from: String,
+    },
+    /// A service sheet omits one of the facility's services, which stays open.
+    ServiceOmitted {
+        /// The service's code.
+        code: String,
+    },
 }
 
 /// The reason why a row was skipped: the facility provides no care, or the cluster's data takes
@@ -97,6 +114,8 @@ pub enum SkipReason {
         /// The current code.
         present: String,
     },
+    /// The row is one of the template's samples.
+    Sample,
 }
 
 /// The reason why a row was rejected.
@@ -143,6 +162,10 @@ pub enum Problem {
         /// The earlier row's line number.
         line: u64,
     },
+    /// A cell of a service sheet is invalid, or contradicts another cell of its row.
+    InvalidValue(Texts<String>),
+    /// A cell of a service sheet contradicts another row, or the cluster.
+    Conflict(Texts<String>),
     /// The cluster rejected the row.
     RejectedByCluster {
         /// The error reason.
@@ -173,6 +196,9 @@ impl Warning {
             Self::AddressUnreadable => "address-unreadable",
             Self::TelephoneUnreadable { .. } => "telephone-unreadable",
             Self::ServiceClosed { .. } => "service-closed",
+            Self::BedsChanged { .. } => "beds-changed",
+            Self::Renamed { .. } => "renamed",
+            Self::ServiceOmitted { .. } => "service-omitted",
         }
     }
 
@@ -200,6 +226,9 @@ impl Warning {
             }
             Self::TelephoneUnreadable { text } => t!("import-telephone-number-not-ten", text),
             Self::ServiceClosed { name } => t!("import-closed-stays", name),
+            Self::BedsChanged { from, to } => t!("setup-sheet-beds-changed", from, to),
+            Self::Renamed { from } => t!("setup-sheet-renamed", from),
+            Self::ServiceOmitted { code } => t!("setup-sheet-service-omitted", code),
         }
     }
 }
@@ -214,6 +243,7 @@ impl SkipReason {
             Self::NotCareFacility { .. } => "not-care",
             Self::Closed => "closed",
             Self::FormerCode { .. } => "given-up",
+            Self::Sample => "sample",
         }
     }
 
@@ -228,6 +258,7 @@ impl SkipReason {
             }
             Self::Closed => t!("import-closed-cupo-stays").into(),
             Self::FormerCode { present } => t!("import-former-code", present),
+            Self::Sample => t!("setup-sheet-sample").into(),
         }
     }
 }
@@ -262,6 +293,8 @@ impl RowRejection {
             Problem::OutsideMexico => "outside-mexico",
             Problem::BadText(_) => "bad-text",
             Problem::Duplicate { .. } => "duplicate",
+            Problem::InvalidValue(_) => "invalid",
+            Problem::Conflict(_) => "conflict",
             Problem::RejectedByCluster { .. } => "cluster",
         }
     }
@@ -285,6 +318,7 @@ impl RowRejection {
             Problem::OutsideMexico => t!("import-coordinates-not-mexico").into(),
             Problem::BadText(error) => bad_text(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
+            Problem::InvalidValue(texts) | Problem::Conflict(texts) => texts.clone(),
             Problem::RejectedByCluster { reason, details } => cluster_rejection(*reason, details),
         }
     }

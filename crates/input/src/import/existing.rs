@@ -47,7 +47,7 @@ impl ExistingFacilities {
         }
     }
 
-    fn new(facilities: Vec<Facility>) -> Self {
+    pub(super) fn new(facilities: Vec<Facility>) -> Self {
         let mut codes = BTreeMap::new();
         for (index, facility) in facilities.iter().enumerate() {
             // Skip facilities that were merged into another one: their codes now belong to the
@@ -62,7 +62,7 @@ impl ExistingFacilities {
 
     /// Looks up the row's current code and then its former codes, and returns the first existing
     /// facility found.
-    fn find(&self, row: &PutFacility) -> Option<&Facility> {
+    pub(super) fn find(&self, row: &PutFacility) -> Option<&Facility> {
         let mut codes = [row.clues].into_iter().chain(row.aliases.iter().map(|alias| alias.clues));
         let index = codes.find_map(|code| self.codes.get(code.as_str()))?;
         self.facilities.get(*index)

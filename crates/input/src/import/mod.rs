@@ -5,7 +5,8 @@
 //! better data), or rejected, always with its line and reason: nothing is dropped silently.
 //!
 //! Invariants: a wrong check digit is reported but never rejected (4 % of the codes in use have
-//! one); a number of beds from a file is a proposal that an operator must confirm.
+//! one); a number of beds from a published catalogue is a proposal that an operator must confirm,
+//! while one from a [`ServiceSheet`] is the operator's own statement.
 
 mod catalogue;
 mod columns;
@@ -17,6 +18,7 @@ mod institutions;
 pub(crate) mod position;
 mod row;
 mod send;
+mod service_sheet;
 mod services;
 mod telephone;
 
@@ -29,3 +31,4 @@ pub use existing::{ExistingFacilities, fetch_profile};
 pub use feed::read_feed;
 pub use institutions::institution_name;
 pub use send::{BATCH_ROWS, import_batch, put_institutions};
+pub use service_sheet::{ConfirmedBeds, ServiceSheet, template};

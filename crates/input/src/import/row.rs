@@ -54,6 +54,11 @@ pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
     }
 }
 
+/// Parses only a row's current code.
+pub fn read_clues(row: &Row<'_>) -> Result<Clues, RowRejection> {
+    FacilityRow(row).clues(&mut Vec::new())
+}
+
 /// A facility as described by a row.
 struct FacilityRow<'a>(&'a Row<'a>);
 
@@ -232,9 +237,9 @@ impl FacilityRow<'_> {
     fn level(&self, warnings: &mut Vec<Warning>) -> Level {
         let text = self.cell(Column::Level);
         match normalize(text).as_str() {
-            "PRIMER NIVEL" | "PRIMERO" | "1" => Level::First,
-            "SEGUNDO NIVEL" | "SEGUNDO" | "2" => Level::Second,
-            "TERCER NIVEL" | "TERCERO" | "3" => Level::Third,
+            "PRIMER NIVEL" | "PRIMERO" | "FIRST" | "1" => Level::First,
+            "SEGUNDO NIVEL" | "SEGUNDO" | "SECOND" | "2" => Level::Second,
+            "TERCER NIVEL" | "TERCERO" | "THIRD" | "3" => Level::Third,
             "" | "NO APLICA" | "NO ESPECIFICADO" | "0" => Level::NotApplicable,
             _ => {
                 let text = text.chars().take(32).collect();

@@ -143,6 +143,7 @@ impl<C: Column> Heading<C> {
         Ok(Row {
             heading: self,
             cells: cells.collect::<Result<_, _>>()?,
+            raw_cells: line.cells,
             merged_indexes: line.merged_indexes,
         })
     }
@@ -153,6 +154,7 @@ impl<C: Column> Heading<C> {
 pub struct Row<'a, C> {
     heading: &'a Heading<C>,
     cells: Vec<Cow<'a, str>>,
+    raw_cells: &'a StringRecord,
     merged_indexes: &'a [usize],
 }
 
@@ -161,6 +163,25 @@ impl<C: Column> Row<'_, C> {
     #[must_use]
     pub fn has(&self, column: C) -> bool {
         self.heading.has(column)
+    }
+
+    /// Returns each column that the table has, with its heading as the file spells it.
+    pub fn headings(&self) -> impl Iterator<Item = (C, Cow<'_, str>)> {
+        let Heading { positions, cells, .. } = self.heading;
+        positions.iter().map(|(column, index)| (*column, clean(&cells[*index])))
+    }
+
+    /// Returns the first formula error that [`Column::IGNORES_FORMULA_ERRORS`] turned into an empty
+    /// cell, with its column.
+    #[must_use]
+    pub fn ignored_formula_error(&self) -> Option<(C, RowError)> {
+        self.heading.positions.iter().find_map(|(column, index)| {
+            let cell = self.raw_cells.get(*index).filter(|cell| is_formula_error(cell))?;
+            Some((
+                *column,
+                RowError::FailedFormula { column: column.heading(), text: excerpt(cell) },
+            ))
+        })
     }
 
     /// The first line above the table's heading; empty if there is none.

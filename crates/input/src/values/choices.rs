@@ -29,7 +29,7 @@ macro_rules! enum_parsers {
 }
 
 /// The enum numbers to try when matching a label. The range covers the largest enum.
-pub(super) const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
+pub(crate) const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
 const SYNONYMS: [(&str, &str); 22] = [

@@ -2,11 +2,13 @@
 
 use crate::commands::{CommandError, Context};
 use clap::Args;
-use errors::Exit;
+use client::ClientError;
+use errors::{Exit, Explain};
 use i18n::{Language, Texts, localize, t};
+use input::files::invalid_file_error;
 use input::import::{
-    BATCH_ROWS, Catalogue, Diagnostic, DiagnosticKind, ExistingFacilities, Problem, RowRejection,
-    fetch_profile, import_batch, put_institutions,
+    BATCH_ROWS, Catalogue, ConfirmedBeds, Diagnostic, DiagnosticKind, ExistingFacilities, Problem,
+    RowRejection, fetch_profile, import_batch, put_institutions,
 };
 use ledger::model::Moment;
 use output::{Cell, Format, Row, progress, sheet};
@@ -26,12 +28,12 @@ pub struct Import {
 
 sheet! {
     /// A row of the import report.
-    REMARK row(remark: &Diagnostic, language: Language) {
+    REMARK row(remark: &Diagnostic, catalogue: &Catalogue, language: Language) {
         let (code, column, texts) = match &remark.kind {
             DiagnosticKind::Warned(warning) => (warning.code(), None, warning.texts()),
             DiagnosticKind::Skipped(skip) => (skip.code(), None, skip.texts()),
             DiagnosticKind::Rejected(rejection) => {
-                (rejection.code(), rejection.heading(), rejection.texts())
+                (rejection.code(), catalogue.heading(rejection), rejection.texts())
             }
         };
         let (finding, names) = match &remark.kind {
@@ -65,7 +67,11 @@ sheet! {
 /// Maximum number of report rows in table format. Machine-readable formats get all of them.
 const LINES_SHOWN_MAX: usize = 100;
 
-/// Imports a catalogue, or only validates it in a dry run. A facility's former codes are recorded
+/// Facilities per request for a service sheet. Each may have 256 services, and a request must stay
+/// below the server's message limit.
+const SHEET_BATCH_FACILITIES: usize = 50;
+
+/// Imports a catalogue or a service sheet, or only validates it in a dry run. A facility's former codes are recorded
 /// as replaced today, because the catalogue does not say when they changed. The report goes to
 /// stdout, the counts and a progress bar to stderr.
 ///
@@ -75,8 +81,11 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     let bytes = crate::commands::table_files::read_table(&args.file)?;
     let mut catalogue = Catalogue::read(&bytes, today)?;
     context.warn(&catalogue.warnings);
-    if !args.dry_run {
-        send(context, &mut catalogue).await?;
+    let mut sheet_summary = None;
+    if catalogue.service_sheet.is_some() {
+        sheet_summary = Some(import_service_sheet(context, &mut catalogue, args).await?);
+    } else if !args.dry_run {
+        import_catalogue(context, &mut catalogue).await?;
     }
     let shown_count = match context.format {
         Format::Table => LINES_SHOWN_MAX,
@@ -86,7 +95,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         .diagnostics
         .iter()
         .take(shown_count)
-        .map(|remark| row(remark, context.language))
+        .map(|remark| row(remark, &catalogue, context.language))
         .collect();
     let counts = ImportCounts::from_catalogue(&catalogue);
     let shown_count = rows.len();
@@ -96,18 +105,18 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         context.print_table(&REMARK, &rows)?;
     }
     let omitted = catalogue.diagnostics.len() - shown_count.min(catalogue.diagnostics.len());
-    for line in counts.summary_lines(args.dry_run, omitted) {
-        eprintln!("{}", line.into_language(context.language));
+    context.print_notice(sheet_summary.unwrap_or_else(|| counts.summary(args.dry_run)));
+    if omitted > 0 {
+        context.print_notice(t!("cli-report-more-lines", left = omitted));
     }
-    let has_rejections =
-        catalogue.diagnostics.iter().any(|r| matches!(r.kind, DiagnosticKind::Rejected(_)));
-    Ok(if has_rejections { Exit::Other } else { Exit::Success })
+    Ok(if catalogue.has_rejections() { Exit::Other } else { Exit::Success })
 }
 
-/// Sends the parsed rows, and adds a diagnostic for each row that the cluster rejects.
-async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), CommandError> {
-    put_institutions(&context.session, &catalogue.institutions()).await?;
-    let mut rejected: BTreeMap<u64, Diagnostic> = BTreeMap::new();
+/// Imports the valid rows of a published catalogue.
+async fn import_catalogue(
+    context: &Context,
+    catalogue: &mut Catalogue,
+) -> Result<(), CommandError> {
     if catalogue.lacks_types {
         preserve_existing_profiles(context, catalogue).await?;
     }
@@ -115,8 +124,76 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     // for example because the catalogue changed while it was being listed.
     let existing = ExistingFacilities::fetch(&context.session).await.unwrap_or_default();
     let unchanged = catalogue.compare_with(&existing);
+    send(context, catalogue, BATCH_ROWS).await?;
+    let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
+    catalogue.unchanged_count = old.count() as u64;
+    Ok(())
+}
+
+/// Imports a service sheet, unless any row is invalid or conflicts with the cluster. Returns a
+/// summary.
+async fn import_service_sheet(
+    context: &Context,
+    catalogue: &mut Catalogue,
+    args: &Import,
+) -> Result<Texts<String>, CommandError> {
+    let services = || catalogue.facilities.iter().flat_map(|(_, facility)| &facility.services);
+    let contents = t!(
+        "setup-sheet-contents",
+        facilities = catalogue.facilities.len(),
+        wards = services().filter(|service| service.beds.is_some()).count(),
+        beds = services().filter_map(|service| service.beds).map(u64::from).sum::<u64>(),
+        clinics = services().filter(|service| service.beds.is_none()).count()
+    );
+    let mut new_beds = ConfirmedBeds::default();
+    if !catalogue.has_rejections() {
+        if catalogue.facilities.is_empty() {
+            return Err(invalid_file_error(&args.file, t!("setup-sheet-empty").into()).into());
+        }
+        match plan_services(context, catalogue).await {
+            Ok(beds) => new_beds = beds,
+            // The office that fills in the sheet may have no access to the cluster.
+            Err(error) if args.dry_run => {
+                let cause = error.explain().description;
+                context.print_notice(t!("setup-sheet-not-compared", cause));
+            }
+            Err(error) => return Err(error.into()),
+        }
+    }
+    if catalogue.has_rejections() {
+        (catalogue.facilities, catalogue.unchanged_count) = (Vec::new(), 0);
+        return Ok(t!("setup-sheet-rejected").into());
+    }
+    if !args.dry_run && catalogue.unchanged_count < catalogue.accepted_count() {
+        send(context, catalogue, SHEET_BATCH_FACILITIES).await?;
+        new_beds.confirm(&context.session).await?;
+    }
+    let ImportCounts { imported, unchanged, .. } = ImportCounts::from_catalogue(catalogue);
+    Ok(match args.dry_run {
+        true => t!("setup-sheet-dry-run", contents, imported, unchanged),
+        false => t!("setup-sheet-imported", contents, imported, unchanged),
+    })
+}
+
+async fn plan_services(
+    context: &Context,
+    catalogue: &mut Catalogue,
+) -> Result<ConfirmedBeds, ClientError> {
+    let existing = ExistingFacilities::fetch(&context.session).await?;
+    let confirmed = ConfirmedBeds::fetch(&context.session, catalogue, &existing).await?;
+    Ok(catalogue.plan_services(&existing, &confirmed))
+}
+
+/// Sends the facilities. Each one that the cluster rejects is replaced by a diagnostic.
+async fn send(
+    context: &Context,
+    catalogue: &mut Catalogue,
+    batch_size: usize,
+) -> Result<(), CommandError> {
+    put_institutions(&context.session, &catalogue.institutions()).await?;
+    let mut rejected: BTreeMap<u64, Diagnostic> = BTreeMap::new();
     let bar = progress(catalogue.accepted_count());
-    for batch in catalogue.facilities.chunks(BATCH_ROWS) {
+    for batch in catalogue.facilities.chunks(batch_size) {
         let rows: Vec<_> = batch.iter().map(|(_, facility)| facility).collect();
         let outcomes = import_batch(&context.session, &rows, false).await?;
         for ((line, facility), outcome) in batch.iter().zip(outcomes) {
@@ -134,8 +211,6 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     }
     bar.finish_and_clear();
     catalogue.facilities.retain(|(line, _)| !rejected.contains_key(line));
-    let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
-    catalogue.unchanged_count = old.count() as u64;
     catalogue.diagnostics.extend(rejected.into_values());
     catalogue.diagnostics.sort_by_key(|remark| remark.line);
     Ok(())
@@ -180,7 +255,7 @@ impl ImportCounts {
         };
         Self {
             rows: catalogue.row_count,
-            imported: catalogue.accepted_count() - catalogue.unchanged_count,
+            imported: catalogue.accepted_count().saturating_sub(catalogue.unchanged_count),
             unchanged: catalogue.unchanged_count,
             warned: count(|finding| matches!(finding, DiagnosticKind::Warned(_))),
             skipped: count(|finding| matches!(finding, DiagnosticKind::Skipped(_))),
@@ -188,8 +263,8 @@ impl ImportCounts {
         }
     }
 
-    /// Formats the counts for display, with the number of omitted report rows.
-    fn summary_lines(self, dry_run: bool, omitted: usize) -> Vec<Texts<String>> {
+    /// Formats the counts for display.
+    fn summary(self, dry_run: bool) -> Texts<String> {
         let Self { rows, imported, unchanged, warned, skipped, rejected_rows } = self;
         let texts = match dry_run {
             true => t!("cli-imported"),
@@ -201,7 +276,7 @@ impl ImportCounts {
                 t!("cli-unchanged", unchanged)
             }
         };
-        let mut lines = vec![t!(
+        t!(
             "cli-rows-skipped-rejected",
             rows,
             verb = texts,
@@ -210,11 +285,7 @@ impl ImportCounts {
             skipped,
             refused = rejected_rows,
             warned
-        )];
-        if omitted > 0 {
-            lines.push(t!("cli-report-more-lines", left = omitted));
-        }
-        lines
+        )
     }
 }
 
@@ -229,9 +300,8 @@ mod tests {
         let sample = country.establishments().take(3).zip(2..);
         catalogue.facilities =
             sample.map(|(establishment, line)| (line, establishment.record)).collect();
-        let summary_line = |catalogue: &Catalogue| {
-            ImportCounts::from_catalogue(catalogue).summary_lines(false, 0)[0].clone()
-        };
+        let summary_line =
+            |catalogue: &Catalogue| ImportCounts::from_catalogue(catalogue).summary(false);
         assert!(summary_line(&catalogue).en.starts_with("5 rows: 3 were imported, 0 skipped"));
         catalogue.unchanged_count = 2;
         let again = summary_line(&catalogue);

@@ -4,6 +4,7 @@ pub(crate) mod change;
 pub(crate) mod get;
 pub(crate) mod import;
 pub(crate) mod list;
+mod template;
 
 use super::facility::change::{FacilityOrService, NewService};
 use super::facility::import::Import;
@@ -16,6 +17,7 @@ use input::values::{self, choices};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables::now;
+use std::path::PathBuf;
 use wire::v1::Intake;
 
 /// Subcommands for facilities.
@@ -23,6 +25,11 @@ use wire::v1::Intake;
 pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-import")))]
     Import(Import),
+    #[command(about = localize(t!("setup-help-template")))]
+    Template {
+        #[arg(value_name = "FILE", help = localize(t!("setup-help-template-file")))]
+        file: PathBuf,
+    },
     #[command(about = localize(t!("help-facility-list")))]
     List(FacilityList),
     #[command(about = localize(t!("help-facility-get")))]
@@ -92,6 +99,7 @@ pub enum FacilityCommand {
 pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, CommandError> {
     match command {
         FacilityCommand::Import(args) => import::run(context, &args, now()).await,
+        FacilityCommand::Template { file } => template::run(&file),
         FacilityCommand::List(args) => list::run(context, &args).await,
         FacilityCommand::Get { clues } => get::run(context, clues).await,
         FacilityCommand::Watch { clues, after_revision } => {

@@ -1,0 +1,207 @@
+//! Compares a service sheet with the cluster, so that every conflict is found before any change.
+
+use super::{Details, ServiceSheet, too_many_services};
+use crate::import::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
+use crate::import::columns::Column;
+use crate::import::diagnostic::{Problem, RowRejection, Warning};
+use crate::import::existing::ExistingFacilities;
+use crate::normalize::normalize;
+use client::limits::PAGE_SIZE_MAX;
+use client::{ClientError, Session, call};
+use i18n::t;
+use ledger::limits::SERVICES_PER_FACILITY_MAX;
+use ledger::model::FacilityProfile;
+use ledger::operations::PutFacility;
+use std::collections::{BTreeMap, BTreeSet};
+use uuid::Uuid;
+use wire::convert::catalogue::{facility_profile, service_profile};
+use wire::names::last_segment;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{
+    ConfirmCapacityRequest, Consistency, Facility, FacilityStatus, ListCapacitiesRequest,
+    RegistrationStatus, ServiceStatus,
+};
+
+/// Confirmed numbers of beds, by the ward's resource name.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ConfirmedBeds(pub(super) BTreeMap<String, u32>);
+
+impl ConfirmedBeds {
+    /// Fetches the numbers of the catalogue's facilities that the cluster already has.
+    ///
+    /// # Errors
+    /// Fails if a server rejects a call or none responds in time.
+    pub async fn fetch(
+        session: &Session,
+        catalogue: &Catalogue,
+        existing: &ExistingFacilities,
+    ) -> Result<Self, ClientError> {
+        let mut beds = BTreeMap::new();
+        for facility in catalogue.facilities.iter().filter_map(|(_, row)| existing.find(row)) {
+            // All wards of a facility fit in one page.
+            let request = ListCapacitiesRequest {
+                parent: facility.name.clone(),
+                page_size: PAGE_SIZE_MAX,
+                consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
+                ..Default::default()
+            };
+            let page = session.read(call!(CapacityServiceClient::list_capacities, request)).await?;
+            for ward in page.capacities {
+                if ward.registration() == RegistrationStatus::Confirmed {
+                    beds.insert(ward.name, ward.registered);
+                }
+            }
+        }
+        Ok(Self(beds))
+    }
+
+    /// Confirms each number.
+    ///
+    /// # Errors
+    /// Fails if a server rejects a call or none responds in time.
+    pub async fn confirm(self, session: &Session) -> Result<(), ClientError> {
+        for (name, beds) in self.0 {
+            let (author, request_id) = (session.author(), Uuid::now_v7().to_string());
+            let request =
+                ConfirmCapacityRequest { name, beds, author, request_id, policy_version: None };
+            session.send(call!(CatalogueServiceClient::confirm_capacity, request)).await?;
+        }
+        Ok(())
+    }
+}
+
+impl Catalogue {
+    /// Compares a service sheet with the cluster, and adds a diagnostic for each conflict and each
+    /// notable change.
+    ///
+    /// Returns the numbers of beds to confirm separately, because an import never overrides a
+    /// confirmed number.
+    pub fn plan_services(
+        &mut self,
+        existing: &ExistingFacilities,
+        confirmed: &ConfirmedBeds,
+    ) -> ConfirmedBeds {
+        let Some(sheet) = &self.service_sheet else { return ConfirmedBeds::default() };
+        let mut plan = Plan {
+            sheet,
+            confirmed,
+            diagnostics: &mut self.diagnostics,
+            to_confirm: BTreeMap::new(),
+            lines_with_new_beds: BTreeSet::new(),
+        };
+        for (line, row) in &mut self.facilities {
+            // `compare_with` skips a closed facility, and one that the row names by a former code.
+            let is_updated = |facility: &&Facility| {
+                facility.status() == FacilityStatus::Open
+                    && last_segment(&facility.name) == row.clues.as_str()
+            };
+            if let Some(facility) = existing.find(row).filter(is_updated) {
+                plan.compare_profile(*line, row, facility);
+                plan.compare_services(*line, row, facility);
+            }
+        }
+        let Plan { to_confirm, lines_with_new_beds, .. } = plan;
+        let unchanged = &self.compare_with(existing) - &lines_with_new_beds;
+        self.unchanged_count = unchanged.len() as u64;
+        ConfirmedBeds(to_confirm)
+    }
+}
+
+/// The state of a comparison.
+struct Plan<'a> {
+    sheet: &'a ServiceSheet,
+    confirmed: &'a ConfirmedBeds,
+    diagnostics: &'a mut Vec<Diagnostic>,
+    to_confirm: BTreeMap<String, u32>,
+    /// The lines of the facilities that have a ward whose number of beds changes.
+    lines_with_new_beds: BTreeSet<u64>,
+}
+
+impl Plan<'_> {
+    /// Fills the row's empty cells from the cluster, and warns of a new name.
+    fn compare_profile(&mut self, line: u64, row: &mut PutFacility, facility: &Facility) {
+        let Ok(stored) = facility_profile(facility) else { return };
+        if normalize(&stored.name) != normalize(&row.profile.name) {
+            let from = stored.name.to_string();
+            self.report(line, row, DiagnosticKind::Warned(Warning::Renamed { from }));
+        }
+        fill_empty_cells(&mut row.profile, &self.sheet.details[&row.clues], stored);
+        self.diagnostics.retain(|entry| {
+            use Warning::{MunicipalityMissing, PositionMissing};
+            let is_about_empty_cell = matches!(
+                entry.kind,
+                DiagnosticKind::Warned(MunicipalityMissing | PositionMissing { .. })
+            );
+            entry.line != line || !is_about_empty_cell
+        });
+    }
+
+    fn compare_services(&mut self, facility_line: u64, row: &mut PutFacility, facility: &Facility) {
+        let (mut total, mut closed) = (row.services.len(), Vec::new());
+        for stored in &facility.services {
+            let (code, confirmed) =
+                (last_segment(&stored.name), self.confirmed.0.get(&stored.name));
+            let kind = service_profile(stored).ok().map(|profile| profile.kind);
+            let is_open = stored.status() == ServiceStatus::Open;
+            let Some(service) = row.services.iter().find(|new| new.code.as_str() == code) else {
+                total += 1;
+                // A ward whose beds were never confirmed cannot be booked, so it does no harm.
+                if is_open && (confirmed.is_some() || kind.is_some_and(|kind| !kind.is_bed())) {
+                    let warning = Warning::ServiceOmitted { code: code.to_owned() };
+                    self.report(facility_line, row, DiagnosticKind::Warned(warning));
+                }
+                continue;
+            };
+            let line = self.sheet.service_lines[&(row.clues, service.code.clone())];
+            if !is_open {
+                let warning = Warning::ServiceClosed { name: stored.name.clone() };
+                self.report(line, row, DiagnosticKind::Warned(warning));
+                closed.push(code);
+            } else if kind != Some(service.profile.kind) {
+                self.reject(line, row, Problem::Conflict(t!("setup-sheet-kind-fixed", code)));
+            } else if let Some(to) = service.beds.filter(|beds| Some(beds) != confirmed) {
+                self.lines_with_new_beds.insert(facility_line);
+                if let Some(&from) = confirmed {
+                    self.report(
+                        line,
+                        row,
+                        DiagnosticKind::Warned(Warning::BedsChanged { from, to }),
+                    );
+                    self.to_confirm.insert(stored.name.clone(), to);
+                }
+            }
+        }
+        row.services.retain(|service| !closed.contains(&service.code.as_str()));
+        if total > SERVICES_PER_FACILITY_MAX {
+            self.reject(facility_line, row, too_many_services());
+        }
+    }
+
+    fn reject(&mut self, line: u64, row: &PutFacility, problem: Problem) {
+        self.report(
+            line,
+            row,
+            DiagnosticKind::Rejected(RowRejection::at(Column::Service, problem)),
+        );
+    }
+
+    fn report(&mut self, line: u64, row: &PutFacility, kind: DiagnosticKind) {
+        self.diagnostics.push(Diagnostic { line, clues: row.clues.to_string(), kind });
+    }
+}
+
+/// Replaces the defaults of empty cells with the stored values, so that a sheet without coordinates
+/// does not move a hospital to the centre of its state.
+fn fill_empty_cells(profile: &mut FacilityProfile, filled: &Details, stored: FacilityProfile) {
+    if !filled.contains_key(&Column::Level) {
+        profile.level = stored.level;
+    }
+    if filled.get(&Column::Latitude).is_none_or(|text| text == "0") {
+        profile.position = stored.position;
+    }
+    if !filled.contains_key(&Column::Municipality) {
+        (profile.municipality, profile.zone) = (stored.municipality, stored.zone);
+    }
+}
