@@ -77,12 +77,25 @@ pub enum CertificateCommand {
     },
 }
 
+/// The default directory of the CA.
+const DEFAULT_DIRECTORY: &str = "certificates";
+
 /// The location of the CA's files.
 #[derive(Clone, Debug, Args)]
 pub struct CaDirectory {
-    #[arg(long = "in", value_name = "DIR", default_value = "certificates",
+    #[arg(long = "in", value_name = "DIR", default_value = DEFAULT_DIRECTORY,
         help = localize(t!("help-certificate-place-directory")))]
     pub directory: PathBuf,
+}
+
+impl CaDirectory {
+    /// Opens the CA. If the default directory does not exist, it is the one that holds
+    /// `--authority`, as in a shell that has read a set-up's `operator/env`.
+    fn open(&self, common: &GlobalOptions) -> Result<Authority, ClientError> {
+        let is_unset = self.directory == Path::new(DEFAULT_DIRECTORY) && !self.directory.exists();
+        let trusted = common.authority.as_deref().and_then(Path::parent).filter(|_| is_unset);
+        Ok(Authority::open(trusted.unwrap_or(&self.directory))?)
+    }
 }
 
 /// Options for issuing a certificate.
@@ -97,7 +110,7 @@ pub struct IssueOptions {
     pub place: CaDirectory,
 }
 
-fn parse_cluster_name(text: &str) -> Result<String, &'static str> {
+pub(super) fn parse_cluster_name(text: &str) -> Result<String, &'static str> {
     let message = localize(t!("cli-cluster-name-1-32"));
     configuration::is_cluster_name(text).then(|| text.to_owned()).ok_or(message)
 }
@@ -134,10 +147,9 @@ pub(super) fn run(
     common: &GlobalOptions,
     command: CertificateCommand,
 ) -> Result<Exit, CommandError> {
-    let open = |place: &CaDirectory| Authority::open(&place.directory).map_err(ClientError::from);
     let printer = || Printer::new(io::stdout(), common.output, process::current());
     let issue = |name: String, addresses: &[String], term: &IssueOptions| {
-        let authority = open(&term.place)?;
+        let authority = term.place.open(common)?;
         let certified = parse_subject(&authority, &name, &term.place.directory)?;
         let issued = authority.issue(certified, addresses, term.days)?;
         Ok::<_, ClientError>(vec![issued])
@@ -158,7 +170,7 @@ pub(super) fn run(
             issue(wire::convert::request::author_text(&author), &[], &term)?
         }
         CertificateCommand::Revoke { whose, place } => {
-            let authority = open(&place)?;
+            let authority = place.open(common)?;
             let certified = parse_subject(&authority, &whose, &place.directory)?;
             authority.revoke(&certified).map_err(ClientError::from)?;
             let all = authority.list_issued().map_err(ClientError::from)?;
@@ -169,7 +181,7 @@ pub(super) fn run(
             vec![IssuedCertificate { certificate, is_revoked: false, file }]
         }
         CertificateCommand::Show { file: None, place } => {
-            open(&place)?.list_issued().map_err(ClientError::from)?
+            place.open(common)?.list_issued().map_err(ClientError::from)?
         }
     };
     let row =
@@ -180,7 +192,7 @@ pub(super) fn run(
 
 /// Parses a subject such as `node:3`, `facility:OCIMB000011` or `operator:1` within the CA's
 /// cluster.
-fn parse_subject(
+pub(super) fn parse_subject(
     authority: &Authority,
     subject: &str,
     directory: &Path,
@@ -196,7 +208,7 @@ fn path_text(file: &Path) -> String {
     file.display().to_string()
 }
 
-fn expiry_cell(seconds: u64) -> Cell {
+pub(super) fn expiry_cell(seconds: u64) -> Cell {
     let seconds = i64::try_from(seconds).unwrap_or(i64::MAX);
     tables::moment(Some(&Timestamp { seconds, nanos: 0 }), tables::NO_FACILITY)
 }

@@ -1,0 +1,269 @@
+//! The layout of a set-up's folder, and the writing of its files.
+
+use super::members::{ClusterFile, Member};
+use super::templates;
+use crate::commands::CommandError;
+use crate::limits::SETUP_FILE_BYTES_MAX;
+use auth::BuiltInIssuer;
+use configuration::{CLUSTER_FILE, NodeFlags};
+use errors::LocalError;
+use i18n::t;
+use input::files::{self, invalid_file_error, unreadable_error};
+use rand::TryRngCore;
+use std::collections::BTreeSet;
+use std::fs::{self, DirBuilder, File, Permissions};
+use std::io;
+use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::path::{Path, PathBuf};
+use zeroize::Zeroizing;
+
+/// The key that signs tokens for any identity. It is never copied to a node.
+const ISSUER_FILE: &str = "issuer.toml";
+
+/// The operator's files that every node gets, whether or not a setting names them.
+const SHARED_FILES: [&str; 4] = [CLUSTER_FILE, "callers.toml", "identity.toml", "backup.key"];
+
+/// A set-up's folder, locked against other runs.
+#[derive(Debug)]
+pub(super) struct Folder {
+    root: PathBuf,
+    /// Whether this run created the folder.
+    is_created: bool,
+    _lock: File,
+}
+
+impl Drop for Folder {
+    /// Leaves no empty folder behind after invalid arguments.
+    fn drop(&mut self) {
+        if self.is_created {
+            drop(fs::remove_dir(&self.root));
+        }
+    }
+}
+
+impl Folder {
+    /// Opens or creates the folder, and waits for other runs in it to end.
+    pub fn lock(root: PathBuf) -> Result<Self, LocalError> {
+        let is_created = !root.exists();
+        create_directory(&root)?;
+        let lock = File::open(&root).and_then(|file| file.lock().map(|()| file));
+        Ok(Self { _lock: lock.map_err(unwritable(&root))?, is_created, root })
+    }
+
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
+    pub fn operator(&self) -> PathBuf {
+        self.root.join("operator")
+    }
+
+    pub fn certificates(&self) -> PathBuf {
+        self.operator().join("certificates")
+    }
+
+    pub fn cluster_file(&self) -> PathBuf {
+        self.operator().join(CLUSTER_FILE)
+    }
+
+    pub fn node(&self, node: u64) -> PathBuf {
+        self.root.join(format!("node-{node}"))
+    }
+
+    /// Reads the cluster file; `None` if the folder has no cluster yet.
+    ///
+    /// # Errors
+    /// Fails if a cluster's original file is missing. A new key in its place would make the
+    /// cluster's data unreadable.
+    pub fn read_cluster_file(&self) -> Result<Option<ClusterFile>, CommandError> {
+        let file = self.cluster_file();
+        let has_node_file = |node: &u64| self.node(*node).join("node.toml").exists();
+        if !file.exists() && !numbered_entries(&self.root, "")?.iter().any(has_node_file) {
+            return Ok(None);
+        }
+        let originals = SHARED_FILES.map(|name| self.operator().join(name));
+        if let Some(missing) = originals.iter().find(|original| !original.exists()) {
+            let problem = t!("setup-original-missing", file = missing.display());
+            return Err(LocalError::impossible(problem).into());
+        }
+        configuration::read_cluster(&file)?;
+        Ok(Some(ClusterFile::parse(files::read_text(&file, SETUP_FILE_BYTES_MAX)?, &file)?))
+    }
+
+    /// Returns the IDs of all nodes that ever had a certificate.
+    pub fn certified_nodes(&self) -> Result<BTreeSet<u64>, LocalError> {
+        numbered_entries(&self.certificates(), ".pem")
+    }
+
+    /// Returns the name by which `ssh` reaches a member, without its `USER@`.
+    pub fn host(&self, member: &Member) -> Result<String, LocalError> {
+        let file = self.node(member.node).join("host");
+        if !file.exists() {
+            return Ok(member.host_and_port().0.to_owned());
+        }
+        let text = files::read_text(&file, SETUP_FILE_BYTES_MAX)?;
+        Ok(text.trim().rsplit('@').next().unwrap_or_default().to_owned())
+    }
+
+    /// Checks a cluster file as a node would, without installing it.
+    pub fn check_cluster_file(&self, cluster: &ClusterFile) -> Result<(), CommandError> {
+        let draft = self.root.join("cluster.draft.toml");
+        files::write_private(&draft, cluster.text.as_bytes())?;
+        let checked = configuration::read_cluster(&draft);
+        fs::remove_file(&draft).map_err(unwritable(&draft))?;
+        Ok(checked.map(drop)?)
+    }
+
+    /// Creates the keys and the callers file of a new cluster.
+    pub fn create_originals(&self, cluster: &str) -> Result<(), LocalError> {
+        let operator = self.operator();
+        create_directory(&operator)?;
+        let issuer = || {
+            let generated = BuiltInIssuer::generate(cluster);
+            generated.map(|issuer| issuer.to_text()).map_err(|e| LocalError::impossible(e.texts()))
+        };
+        create(&operator.join("identity.toml"), &templates::identity_keys(&random_key()?))?;
+        create(&operator.join("backup.key"), &random_key()?)?;
+        create(&operator.join(ISSUER_FILE), &issuer()?)?;
+        create(&operator.join("callers.toml"), &templates::callers(cluster))
+    }
+
+    pub fn write_host(&self, node: u64, host: &str) -> Result<(), LocalError> {
+        create_directory(&self.node(node))?;
+        update(&self.node(node).join("host"), format!("{host}\n").as_bytes())
+    }
+
+    pub fn write_cluster_file(&self, cluster: &ClusterFile) -> Result<(), LocalError> {
+        update(&self.cluster_file(), cluster.text.as_bytes())
+    }
+
+    /// Renames a removed node's folder. It is not deleted, because it may hold a trial's data.
+    pub fn retire_node(&self, node: u64) -> Result<(), LocalError> {
+        let (from, to) = (self.node(node), self.root.join(format!("removed-node-{node}")));
+        if from.exists() { fs::rename(from, &to).map_err(unwritable(&to)) } else { Ok(()) }
+    }
+
+    /// Writes the operator's generated files: the scripts, and the public keys of the token issuer
+    /// unless its key is kept elsewhere.
+    pub fn write_operator_files(&self, cluster: &str) -> Result<(), LocalError> {
+        let (operator, issuer_file) = (self.operator(), self.operator().join(ISSUER_FILE));
+        if issuer_file.exists() {
+            let text = Zeroizing::new(files::read_text(&issuer_file, SETUP_FILE_BYTES_MAX)?);
+            let issuer = BuiltInIssuer::parse(&text)
+                .map_err(|error| invalid_file_error(&issuer_file, error.texts()))?;
+            update(&operator.join("callers-keys.json"), issuer.public_keys().as_bytes())?;
+        }
+        let absolute = fs::canonicalize(&operator).map_err(|e| unreadable_error(&operator, e))?;
+        update(&operator.join("env"), templates::environment(&absolute).as_bytes())?;
+        update_script(&self.root.join("deploy"), &templates::deploy_script(cluster))?;
+        update_script(&self.root.join("on"), &templates::on_script())
+    }
+
+    /// Creates or refreshes a node's folder, and checks its settings.
+    pub fn write_node(&self, member: &Member) -> Result<(), CommandError> {
+        let (directory, certificates) = (self.node(member.node), self.certificates());
+        let node_file = directory.join("node.toml");
+        create_directory(&directory)?;
+        create(&directory.join("host"), &format!("{}\n", member.host_and_port().0))?;
+        create(&node_file, &templates::node(member))?;
+        for name in self.files_for_node(&node_file)? {
+            copy(&self.operator().join(&name), &directory.join(&name))?;
+        }
+        for name in ["authority.pem", "revoked.pem"] {
+            copy(&certificates.join(name), &directory.join(name))?;
+        }
+        // A revocation deletes the key. The node gets a new one only with `--renew`.
+        let key = certificates.join(format!("node-{}.key", member.node));
+        if key.exists() {
+            copy(&key, &directory.join("node.key"))?;
+            copy(&key.with_extension("pem"), &directory.join("node.pem"))?;
+        }
+        let config = configuration::read(&node_file, None, &NodeFlags::default())?;
+        update(&directory.join("cupo@.service"), templates::UNIT.as_bytes())?;
+        Ok(update_script(&directory.join("install"), &templates::install_script(&config))?)
+    }
+
+    /// Returns the names of the operator's files that a node needs: the shared ones, and those that
+    /// a setting names, such as a mail server's login.
+    fn files_for_node(&self, node_file: &Path) -> Result<BTreeSet<String>, LocalError> {
+        let (operator, mut names) =
+            (self.operator(), BTreeSet::from(SHARED_FILES.map(String::from)));
+        for file in [node_file, &self.cluster_file(), &operator.join("callers.toml")] {
+            let text = files::read_text(file, SETUP_FILE_BYTES_MAX)?;
+            let table = toml::from_str::<toml::Table>(&text).map_err(|error| {
+                let before = error.span().and_then(|span| text.get(..span.start));
+                let line = before.unwrap_or_default().matches('\n').count() + 1;
+                invalid_file_error(file, t!("setup-not-toml", line))
+            })?;
+            collect_strings(toml::Value::Table(table), &mut names);
+        }
+        // A file name has an extension, unlike a value such as the cluster's name.
+        let is_file_name = |name: &str| name.contains('.') && !name.contains('/');
+        names.retain(|name| {
+            is_file_name(name) && name != ISSUER_FILE && operator.join(name).is_file()
+        });
+        Ok(names)
+    }
+}
+
+fn collect_strings(value: toml::Value, strings: &mut BTreeSet<String>) {
+    match value {
+        toml::Value::String(text) => drop(strings.insert(text)),
+        toml::Value::Array(items) => items.into_iter().for_each(|v| collect_strings(v, strings)),
+        toml::Value::Table(table) => {
+            table.into_iter().for_each(|(_, v)| collect_strings(v, strings))
+        }
+        _ => {}
+    }
+}
+
+/// Returns N for each entry of a directory that is named `node-N` plus this suffix.
+fn numbered_entries(directory: &Path, suffix: &str) -> Result<BTreeSet<u64>, LocalError> {
+    if !directory.exists() {
+        return Ok(BTreeSet::new());
+    }
+    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
+    let number = |entry: &fs::DirEntry| {
+        entry.file_name().to_str()?.strip_prefix("node-")?.strip_suffix(suffix)?.parse().ok()
+    };
+    Ok(entries.map_err(|e| unreadable_error(directory, e))?.iter().filter_map(number).collect())
+}
+
+/// Returns 32 random bytes in hexadecimal.
+fn random_key() -> Result<Zeroizing<String>, LocalError> {
+    let mut bytes = Zeroizing::new([0; 32]);
+    let filled = rand::rngs::OsRng.try_fill_bytes(&mut *bytes);
+    filled.map_err(|error| LocalError::NoRandomness(error.to_string()))?;
+    Ok(Zeroizing::new(audit::to_hex(&*bytes)))
+}
+
+fn create_directory(directory: &Path) -> Result<(), LocalError> {
+    DirBuilder::new().recursive(true).mode(0o700).create(directory).map_err(unwritable(directory))
+}
+
+/// Writes an owner-only file, unless it exists.
+fn create(file: &Path, text: &str) -> Result<(), LocalError> {
+    if file.exists() { Ok(()) } else { update(file, text.as_bytes()) }
+}
+
+/// Atomically replaces an owner-only file, unless it already has these contents.
+fn update(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+    if fs::read(file).is_ok_and(|current| *Zeroizing::new(current) == bytes) {
+        return Ok(());
+    }
+    files::replace(file, bytes).map_err(unwritable(file))
+}
+
+fn update_script(file: &Path, text: &str) -> Result<(), LocalError> {
+    update(file, text.as_bytes())?;
+    fs::set_permissions(file, Permissions::from_mode(0o700)).map_err(unwritable(file))
+}
+
+fn copy(from: &Path, to: &Path) -> Result<(), LocalError> {
+    update(to, &Zeroizing::new(fs::read(from).map_err(|error| unreadable_error(from, error))?))
+}
+
+pub(super) fn unwritable(file: &Path) -> impl FnOnce(io::Error) -> LocalError {
+    let file = file.display().to_string();
+    |error| LocalError::Unwritable { file, error }
+}

@@ -1,0 +1,158 @@
+//! Adds and removes the members of `cluster.toml`, and leaves the rest of its text as the operator
+//! wrote it.
+
+use super::Setup;
+use super::folder::Folder;
+use super::machine::Machine;
+use configuration::limits::MEMBERS_MAX;
+use errors::LocalError;
+use i18n::t;
+use input::files::invalid_file_error;
+use serde::Deserialize;
+use std::path::Path;
+
+/// A member in `cluster.toml`.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub(super) struct Member {
+    pub node: u64,
+    /// The client address, as `HOST:PORT`.
+    pub address: String,
+}
+
+impl Member {
+    /// Returns the address's host and port.
+    pub fn host_and_port(&self) -> (&str, u16) {
+        let (host, port) = self.address.rsplit_once(':').unwrap_or_default();
+        (host.trim_matches(['[', ']']), port.parse().unwrap_or_default())
+    }
+}
+
+/// The text of `cluster.toml`, and the values that `cupo setup` needs from it.
+#[derive(Clone, Debug, Deserialize)]
+pub(super) struct ClusterFile {
+    #[serde(skip)]
+    pub text: String,
+    pub name: String,
+    #[serde(default)]
+    pub members: Vec<Member>,
+}
+
+/// What a run does to the members.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Change {
+    /// Whether the folder had no cluster yet.
+    pub is_new: bool,
+    /// The ID and host of each new node.
+    pub added: Vec<(u64, String)>,
+    /// The nodes that `--machine` names, whether new or not.
+    pub named: Vec<u64>,
+}
+
+impl ClusterFile {
+    /// Parses the text of `file`.
+    pub fn parse(text: String, file: &Path) -> Result<Self, LocalError> {
+        let malformed = |_| invalid_file_error(file, t!("setup-cluster-file-malformed").into());
+        let parsed: Self = toml::from_str(&text).map_err(malformed)?;
+        Ok(Self { text, ..parsed })
+    }
+
+    /// Removes the nodes of `--remove`, then adds each `--machine` that is not yet a member.
+    pub fn change_members(&mut self, folder: &Folder, args: &Setup) -> Result<Change, LocalError> {
+        let mut used_ids = folder.certified_nodes()?;
+        used_ids.extend(self.members.iter().map(|member| member.node));
+        for node in &args.remove {
+            if !used_ids.contains(node) {
+                return Err(LocalError::impossible(t!("setup-no-node", node)));
+            }
+            self.remove(*node, &folder.cluster_file())?;
+        }
+        let mut change = Change::default();
+        let mut last_id = used_ids.last().copied().unwrap_or(0);
+        for machine in &args.machines {
+            let node = match self.find(folder, machine)? {
+                Some(node) => node,
+                None => {
+                    last_id += 1;
+                    self.add(Member { node: last_id, address: machine.resolve()?.to_string() })?;
+                    change.added.push((last_id, machine.host.clone()));
+                    last_id
+                }
+            };
+            if change.named.contains(&node) {
+                let Machine { host, port } = machine;
+                return Err(LocalError::impossible(t!("setup-machine-repeated", host, port)));
+            }
+            change.named.push(node);
+        }
+        if self.members.is_empty() {
+            return Err(LocalError::impossible(t!("setup-no-machine")));
+        }
+        Ok(change)
+    }
+
+    /// Returns the node that runs on a machine, by its host name or else by its address.
+    fn find(&self, folder: &Folder, machine: &Machine) -> Result<Option<u64>, LocalError> {
+        for member in &self.members {
+            if member.host_and_port().1 == machine.port && folder.host(member)? == machine.host {
+                return Ok(Some(member.node));
+            }
+        }
+        let address = machine.resolve()?.to_string();
+        Ok(self.members.iter().find(|member| member.address == address).map(|member| member.node))
+    }
+
+    fn add(&mut self, member: Member) -> Result<(), LocalError> {
+        if self.members.len() >= MEMBERS_MAX {
+            return Err(LocalError::impossible(t!("setup-too-many-machines", most = MEMBERS_MAX)));
+        }
+        let (before, Member { node, address }) = (self.text.trim_end(), &member);
+        self.text = format!("{before}\n\n[[members]]\nnode = {node}\naddress = \"{address}\"\n");
+        self.members.push(member);
+        Ok(())
+    }
+
+    /// Removes a member's table. Comments stay, because they may describe the next table.
+    fn remove(&mut self, node: u64, file: &Path) -> Result<(), LocalError> {
+        let lines: Vec<&str> = self.text.split_inclusive('\n').collect();
+        let mut text = String::new();
+        for table in lines.chunk_by(|_, next| !next.trim_start().starts_with('[')) {
+            let member = toml::from_str::<Member>(&table[1..].concat());
+            let is_removed = table[0].contains("members") && member.is_ok_and(|m| m.node == node);
+            let is_comment = |line: &str| line.trim_start().starts_with('#');
+            text.extend(table.iter().copied().filter(|line| !is_removed || is_comment(line)));
+        }
+        *self = Self::parse(text, file)?;
+        if self.members.iter().any(|member| member.node == node) {
+            return Err(invalid_file_error(file, t!("setup-cluster-file-malformed").into()));
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn changing_members_preserves_the_other_text() {
+        let table = |node: u64| format!("[[members]]\nnode = {node}\naddress = \"a:{node}\"\n");
+        let rest = "# Mail.\n[messages]\nreminder_hours = [\n  48,\n]\n";
+        let text = format!("name = \"a\" # Ours.\n{}{}{rest}", table(1), table(12));
+        let file = Path::new("cluster.toml");
+        let mut cluster = ClusterFile::parse(text, file).expect("valid TOML");
+        cluster.remove(12, file).expect("a member");
+        cluster.add(Member { node: 13, address: "a:13".to_owned() }).expect("below the limit");
+        assert_eq!(
+            cluster.text,
+            format!("name = \"a\" # Ours.\n{}{rest}\n{}", table(1), table(13))
+        );
+    }
+
+    #[test]
+    fn member_of_an_inline_array_cannot_be_removed() {
+        let text = "name = \"a\"\nmembers = [{ node = 1, address = \"a:1\" }]\n".to_owned();
+        let file = Path::new("cluster.toml");
+        let mut cluster = ClusterFile::parse(text, file).expect("valid TOML");
+        assert!(matches!(cluster.remove(1, file), Err(LocalError::InvalidFile { .. })));
+    }
+}

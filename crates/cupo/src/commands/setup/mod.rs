@@ -1,0 +1,123 @@
+//! `cupo setup`: writes everything that a secure cluster needs into one folder.
+//!
+//! The folder's `operator/cluster.toml` lists the members, and each member has a `node-N` folder.
+//! Every run brings the folders in line with that list, so the command can be repeated after an
+//! interruption or an edit.
+//!
+//! Invariants: a key, or a file that the operator may edit, is written only once. A node ID is
+//! never reused.
+
+mod certificates;
+mod folder;
+mod machine;
+mod members;
+mod next_steps;
+mod templates;
+
+use super::CommandError;
+use super::certificate::{expiry_cell, parse_cluster_name};
+use super::context::GlobalOptions;
+use auth::Certificate;
+use clap::Args;
+use client::ClientError;
+use errors::{Exit, LocalError};
+use folder::Folder;
+use i18n::{localize, process, t};
+use machine::Machine;
+use members::{Change, ClusterFile, Member};
+use output::{Cell, Printer, sheet};
+use std::io;
+use std::path::{Path, PathBuf};
+
+/// Arguments of `cupo setup`.
+#[derive(Clone, Debug, Args)]
+pub struct Setup {
+    #[arg(value_name = "NAME", value_parser = parse_cluster_name,
+        help = localize(t!("setup-help-name")))]
+    name: String,
+    #[arg(long = "machine", value_name = "HOST[:PORT]", value_delimiter = ',',
+        value_parser = Machine::parse, help = localize(t!("setup-help-machine")))]
+    machines: Vec<Machine>,
+    #[arg(long, value_name = "DIRECTORY", help = localize(t!("setup-help-to")))]
+    to: Option<PathBuf>,
+    #[arg(long, value_name = "N", help = localize(t!("setup-help-remove")))]
+    remove: Vec<u64>,
+    #[arg(long, help = localize(t!("setup-help-renew")))]
+    renew: bool,
+}
+
+sheet! {
+    /// A node of the set-up.
+    NODE node(member: &Member, certificate: &Certificate, folder: &Path) {
+        "node" t!("setup-column-node") => Cell::Number(member.node);
+        "address" t!("setup-column-address") => Cell::text(&member.address);
+        "folder" t!("setup-column-folder") => Cell::text(folder.display().to_string());
+        "certificate_until_time" t!("setup-column-certificate") =>
+            expiry_cell(certificate.expires_at);
+    }
+}
+
+/// Runs `cupo setup`. The nodes go to stdout, and the next steps to stderr.
+///
+/// # Errors
+/// Fails without changing anything if an argument is invalid or contradicts the folder. After any
+/// other failure, run the command again to resume.
+pub(super) fn run(common: &GlobalOptions, args: &Setup) -> Result<Exit, CommandError> {
+    let folder = Folder::lock(args.to.clone().unwrap_or_else(|| args.name.clone().into()))?;
+    let (cluster, change) = plan(&folder, args)?;
+    write(&folder, args, &cluster, &change)?;
+    let mut rows = Vec::new();
+    for member in &cluster.members {
+        let directory = folder.node(member.node);
+        let certificate = Certificate::read(&directory.join("node.pem"));
+        rows.push(node(member, &certificate.map_err(ClientError::from)?, &directory));
+    }
+    let language = process::current();
+    Printer::new(io::stdout(), common.output, language).print_table(&NODE, &rows)?;
+    if let Some(steps) = next_steps::describe(&folder, args, &cluster, &change) {
+        output::print_stderr(&steps.into_language(language));
+    }
+    Ok(Exit::Success)
+}
+
+/// Returns the new cluster file, and how its members differ from the folder's.
+fn plan(folder: &Folder, args: &Setup) -> Result<(ClusterFile, Change), CommandError> {
+    let existing = folder.read_cluster_file()?;
+    let is_new = existing.is_none();
+    let mut cluster = match existing {
+        Some(cluster) => cluster,
+        None => ClusterFile::parse(templates::cluster(args), &folder.cluster_file())?,
+    };
+    if cluster.name != args.name {
+        let problem =
+            t!("setup-other-cluster", folder = folder.root().display(), name = cluster.name);
+        return Err(LocalError::impossible(problem).into());
+    }
+    let change = Change { is_new, ..cluster.change_members(folder, args)? };
+    folder.check_cluster_file(&cluster)?;
+    Ok((cluster, change))
+}
+
+/// Writes the files, in an order that lets a second run finish an interrupted one.
+fn write(
+    folder: &Folder,
+    args: &Setup,
+    cluster: &ClusterFile,
+    change: &Change,
+) -> Result<(), CommandError> {
+    if change.is_new {
+        folder.create_originals(&args.name)?;
+        certificates::create_authority(folder, &args.name)?;
+    }
+    for (node, host) in &change.added {
+        folder.write_host(*node, host)?;
+    }
+    folder.write_cluster_file(cluster)?;
+    for node in &args.remove {
+        certificates::revoke_node(folder, *node)?;
+        folder.retire_node(*node)?;
+    }
+    certificates::issue(folder, &cluster.members, args.renew)?;
+    folder.write_operator_files(&args.name)?;
+    cluster.members.iter().try_for_each(|member| folder.write_node(member))
+}

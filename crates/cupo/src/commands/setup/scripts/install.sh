@@ -1,0 +1,101 @@
+#!/usr/bin/env bash
+# Installs this folder as a node of this machine, and starts or reloads the node. Run it as root.
+# DESTDIR is prefixed to every path. Written by `cupo setup`; do not edit.
+set -euo pipefail
+# VARIABLES
+cd "$(dirname "$0")"
+root=${DESTDIR:-} service=cupo@$node
+binary=$root/usr/bin/cupo
+target=$root/var/lib/cupo/node-$node
+# Holds the checksum of each file as it was last installed, to detect changes made on this machine.
+state=$root/var/lib/cupo/.installed/node-$node
+# How long to wait for a started node to listen, in tenths of a second.
+start_tenths=600
+
+say() { echo "$service: $*" >&2; }
+fail() { say "$@" && exit 1; }
+checksum() { [ ! -f "$1" ] || sha256sum <"$1"; }
+
+install_binary() {
+  [ ! -x "$binary" ] || return 0
+  [ -f cupo ] && install -Dm 755 cupo "$binary.new" || fail "$text_no_binary"
+  "$binary.new" version >/dev/null || { rm "$binary.new" && fail "$text_no_binary"; }
+  mv "$binary.new" "$binary"
+}
+
+# Sets `files` to the files to install. Fails if one of them changed both here and in the source.
+select_files() {
+  local file current last conflicts=''
+  files=()
+  for file in *; do
+    case $file in install | host | data | cupo | cupo@.service) continue ;; esac
+    [ -f "$file" ] || fail "$text_not_a_file $file"
+    current=$(checksum "$target/$file") last=$(cat "$state/$file" 2>/dev/null || true)
+    if [[ -z $current || $current = "$last" || $current = "$(checksum "$file")" ]]; then
+      files+=("$file")
+    elif [ "$last" = "$(checksum "$file")" ]; then
+      say "$text_preserved $file"
+    else
+      conflicts+=" $target/$file"
+    fi
+  done
+  [ -z "$conflicts" ] || fail "$text_conflict$conflicts"
+}
+
+# Replaces each changed file atomically, because a running node may read it at any moment.
+install_files() {
+  local file
+  id cupo &>/dev/null || useradd --system --user-group --no-create-home --shell /bin/false cupo
+  install -d -m 755 "$root/var/lib/cupo"
+  install -d -m 700 "$state" "$target"
+  chown cupo: "$target"
+  for file in "${files[@]}"; do
+    if [ "$(checksum "$file")" != "$(checksum "$target/$file")" ]; then
+      install -m 600 "$file" "$state.new"
+      chown cupo: "$state.new"
+      mv -T "$state.new" "$target/$file"
+    fi
+    checksum "$file" >"$state/$file"
+  done
+}
+
+install_unit() {
+  # The Debian package brings the same unit, and upgrades it with the binary.
+  [ -e "$root/lib/systemd/system/cupo@.service" ] ||
+    install -Dm 644 cupo@.service "$root/etc/systemd/system/cupo@.service"
+  systemctl daemon-reload
+}
+
+start() {
+  local tenths
+  systemctl enable --quiet --now "$service"
+  for ((tenths = 0; tenths < start_tenths; tenths++)); do
+    if (: <"/dev/tcp/$socket") 2>/dev/null; then return; fi
+    ! systemctl is-failed --quiet "$service" || break
+    sleep 0.1
+  done
+  journalctl --no-pager -u "$service" -n 20 >&2
+  # Leave the unit disabled, so that the next installation tries again.
+  systemctl disable --quiet "$service"
+  fail "$text_not_started"
+}
+
+[[ $# = 0 || $* = --no-start ]] || fail "$text_usage"
+[[ ! -f $state.cluster || $(<"$state.cluster") = "$cluster" ]] || fail "$text_other_cluster"
+install_binary
+output=$("$binary" config check --config node.toml --offline 2>&1 >/dev/null) || fail "$output"
+select_files
+install_files
+echo "$cluster" >"$state.cluster"
+install_unit
+if systemctl is-active --quiet "$service"; then
+  systemctl enable --quiet "$service"
+  systemctl reload "$service"
+  say "$text_reloaded"
+elif [ $# = 1 ] || systemctl is-enabled --quiet "$service"; then
+  systemctl enable --quiet "$service"
+  say "$text_stopped systemctl start $service"
+else
+  start
+  say "$text_started"
+fi

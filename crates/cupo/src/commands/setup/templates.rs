@@ -1,0 +1,130 @@
+//! The contents of the files that `cupo setup` writes.
+
+use super::Setup;
+use super::members::Member;
+use configuration::Configuration;
+use i18n::{process, t};
+use std::path::Path;
+use zeroize::Zeroizing;
+
+/// The systemd unit, which the Debian package also installs.
+pub(super) const UNIT: &str = include_str!("../../../package/cupo@.service");
+
+/// Returns a `cluster.toml` without members.
+pub(super) fn cluster(args: &Setup) -> String {
+    let name = &args.name;
+    format!(
+        r#"# The settings that all nodes share. Edit operator/cluster.toml, not a node's copy.
+# `cupo config check` shows every value, including the defaults.
+name = "{name}"
+
+# Raise this only when you restore the cluster.
+incarnation = 1
+"#
+    )
+}
+
+pub(super) fn callers(cluster: &str) -> String {
+    format!(
+        r#"# The trusted token issuers. Edit operator/callers.toml, not a node's copy.
+
+# If true, requests from the node's own machine need no credentials and can claim any identity.
+trust_loopback = false
+
+# The tokens of `cupo token issue --keys operator/issuer.toml`.
+[[issuer]]
+issuer = "cupo://{cluster}"
+keys = "callers-keys.json"
+"#
+    )
+}
+
+pub(super) fn identity_keys(secret: &str) -> Zeroizing<String> {
+    Zeroizing::new(format!("current = 1\n\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n"))
+}
+
+pub(super) fn node(member: &Member) -> String {
+    let Member { node, address } = member;
+    let log = configuration::Node::default().log;
+    format!(
+        r#"# This node's own settings. Paths are relative to this folder, in which the node runs.
+node = {node}
+listen = "{address}"
+data = "data"
+callers = "callers.toml"
+identity_keys = "identity.toml"
+log = "{log}"
+
+[tls]
+certificate = "node.pem"
+key = "node.key"
+authorities = "authority.pem"
+revoked = "revoked.pem"
+"#
+    )
+}
+
+/// Returns the shell commands that connect `cupo` to the cluster, given the operator's folder.
+pub(super) fn environment(operator: &Path) -> String {
+    let path = |name: &str| quote(&operator.join(name).to_string_lossy());
+    format!(
+        "# Written by `cupo setup`. Run it again after you move this folder.\n\
+         export CUPO_CLUSTER={}\n\
+         export CUPO_AUTHORITY={}\n\
+         export CUPO_CERTIFICATE={}\n\
+         export CUPO_AUTHOR=operator:1\n",
+        path("cluster.toml"),
+        path("certificates/authority.pem"),
+        path("certificates/operator-1.pem"),
+    )
+}
+
+pub(super) fn deploy_script(cluster: &str) -> String {
+    let language = process::current();
+    let variables = [
+        ("cluster", cluster),
+        ("text_usage", t!(language, "setup-script-deploy-usage")),
+        ("text_failed", t!(language, "setup-script-deploy-failed")),
+    ];
+    script(include_str!("scripts/deploy.sh"), &variables)
+}
+
+pub(super) fn on_script() -> String {
+    let usage = t!(process::current(), "setup-script-on-usage");
+    script(include_str!("scripts/on.sh"), &[("text_usage", usage)])
+}
+
+pub(super) fn install_script(config: &Configuration) -> String {
+    let (language, listen) = (process::current(), config.node.listen);
+    let variables: [(&str, &str); _] = [
+        ("node", &config.node.node.to_string()),
+        ("cluster", &config.cluster.name),
+        ("socket", &format!("{}/{}", listen.ip(), listen.port())),
+        ("text_usage", t!(language, "setup-script-install-usage")),
+        ("text_no_binary", t!(language, "setup-script-no-binary")),
+        ("text_other_cluster", t!(language, "setup-script-other-cluster")),
+        ("text_not_a_file", t!(language, "setup-script-not-a-file")),
+        ("text_conflict", t!(language, "setup-script-conflict")),
+        ("text_preserved", t!(language, "setup-script-preserved")),
+        ("text_started", t!(language, "setup-script-started")),
+        ("text_reloaded", t!(language, "setup-script-reloaded")),
+        ("text_stopped", t!(language, "setup-script-stopped")),
+        ("text_not_started", t!(language, "setup-script-not-started")),
+    ];
+    script(include_str!("scripts/install.sh"), &variables)
+}
+
+/// Replaces a script's `# VARIABLES` line with these assignments.
+fn script(template: &str, variables: &[(&str, &str)]) -> String {
+    let lines = variables.iter().map(|(name, value)| format!("{name}={}\n", quote(value)));
+    template.replace("# VARIABLES\n", &String::from_iter(lines))
+}
+
+/// Quotes a word for the shell, if it needs quotes.
+pub(super) fn quote(word: &str) -> String {
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "/._-:".contains(letter);
+    match word.chars().all(is_plain) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    }
+}
