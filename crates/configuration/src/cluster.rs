@@ -3,13 +3,13 @@
 use super::error::ConfigurationError;
 use super::messages::Messages;
 use super::origin::{SourcedValue, merge_layers};
+use crate::address::Address;
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 
 /// The settings that must be identical on every node.
@@ -56,8 +56,8 @@ pub struct Consensus {
 pub struct InitialMember {
     /// The node id, starting at 1.
     pub node: u64,
-    /// The node's client address.
-    pub address: SocketAddr,
+    /// The node's client address: a host name or IP address, and a port.
+    pub address: Address,
 }
 
 impl Default for Cluster {
@@ -195,7 +195,7 @@ impl Cluster {
             });
         }
         check_range("members", count as u64, 0, limits::MEMBERS_MAX as u64, "")?;
-        let members = self.members.iter().map(|member| (member.node, member.address));
+        let members = self.members.iter().map(|member| (member.node, member.address.clone()));
         check_addresses(&members.collect::<Vec<_>>(), self.peer_port_offset)
     }
 }
@@ -213,12 +213,12 @@ pub fn is_cluster_name(name: &str) -> bool {
 /// # Errors
 /// Fails for the first invalid address.
 pub fn check_addresses(
-    members: &[(u64, SocketAddr)],
+    members: &[(u64, Address)],
     peer_port_offset: u16,
 ) -> Result<(), ConfigurationError> {
-    let mut taken: BTreeMap<(IpAddr, u32), u64> = BTreeMap::new();
+    let mut taken: BTreeMap<(&str, u32), u64> = BTreeMap::new();
     for (node, address) in members {
-        if address.ip().is_unspecified() {
+        if address.ip().is_some_and(|ip| ip.is_unspecified()) {
             return Err(ConfigurationError::OutOfRange {
                 key: "members",
                 value: address.to_string(),
@@ -228,8 +228,8 @@ pub fn check_addresses(
         let port = u32::from(address.port());
         let ports = [port, port + u32::from(peer_port_offset)];
         for port in ports.into_iter().take(if peer_port_offset == 0 { 1 } else { 2 }) {
-            if let Some(first) = taken.insert((address.ip(), port), *node) {
-                let address = format!("{}:{port}", address.ip());
+            if let Some(first) = taken.insert((address.host(), port), *node) {
+                let address = format!("{}:{port}", address.host());
                 return Err(ConfigurationError::SharedAddress { first, second: *node, address });
             }
         }

@@ -2,6 +2,7 @@
 //! and peers compare its fingerprint. `node-N.toml` holds the per-node settings, which environment
 //! variables and flags override.
 
+mod address;
 mod cluster;
 mod error;
 mod explain;
@@ -12,13 +13,13 @@ mod origin;
 mod rates;
 mod variables;
 
+pub use address::{Address, AddressError};
 pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
 pub use variables::{UnknownVariable, known_variables, reject_unknown, unknown_in_environment};
 
-use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 /// A node's complete configuration, with the origin of each value.
@@ -49,15 +50,16 @@ pub fn read(
     let (cluster, mut values) = cluster::read(&cluster_file)?;
     values.extend(node_values);
     for member in &cluster.members {
-        node.check_exposure(member.address)?;
+        node.check_exposure(&member.address)?;
     }
     let own_member = cluster.members.iter().find(|member| member.node == node.node);
-    // A wildcard listen address matches the member address if the ports are equal.
+    // For a wildcard listen address or a host name, only the ports can be compared.
     let is_wildcard = node.listen.ip().is_unspecified();
-    let listens_on = |member: SocketAddr| {
-        member == node.listen || is_wildcard && member.port() == node.listen.port()
+    let listens_on = |member: &Address| {
+        member.port() == node.listen.port()
+            && (is_wildcard || member.ip().is_none_or(|ip| ip == node.listen.ip()))
     };
-    if let Some(member) = own_member.filter(|member| !listens_on(member.address)) {
+    if let Some(member) = own_member.filter(|member| !listens_on(&member.address)) {
         return Err(ConfigurationError::ListenMismatch {
             node: node.node,
             listen: node.listen.to_string(),

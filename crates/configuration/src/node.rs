@@ -4,6 +4,7 @@ use super::cluster::check_range;
 use super::error::ConfigurationError;
 use super::origin::{Origin, Override, SourcedValue, merge_layers};
 use super::rates::LoopbackRates;
+use crate::address::Address;
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
@@ -274,11 +275,11 @@ impl Node {
     }
 
     /// Rejects a non-loopback address unless TLS and authentication are configured.
-    pub(super) fn check_exposure(&self, address: SocketAddr) -> Result<(), ConfigurationError> {
+    pub(super) fn check_exposure(&self, address: &Address) -> Result<(), ConfigurationError> {
         let needed = [("tls.certificate", &self.tls.certificate), ("callers", &self.callers)];
         let missing = needed.into_iter().find(|(_, file)| file.as_os_str().is_empty());
         match missing {
-            Some((missing, _)) if !address.ip().is_loopback() => {
+            Some((missing, _)) if !address.is_loopback() => {
                 Err(ConfigurationError::NotLoopback { address: address.to_string(), missing })
             }
             _ => Ok(()),
@@ -326,7 +327,7 @@ impl Node {
             });
         }
         self.check_tls()?;
-        self.check_exposure(self.listen)?;
+        self.check_exposure(&self.listen.into())?;
         check_range("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
         check_range("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;
         if EnvFilter::try_new(&self.log).is_err() {

@@ -210,7 +210,7 @@ fn assert_example_is_valid(directory: &str) {
         let read = read(&file, None, &NodeFlags::default()).expect("the example files are valid");
         assert_eq!(read.node.node, number);
         let member = read.cluster.members.iter().find(|member| member.node == number);
-        assert_eq!(member.map(|member| member.address), Some(read.node.listen));
+        assert_eq!(member.map(|member| member.address.clone()), Some(read.node.listen.into()));
         assert_eq!(limits::MEMBERS_MAX.min(3), read.cluster.members.len());
         fingerprints.push(read.cluster.fingerprint());
     }

@@ -22,8 +22,8 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
     }
     if let Some((files, node)) = node::tls_files_and_subject(config) {
         let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
-        let address = member.map_or(config.node.listen, |member| member.address).ip();
-        Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;
+        let address = member.map_or(Some(config.node.listen.ip()), |member| member.address.ip());
+        Tls::check(&files, &node, address.filter(|address| !address.is_unspecified()))?;
     }
     if let Some((certificate, key)) = web_ui::public_certificate_paths(config) {
         PublicCertificate::check(certificate, key)?;

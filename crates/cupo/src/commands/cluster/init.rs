@@ -28,7 +28,6 @@ pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Ex
     if !is_operator {
         return Err(LocalError::NotAnOperator.into());
     }
-    // The servers resolve host names, so only IP addresses are checked here.
     let parsed = |member: &MemberArgument| Some((member.node, member.address.parse().ok()?));
     check_addresses(&requested.iter().filter_map(parsed).collect::<Vec<_>>(), 0)?;
     let servers = context.session.broadcast(Attempt::status).await;

@@ -3,11 +3,10 @@
 use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
 use client::{Attempt, CallKind};
-use configuration::{ConfigurationError, check_addresses};
+use configuration::{Address, ConfigurationError, check_addresses};
 use errors::Exit;
 use i18n::{localize, t};
 use output::tables;
-use std::net::SocketAddr;
 use tonic::{Response, Status};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRequest};
@@ -35,7 +34,7 @@ pub struct NewNode {
     pub node: u64,
     #[arg(long, value_name = "HOST:PORT",
         help = localize(t!("help-cluster-new-node-address")))]
-    pub address: SocketAddr,
+    pub address: Address,
 }
 
 /// Arguments of `cupo cluster replace`.
@@ -70,7 +69,7 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Comma
 fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
         ClusterChange::Join(new) | ClusterChange::Replace(Replacement { new, .. }) => {
-            vec![(new.node, new.address)]
+            vec![(new.node, new.address.clone())]
         }
         ClusterChange::Remove { .. } => Vec::new(),
     };
