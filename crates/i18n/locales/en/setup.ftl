@@ -18,8 +18,8 @@ setup-keep-a-copy = Keep an encrypted copy of { $folder } in another place: no b
 setup-no-fault-tolerance = Warning: with fewer than { $least } nodes, the cluster stops when one of them fails.
 
 setup-machine-invalid = write a host name or an IP address, with an optional port from { $least } to { $most }: 10.0.0.1, node1.example.mx:7401
-setup-machine-unknown = --machine { $host }: the name cannot be resolved; correct it, or give the IP address
-setup-machine-repeated = --machine { $host } is given twice with port { $port }; give each node its own machine or port
+setup-address-invalid = write a host name or an IP address, and a port: node1.example.mx:7401, 10.0.0.1:7401
+setup-machine-repeated = --machine { $address } is given twice; give each node its own machine or port
 setup-no-machine = a cluster needs machines: give --machine HOST for each node, usually three
 setup-too-many-machines = a cluster has at most { $most } nodes; give fewer machines, or drop a node with --remove
 setup-no-node = --remove { $node }: the cluster has no such node; run the command without options to list the nodes

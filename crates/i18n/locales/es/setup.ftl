@@ -18,8 +18,8 @@ setup-keep-a-copy = Guarda una copia cifrada de { $folder } en otro lugar: sin s
 setup-no-fault-tolerance = Advertencia: con menos de { $least } nodos, el clúster se detiene si falla uno.
 
 setup-machine-invalid = escribe un nombre de host o una dirección IP, con un puerto opcional de { $least } a { $most }: 10.0.0.1, nodo1.example.mx:7401
-setup-machine-unknown = --machine { $host }: no se puede resolver el nombre; corrígelo o indica la dirección IP
-setup-machine-repeated = --machine { $host } aparece dos veces con el puerto { $port }; asigna a cada nodo su propia máquina o su propio puerto
+setup-address-invalid = escribe un nombre de host o una dirección IP, y un puerto: nodo1.example.mx:7401, 10.0.0.1:7401
+setup-machine-repeated = --machine { $address } aparece dos veces; asigna a cada nodo su propia máquina o su propio puerto
 setup-no-machine = un clúster necesita máquinas: indica --machine HOST por cada nodo, normalmente tres
 setup-too-many-machines = un clúster tiene como máximo { $most } nodos; indica menos máquinas o quita un nodo con --remove
 setup-no-node = --remove { $node }: el clúster no tiene ese nodo; ejecuta el comando sin opciones para ver los nodos

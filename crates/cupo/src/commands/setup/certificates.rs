@@ -28,9 +28,7 @@ pub(super) fn create_authority(folder: &Folder, cluster: &str) -> Result<(), Com
 pub(super) fn issue(folder: &Folder, members: &[Member], renew: bool) -> Result<(), CommandError> {
     let mut subjects = vec![("operator:1".to_owned(), Vec::new())];
     for member in members {
-        let mut names = vec![member.host_and_port().0.to_owned(), folder.host(member)?];
-        names.dedup();
-        subjects.push((format!("node:{}", member.node), names));
+        subjects.push((format!("node:{}", member.node), vec![member.address.host().to_owned()]));
     }
     let directory = folder.certificates();
     for (name, addresses) in subjects {

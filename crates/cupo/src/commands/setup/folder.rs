@@ -95,16 +95,6 @@ impl Folder {
         numbered_entries(&self.certificates(), ".pem")
     }
 
-    /// Returns the name by which `ssh` reaches a member, without its `USER@`.
-    pub fn host(&self, member: &Member) -> Result<String, LocalError> {
-        let file = self.node(member.node).join("host");
-        if !file.exists() {
-            return Ok(member.host_and_port().0.to_owned());
-        }
-        let text = files::read_text(&file, SETUP_FILE_BYTES_MAX)?;
-        Ok(text.trim().rsplit('@').next().unwrap_or_default().to_owned())
-    }
-
     /// Checks a cluster file as a node would, without installing it.
     pub fn check_cluster_file(&self, cluster: &ClusterFile) -> Result<(), CommandError> {
         let draft = self.root.join("cluster.draft.toml");
@@ -126,11 +116,6 @@ impl Folder {
         create(&operator.join("backup.key"), &random_key()?)?;
         create(&operator.join(ISSUER_FILE), &issuer()?)?;
         create(&operator.join("callers.toml"), &templates::callers(cluster))
-    }
-
-    pub fn write_host(&self, node: u64, host: &str) -> Result<(), LocalError> {
-        create_directory(&self.node(node))?;
-        update(&self.node(node).join("host"), format!("{host}\n").as_bytes())
     }
 
     pub fn write_cluster_file(&self, cluster: &ClusterFile) -> Result<(), LocalError> {
@@ -164,7 +149,7 @@ impl Folder {
         let (directory, certificates) = (self.node(member.node), self.certificates());
         let node_file = directory.join("node.toml");
         create_directory(&directory)?;
-        create(&directory.join("host"), &format!("{}\n", member.host_and_port().0))?;
+        create(&directory.join("host"), &format!("{}\n", member.address.host()))?;
         create(&node_file, &templates::node(member))?;
         for name in self.files_for_node(&node_file)? {
             copy(&self.operator().join(&name), &directory.join(&name))?;

@@ -3,7 +3,7 @@
 
 use super::Setup;
 use super::folder::Folder;
-use super::machine::Machine;
+use configuration::Address;
 use configuration::limits::MEMBERS_MAX;
 use errors::LocalError;
 use i18n::t;
@@ -15,16 +15,7 @@ use std::path::Path;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub(super) struct Member {
     pub node: u64,
-    /// The client address, as `HOST:PORT`.
-    pub address: String,
-}
-
-impl Member {
-    /// Returns the address's host and port.
-    pub fn host_and_port(&self) -> (&str, u16) {
-        let (host, port) = self.address.rsplit_once(':').unwrap_or_default();
-        (host.trim_matches(['[', ']']), port.parse().unwrap_or_default())
-    }
+    pub address: Address,
 }
 
 /// The text of `cluster.toml`, and the values that `cupo setup` needs from it.
@@ -42,8 +33,8 @@ pub(super) struct ClusterFile {
 pub(super) struct Change {
     /// Whether the folder had no cluster yet.
     pub is_new: bool,
-    /// The ID and host of each new node.
-    pub added: Vec<(u64, String)>,
+    /// The new nodes.
+    pub added: Vec<u64>,
     /// The nodes that `--machine` names, whether new or not.
     pub named: Vec<u64>,
 }
@@ -68,19 +59,16 @@ impl ClusterFile {
         }
         let mut change = Change::default();
         let mut last_id = used_ids.last().copied().unwrap_or(0);
-        for machine in &args.machines {
-            let node = match self.find(folder, machine)? {
-                Some(node) => node,
-                None => {
-                    last_id += 1;
-                    self.add(Member { node: last_id, address: machine.resolve()?.to_string() })?;
-                    change.added.push((last_id, machine.host.clone()));
-                    last_id
-                }
-            };
+        for address in &args.machines {
+            let existing = self.members.iter().find(|member| member.address == *address);
+            let node = existing.map_or(last_id + 1, |member| member.node);
             if change.named.contains(&node) {
-                let Machine { host, port } = machine;
-                return Err(LocalError::impossible(t!("setup-machine-repeated", host, port)));
+                return Err(LocalError::impossible(t!("setup-machine-repeated", address)));
+            }
+            if existing.is_none() {
+                self.add(Member { node, address: address.clone() })?;
+                change.added.push(node);
+                last_id = node;
             }
             change.named.push(node);
         }
@@ -88,17 +76,6 @@ impl ClusterFile {
             return Err(LocalError::impossible(t!("setup-no-machine")));
         }
         Ok(change)
-    }
-
-    /// Returns the node that runs on a machine, by its host name or else by its address.
-    fn find(&self, folder: &Folder, machine: &Machine) -> Result<Option<u64>, LocalError> {
-        for member in &self.members {
-            if member.host_and_port().1 == machine.port && folder.host(member)? == machine.host {
-                return Ok(Some(member.node));
-            }
-        }
-        let address = machine.resolve()?.to_string();
-        Ok(self.members.iter().find(|member| member.address == address).map(|member| member.node))
     }
 
     fn add(&mut self, member: Member) -> Result<(), LocalError> {
@@ -141,7 +118,9 @@ mod tests {
         let file = Path::new("cluster.toml");
         let mut cluster = ClusterFile::parse(text, file).expect("valid TOML");
         cluster.remove(12, file).expect("a member");
-        cluster.add(Member { node: 13, address: "a:13".to_owned() }).expect("below the limit");
+        cluster
+            .add(Member { node: 13, address: "a:13".parse().expect("an address") })
+            .expect("below the limit");
         assert_eq!(
             cluster.text,
             format!("name = \"a\" # Ours.\n{}{rest}\n{}", table(1), table(13))

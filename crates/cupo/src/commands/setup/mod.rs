@@ -20,10 +20,10 @@ use super::context::GlobalOptions;
 use auth::Certificate;
 use clap::Args;
 use client::ClientError;
+use configuration::Address;
 use errors::{Exit, LocalError};
 use folder::Folder;
 use i18n::{localize, process, t};
-use machine::Machine;
 use members::{Change, ClusterFile, Member};
 use output::{Cell, Printer, sheet};
 use std::io;
@@ -36,8 +36,8 @@ pub struct Setup {
         help = localize(t!("setup-help-name")))]
     name: String,
     #[arg(long = "machine", value_name = "HOST[:PORT]", value_delimiter = ',',
-        value_parser = Machine::parse, help = localize(t!("setup-help-machine")))]
-    machines: Vec<Machine>,
+        value_parser = machine::parse, help = localize(t!("setup-help-machine")))]
+    machines: Vec<Address>,
     #[arg(long, value_name = "DIRECTORY", help = localize(t!("setup-help-to")))]
     to: Option<PathBuf>,
     #[arg(long, value_name = "N", help = localize(t!("setup-help-remove")))]
@@ -50,7 +50,7 @@ sheet! {
     /// A node of the set-up.
     NODE node(member: &Member, certificate: &Certificate, folder: &Path) {
         "node" t!("setup-column-node") => Cell::Number(member.node);
-        "address" t!("setup-column-address") => Cell::text(&member.address);
+        "address" t!("setup-column-address") => Cell::text(member.address.to_string());
         "folder" t!("setup-column-folder") => Cell::text(folder.display().to_string());
         "certificate_until_time" t!("setup-column-certificate") =>
             expiry_cell(certificate.expires_at);
@@ -108,9 +108,6 @@ fn write(
     if change.is_new {
         folder.create_originals(&args.name)?;
         certificates::create_authority(folder, &args.name)?;
-    }
-    for (node, host) in &change.added {
-        folder.write_host(*node, host)?;
     }
     folder.write_cluster_file(cluster)?;
     for node in &args.remove {

@@ -5,7 +5,6 @@ use super::folder::Folder;
 use super::members::{Change, ClusterFile, Member};
 use super::templates::quote;
 use i18n::{Texts, t};
-use std::net::SocketAddr;
 
 /// The fewest nodes that survive the loss of one.
 const FAULT_TOLERANT_NODES_MIN: usize = 3;
@@ -27,11 +26,11 @@ pub(super) fn describe(
     let is_first = change.is_new || (is_repeat && change.named.len() == cluster.members.len());
     let is_starting = |member: &&Member| match change.added.is_empty() {
         true => change.named.contains(&member.node) && !args.renew,
-        false => change.added.iter().any(|(node, _)| *node == member.node),
+        false => change.added.contains(&member.node),
     };
     let starting: Vec<&Member> = cluster.members.iter().filter(is_starting).collect();
     let mut commands = Vec::new();
-    if cluster.members.iter().all(is_loopback) {
+    if cluster.members.iter().all(|member| member.address.is_loopback()) {
         commands.extend(starting.iter().map(|member| {
             let directory = path(&format!("node-{}", member.node));
             format!("env -C {directory} cupo server run --config node.toml &")
@@ -61,17 +60,13 @@ pub(super) fn describe(
     }))
 }
 
-fn is_loopback(member: &Member) -> bool {
-    member.address.parse().is_ok_and(|address: SocketAddr| address.ip().is_loopback())
-}
-
 /// Pairs each new node with a removed one that it replaces. The others join or leave.
 fn membership_commands(joining: &[&Member], removed: &[u64]) -> Vec<String> {
     let mut removed = removed.iter();
     let joins = joining.iter().map(|Member { node, address }| {
         let verb =
             removed.next().map_or("join".to_owned(), |dead| format!("replace --dead {dead}"));
-        format!("cupo cluster {verb} --node {node} --address {}", quote(address))
+        format!("cupo cluster {verb} --node {node} --address {}", quote(&address.to_string()))
     });
     let mut commands: Vec<String> = joins.collect();
     commands.extend(removed.map(|node| format!("cupo cluster remove --node {node}")));

@@ -4,6 +4,7 @@ use super::Setup;
 use super::members::Member;
 use configuration::Configuration;
 use i18n::{process, t};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
 use zeroize::Zeroizing;
 
@@ -45,11 +46,14 @@ pub(super) fn identity_keys(secret: &str) -> Zeroizing<String> {
 
 pub(super) fn node(member: &Member) -> String {
     let Member { node, address } = member;
+    // A host name may resolve to any of the machine's addresses.
+    let unnamed = if address.is_loopback() { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
+    let listen = SocketAddr::new(address.ip().unwrap_or(unnamed.into()), address.port());
     let log = configuration::Node::default().log;
     format!(
         r#"# This node's own settings. Paths are relative to this folder, in which the node runs.
 node = {node}
-listen = "{address}"
+listen = "{listen}"
 data = "data"
 callers = "callers.toml"
 identity_keys = "identity.toml"
