@@ -1,9 +1,9 @@
 //! Cluster-wide settings.
 
-use super::address::Address;
 use super::error::ConfigurationError;
 use super::messages::Messages;
 use super::origin::{SourcedValue, merge_layers};
+use crate::address::Address;
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
@@ -56,7 +56,7 @@ pub struct Consensus {
 pub struct InitialMember {
     /// The node id, starting at 1.
     pub node: u64,
-    /// The node's client address, as `HOST:PORT`. The host is an IP address or a name.
+    /// The node's client address: a host name or IP address, and a port.
     pub address: Address,
 }
 
@@ -216,9 +216,9 @@ pub fn check_addresses(
     members: &[(u64, Address)],
     peer_port_offset: u16,
 ) -> Result<(), ConfigurationError> {
-    let mut taken: BTreeMap<(String, u32), u64> = BTreeMap::new();
+    let mut taken: BTreeMap<(&str, u32), u64> = BTreeMap::new();
     for (node, address) in members {
-        if address.is_unspecified() {
+        if address.ip().is_some_and(|ip| ip.is_unspecified()) {
             return Err(ConfigurationError::OutOfRange {
                 key: "members",
                 value: address.to_string(),

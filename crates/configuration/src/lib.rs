@@ -13,7 +13,7 @@ mod origin;
 mod rates;
 mod variables;
 
-pub use address::{Address, is_host_name};
+pub use address::{Address, AddressError};
 pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};
@@ -53,7 +53,13 @@ pub fn read(
         node.check_exposure(&member.address)?;
     }
     let own_member = cluster.members.iter().find(|member| member.node == node.node);
-    if let Some(member) = own_member.filter(|member| !member.address.may_reach(node.listen)) {
+    // For a wildcard listen address or a host name, only the ports can be compared.
+    let is_wildcard = node.listen.ip().is_unspecified();
+    let listens_on = |member: &Address| {
+        member.port() == node.listen.port()
+            && (is_wildcard || member.ip().is_none_or(|ip| ip == node.listen.ip()))
+    };
+    if let Some(member) = own_member.filter(|member| !listens_on(&member.address)) {
         return Err(ConfigurationError::ListenMismatch {
             node: node.node,
             listen: node.listen.to_string(),

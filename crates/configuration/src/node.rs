@@ -1,10 +1,10 @@
 //! Per-node settings.
 
-use super::address::Address;
 use super::cluster::check_range;
 use super::error::ConfigurationError;
 use super::origin::{Origin, Override, SourcedValue, merge_layers};
 use super::rates::LoopbackRates;
+use crate::address::Address;
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
@@ -327,7 +327,7 @@ impl Node {
             });
         }
         self.check_tls()?;
-        self.check_exposure(&Address::Ip(self.listen))?;
+        self.check_exposure(&self.listen.into())?;
         check_range("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
         check_range("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;
         if EnvFilter::try_new(&self.log).is_err() {

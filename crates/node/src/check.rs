@@ -22,9 +22,10 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
     }
     if let Some((files, node)) = node::tls_files_and_subject(config) {
         let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
-        let listen = configuration::Address::Ip(config.node.listen);
+        let listen = configuration::Address::from(config.node.listen);
         let address = member.map_or(&listen, |member| &member.address);
-        Tls::check(&files, &node, (!address.is_unspecified()).then(|| address.host()).as_deref())?;
+        let is_wildcard = address.ip().is_some_and(|ip| ip.is_unspecified());
+        Tls::check(&files, &node, (!is_wildcard).then_some(address.host()))?;
     }
     if let Some((certificate, key)) = web_ui::public_certificate_paths(config) {
         PublicCertificate::check(certificate, key)?;

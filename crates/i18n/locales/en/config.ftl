@@ -2,7 +2,6 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, sorted, no duplicates
 config-node-1-each-once = node ≥ 1, each once
-config-address-invalid = write the address as HOST:PORT, such as 10.0.0.1:7401 or node-1.example.mx:7401
 config-address-other-nodes-reach = the address at which other nodes reach it
 
 config-cannot-read = cannot read { $file }
@@ -28,7 +27,7 @@ config-other-nodes-connect = other nodes connect to the address in cluster.toml
 config-set-listen-node-address = set listen to this node's address in cluster.toml
 config-not-loopback-address = { $address } is not a loopback address
 config-not-set = { $missing } is not set: anyone on another machine could read and book
-config-set-node-file-cluster = set { $missing } in the node's file, as in cluster/machines, or use 127.0.0.1
+config-set-node-file-cluster = set { $missing } in the node's file, as cupo setup does, or use 127.0.0.1
 config-fix-value = fix the value; cupo config check shows where each one comes from
 
 config-file-pem = a file (PEM)
