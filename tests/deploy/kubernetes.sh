@@ -106,7 +106,7 @@ eventually prints 3 client_endpoints
 step 'a node is not root, cannot write its image, and sees only its own key'
 prints 10001 in_pod pilot-1 id -u
 in_pod pilot-1 sh -c '! touch /tmp/file 2>/dev/null'
-prints /run/cupo/node.key in_pod pilot-1 grep -Rl 'PRIVATE KEY' /etc/cupo /run /var/lib/cupo
+prints /run/cupo/node.key in_pod pilot-1 grep -Rl 'PRIVATE KEY' /{etc,run,var/lib}/cupo
 in_pod pilot-1 cat /run/cupo/node.key | cmp - "$work/pilot/node-2/node.key"
 in_pod pilot-1 cupo config check --config pilot-1.toml >/dev/null
 
