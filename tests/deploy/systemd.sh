@@ -33,7 +33,7 @@ boot() {
   (
     for group in "${groups[@]}"; do echo "$BASHPID" >"$group/cgroup.procs"; done
     exec systemd-nspawn --quiet --boot --directory /run/root --register=no --keep-unit \
-      --link-journal=no --resolv-conf=off --console=passive
+      --link-journal=no --resolv-conf=off --console=passive >/dev/null
   ) &
   container=$!
   trap shut_down EXIT
