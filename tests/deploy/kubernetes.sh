@@ -151,8 +151,7 @@ eventually prints "$(openssl x509 -in "$work/pilot/node-1/node.pem" -noout -seri
 
 step 'a pod that lost its volume stays out, and returns under a new ID'
 kubectl delete pvc/data-pilot-2 pod/pilot-2
-eventually prints 'true true true' containers started
-sleep 6 # three readiness probes
+eventually grep FATAL_LOST_DISK "$work/pilot-2.log"
 prints 'true true false' containers ready
 cupo cluster remove --node 3
 setup --remove 3 --machine pilot-2.pilot.cupo.svc
