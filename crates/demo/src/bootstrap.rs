@@ -116,7 +116,12 @@ pub async fn bootstrap_cluster(
     for (index, address) in addresses.iter().enumerate() {
         let status = wait_for_server(&connections.channel(index), false).await?;
         initialized |= status.leader_id.is_some() || status.revision > 0;
-        members.push(Member { id: status.node_id, address: address.clone(), voter: true });
+        members.push(Member {
+            id: status.node_id,
+            address: address.clone(),
+            voter: true,
+            ..Default::default()
+        });
     }
     if !initialized {
         let mut request = tonic::Request::new(InitializeRequest { members });

@@ -31,7 +31,7 @@ impl Changes {
 
     /// Yields after each change to `facilities/{clues}`, `bookings/{id}`, `referrals/{id}` or a
     /// facility's outgoing referrals, `facilities/{clues}/referrals`. Changes may be coalesced.
-    /// Ends when the node stops. Returns `None` if too many streams are open.
+    /// Ends when the node stops or is drained. Returns `None` if too many streams are open.
     #[must_use]
     pub fn subscribe(&self, name: String) -> Option<BoxStream<'static, ()>> {
         let permit = self.gateway.admission.stream_permit().ok()?;
@@ -69,7 +69,8 @@ impl Changes {
     /// watch fails, all streams end, and their pages reconnect and reload.
     async fn follow(self, mut watch: Option<replica::Watch>) {
         let mut next_check = Instant::now() + READINESS_INTERVAL;
-        while let Some(watch) = watch.as_mut().filter(|_| !*self.gateway.closing.borrow()) {
+        let is_open = || !*self.gateway.closing.borrow() && !self.gateway.replica.is_drained();
+        while let Some(watch) = watch.as_mut().filter(|_| is_open()) {
             let changed: Vec<String> = match tokio::time::timeout_at(next_check, watch.next()).await
             {
                 Ok(Ok(batch)) => self.gateway.replica.with_latest_view(|view| {

@@ -19,6 +19,7 @@ mod bed_monitor;
 mod changes;
 mod connections;
 mod disclosure;
+mod drain;
 mod errors;
 mod identify;
 mod integrity_scan;

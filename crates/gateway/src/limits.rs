@@ -194,6 +194,14 @@ pub(crate) const ALTERNATIVE_SLOTS_MAX: usize = 128;
 /// How often a stream checks that its caller's credentials are still valid.
 pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
+/// A drained node asks each client to reconnect after one to two of these intervals. That leaves a
+/// load balancer time to see `/readyz` fail, and a new connection time to send its first request.
+pub(crate) const DRAINED_RECONNECT_INTERVAL: Duration = Duration::from_secs(2);
+
+/// How long the response to a membership change waits for this node to apply the change. A node
+/// that was just removed never does.
+pub(crate) const MEMBERSHIP_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
+
 /// How often readiness is evaluated for the health service.
 pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
 

@@ -4,6 +4,7 @@ use crate::admission::{Admission, AdmissionLayer};
 use crate::background;
 use crate::changes::Changes;
 use crate::connections::accept_connections;
+use crate::drain;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::ProtocolRouter;
 use crate::limits::{
@@ -189,8 +190,8 @@ impl Gateway {
         };
         let settings = &self.gateway.settings;
         let router = ProtocolRouter::new(routes, Arc::clone(&self.gateway), self.site.clone());
-        let serving =
-            server_builder(settings).serve_with_incoming_shutdown(router, incoming, stopped);
+        let server = server_builder(settings);
+        let serving = drain::serve(&self.gateway.replica, server, router, incoming, stopped);
         tokio::pin!(serving);
         tokio::pin!(shutdown);
         let served = tokio::select! {

@@ -302,10 +302,12 @@ impl GatewayState {
         view.moment().max(self.clock.now())
     }
 
-    /// Returns whether this node is fully operational: it accepts requests and no worker is
-    /// stalled.
+    /// Returns whether clients should use this node: it accepts requests, no worker is stalled, and
+    /// it is not drained.
     pub fn is_ready(&self) -> bool {
-        self.accepts_requests() && !self.replica.failures().is_stalled()
+        self.accepts_requests()
+            && !self.replica.failures().is_stalled()
+            && !self.replica.is_drained()
     }
 
     /// Returns whether this node accepts requests: it has had recent contact with a leader.

@@ -13,6 +13,7 @@ pub(crate) struct AdmissionGate {
     clock_skewed: AtomicBool,
     startup_checked: AtomicBool,
     idle: watch::Sender<bool>,
+    drained: watch::Sender<bool>,
 }
 
 impl AdmissionGate {
@@ -26,6 +27,7 @@ impl AdmissionGate {
             clock_skewed: AtomicBool::new(false),
             startup_checked: AtomicBool::new(false),
             idle: watch::Sender::new(true),
+            drained: watch::Sender::new(false),
         }
     }
 
@@ -103,6 +105,23 @@ impl AdmissionGate {
     /// leader.
     pub fn is_startup_checked(&self) -> bool {
         self.startup_checked.load(Ordering::Acquire)
+    }
+
+    /// Records whether the membership lists this node as drained.
+    pub fn set_drained(&self, drained: bool) {
+        if self.drained.send_if_modified(|was| std::mem::replace(was, drained) != drained) {
+            tracing::info!(drained, "membership: this node's drain state changed");
+        }
+    }
+
+    /// Returns whether this node is drained.
+    pub fn is_drained(&self) -> bool {
+        *self.drained.borrow()
+    }
+
+    /// Waits until this node is drained.
+    pub async fn wait_until_drained(&self) {
+        drop(self.drained.subscribe().wait_for(|drained| *drained).await);
     }
 
     /// Records whether this node has no commands in flight.

@@ -80,6 +80,10 @@ pub struct MemberStatus {
     pub member: Member,
     /// Whether the member is a voter.
     pub is_voter: bool,
+    /// Whether the member is a read replica, which does not vote until it is promoted.
+    pub is_read_replica: bool,
+    /// Whether an operator has drained the member.
+    pub is_drained: bool,
     /// The last applied revision that the member reported; `None` before its first report.
     pub revision: Option<Revision>,
     /// The highest feature level that the member's binary supports; `None` before its first report.

@@ -23,6 +23,9 @@ pub use input::{FieldError, InputError, Problem};
 pub use limits::{AGE_YEARS_MAX, DEADLINE_MAX, FULL_NAME_BYTES_MAX};
 pub use mutating::MutatingRequest;
 
+/// The response header with which a drained node asks its client to prefer another node.
+pub const DRAINED_HEADER: &str = "x-cupo-drained";
+
 /// The public messages, clients and services of package `cupo.v1`.
 #[allow(missing_docs, unused_qualifications, clippy::all)]
 pub mod v1 {

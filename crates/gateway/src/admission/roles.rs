@@ -146,6 +146,10 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
             cluster_admin([N, N, N, N, A, N]),
             &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]
         ),
+        (
+            cluster_admin([N, N, N, N, A, N]),
+            &["AddReadReplica", "Promote", "TransferLeadership", "Drain", "Undrain"]
+        ),
         (cluster_admin([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
         (BULK_EXPORT, &["CopySnapshot"]),

@@ -162,6 +162,30 @@ impl From<MembershipError> for ApiError {
             MembershipError::InvalidMembers { reason } => {
                 (Code::InvalidArgument, t!("api-cannot-initialize-cluster", reason))
             }
+            MembershipError::QuorumAtRisk { voters, unavailable } => {
+                let (needed, left) = (voters / 2 + 1, voters.saturating_sub(unavailable.len()));
+                let ids: Vec<_> = unavailable.iter().map(ToString::to_string).collect();
+                let nodes = ids.join(", ");
+                (Code::FailedPrecondition, t!("member-quorum-at-risk", left, voters, needed, nodes))
+            }
+            MembershipError::NotAVoter { id } => {
+                (Code::FailedPrecondition, t!("member-not-voter", id))
+            }
+            MembershipError::AlreadyAVoter { id } => {
+                (Code::FailedPrecondition, t!("member-already-voter", id))
+            }
+            MembershipError::Drained { id } => {
+                (Code::FailedPrecondition, t!("member-drained-cannot-lead", id))
+            }
+            MembershipError::UnfitToLead { id } => {
+                (Code::FailedPrecondition, t!("member-unfit-to-lead", id))
+            }
+            MembershipError::NoSuccessor => {
+                (Code::FailedPrecondition, t!("member-no-successor").into())
+            }
+            MembershipError::FeatureLevelTooLow { level } => {
+                return Rejection::UpgradeUnfinished { level: *level }.into();
+            }
             MembershipError::Incomplete { reason } => {
                 (Code::Unavailable, t!("api-change-not-complete", reason))
             }

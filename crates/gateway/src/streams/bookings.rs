@@ -1,7 +1,7 @@
 //! Bulk operations: each request message is one proposal and gets one response message.
 
 use super::batch::Batch;
-use super::{ResponseStream, receive_error, until_shutdown};
+use super::{ResponseStream, receive_error, until_drained};
 use crate::admission::{CallContext, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::{
@@ -30,7 +30,7 @@ pub(crate) fn open(
     rate_limit_key: RateLimitKey,
     messages: Streaming<v1::StreamBookingsRequest>,
 ) -> Result<BookingResponses, ApiError> {
-    let permit = gateway.admission.stream_permit()?;
+    let permit = gateway.resumable_stream_permit()?;
     let language = call.language;
     let bulk = BulkStream { gateway: Arc::clone(gateway), call, rate_limit_key, params: None };
     let read = stream::unfold((bulk, messages), move |(mut bulk, mut messages)| async move {
@@ -48,7 +48,7 @@ pub(crate) fn open(
             async move { Ok(message?.propose(&gateway).await) }
         })
         .buffered(STREAM_MESSAGES_IN_FLIGHT_MAX);
-    Ok(until_shutdown(gateway, &call, responses))
+    Ok(until_drained(gateway, &call, responses))
 }
 
 /// A stream of operations.

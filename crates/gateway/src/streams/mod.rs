@@ -22,6 +22,7 @@ use std::fmt::Display;
 use std::future::ready;
 use std::pin::Pin;
 use std::sync::Arc;
+use tokio::sync::OwnedSemaphorePermit;
 use tonic::{Code, Request, Status};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
@@ -71,6 +72,39 @@ fn receive_error(status: Status, language: Language, bytes_max: usize) -> Status
         return ApiError::message_too_large(bytes_max).status(language);
     }
     status
+}
+
+impl GatewayState {
+    /// Returns a permit for a stream that its client can resume on another node. A drained node
+    /// opens no such stream.
+    fn resumable_stream_permit(&self) -> Result<OwnedSemaphorePermit, ApiError> {
+        if self.replica.is_drained() {
+            return Err(ErrorReason::Stopping.into());
+        }
+        self.admission.stream_permit()
+    }
+}
+
+/// Like [`until_shutdown`], but also ends the stream when the node is drained, so that its client
+/// resumes it on another node.
+fn until_drained<T: Send + 'static>(
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    stream: impl Stream<Item = Result<T, Status>> + Send + 'static,
+) -> ResponseStream<T> {
+    let (language, replica) = (call.language, gateway.replica.clone());
+    let drained = Box::pin(async move { replica.wait_until_drained().await });
+    let open = Some((until_shutdown(gateway, call, stream), drained));
+    Box::pin(futures::stream::unfold(open, move |open| async move {
+        let (mut stream, mut drained) = open?;
+        tokio::select! {
+            biased;
+            () = &mut drained => {
+                Some((Err(ApiError::from(ErrorReason::Stopping).status(language)), None))
+            }
+            item = stream.next() => Some((item?, Some((stream, drained)))),
+        }
+    }))
 }
 
 /// Ends a stream, with the reason as its last item, when the node stops or the caller's credentials

@@ -1,7 +1,7 @@
 //! Watches: the current state first, if requested, and then the changes.
 
 use super::events::{self, EventFilter, WatchUpdate};
-use super::{ResponseStream, is_operator_or_auditor, until_shutdown};
+use super::{ResponseStream, is_operator_or_auditor, until_drained};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::INITIAL_STATE_BATCH_MAX;
@@ -28,7 +28,7 @@ pub(crate) async fn open_capacity(
     call: &CallContext,
     input: &v1::WatchCapacityRequest,
 ) -> Result<CapacityWatch, ApiError> {
-    let permit = gateway.admission.stream_permit()?;
+    let permit = gateway.resumable_stream_permit()?;
     let view = gateway.replica.view();
     let facility = read_facility(&view, &input.facility)?;
     let (from, current) = match input.resume_after_revision {
@@ -51,7 +51,7 @@ pub(crate) async fn open_capacity(
     let messages = current
         .chain(changes)
         .map(|message| Ok(v1::WatchCapacityResponse { message: Some(message?) }));
-    Ok(until_shutdown(gateway, call, messages))
+    Ok(until_drained(gateway, call, messages))
 }
 
 /// Opens a watch of all events.
@@ -60,7 +60,7 @@ pub(crate) async fn open(
     call: &CallContext,
     input: &v1::WatchRequest,
 ) -> Result<Watch, ApiError> {
-    let permit = gateway.admission.stream_permit()?;
+    let permit = gateway.resumable_stream_permit()?;
     let view = gateway.replica.view();
     // If the request names no facility, default to the caller's own facility when the caller is
     // restricted to it.
@@ -88,7 +88,7 @@ pub(crate) async fn open(
             };
             Ok(v1::WatchResponse { message: Some(message) })
         });
-    Ok(until_shutdown(gateway, call, messages))
+    Ok(until_drained(gateway, call, messages))
 }
 
 fn read_facility(view: &View, name: &str) -> Result<Option<FacilityId>, ApiError> {

@@ -23,7 +23,7 @@ async fn health_follows_readiness() {
     tokio::time::sleep(std::time::Duration::from_millis(300)).await;
     assert_eq!(status("").await, ServingStatus::NotServing);
     assert_eq!(status("cupo.v1.BookingService").await, ServingStatus::NotServing);
-    let member = v1::Member { id: 1, address: "node-1".into(), voter: true };
+    let member = v1::Member { id: 1, address: "node-1".into(), voter: true, ..Default::default() };
     let mut cluster = world.cluster().await;
     let request = v1::InitializeRequest { members: vec![member] };
     let initialized =

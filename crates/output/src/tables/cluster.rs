@@ -89,6 +89,7 @@ sheet! {
             field(|status| Cell::Number(status.level.max(1).into()));
         "known_level" t!("column-member-known-level") =>
             field(|status| Cell::Number(status.known_level.max(1).into()));
+        "state" t!("member-column-state") => member.map_or(Cell::Empty, member_state);
     }
 }
 
@@ -105,6 +106,17 @@ sheet! {
         "ready" t!("column-member-level-ready") => Cell::Flag(member.known_level >= newest);
         "problem" t!("column-member-level-problem") => problem.map_or(Cell::Empty, Cell::text);
     }
+}
+
+/// Returns the label of a member's state.
+fn member_state(member: &v1::Member) -> Cell {
+    let (code, names) = match member {
+        v1::Member { drained: true, .. } => ("drained", t!("member-state-drained")),
+        v1::Member { read_replica: true, .. } => ("read_replica", t!("member-state-read-replica")),
+        v1::Member { voter: false, .. } => ("joining", t!("member-state-joining")),
+        _ => ("active", t!("member-state-active")),
+    };
+    Cell::Label { code, names }
 }
 
 /// Returns a member's health problems, if it has any.
@@ -153,6 +165,7 @@ sheet! {
         "node" t!("column-membership-node") => Cell::Number(member.id);
         "address" t!("column-membership-address") => Cell::text(&member.address);
         "voter" t!("column-membership-voter") => Cell::Flag(member.voter);
+        "state" t!("member-column-state") => member_state(member);
     }
 }
 

@@ -186,7 +186,8 @@ fn unknown_enum_value_is_shown_as_number() {
 #[test]
 fn unresponsive_server_keeps_its_row() {
     let last_error = Texts { es: "nadie escucha ahí".to_owned(), en: "nobody listens".to_owned() };
-    let entry = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
+    let entry =
+        v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true, ..Default::default() };
     let silent = ServerStatus::Unresponsive { member: Some(&entry), last_error };
     let row = member("127.0.0.1:7402", &silent, Language::Es);
     assert_eq!(

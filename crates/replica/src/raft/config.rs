@@ -40,6 +40,10 @@ pub(crate) struct Node {
     /// The ID of the data store that the member had when it joined. A node with the same node ID
     /// but another store ID has lost its data and its votes.
     pub store_id: u128,
+    /// Whether an operator has drained the member.
+    pub drained: bool,
+    /// Whether the member was added as a read replica. It is one until it becomes a voter.
+    pub added_as_replica: bool,
 }
 
 /// A group of commands proposed as one log entry.

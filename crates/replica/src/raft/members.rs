@@ -1,6 +1,6 @@
 //! Reads the cluster's members from the raft metrics.
 
-use super::config::Metrics;
+use super::config::{Metrics, Node};
 use crate::member::{Member, NodeId};
 
 /// Returns the member with this ID.
@@ -13,6 +13,21 @@ pub(crate) fn member(metrics: &Metrics, id: u64) -> Option<Member> {
 pub(crate) fn members(metrics: &Metrics) -> Vec<Member> {
     let nodes = metrics.membership_config.membership().nodes();
     nodes.map(|(id, node)| Member { id: NodeId(*id), address: node.address.clone() }).collect()
+}
+
+/// Returns what the membership records about a member.
+pub(crate) fn record(metrics: &Metrics, id: NodeId) -> Option<&Node> {
+    metrics.membership_config.membership().get_node(&id.0)
+}
+
+/// Returns whether the node is a drained member.
+pub(crate) fn is_drained(metrics: &Metrics, id: NodeId) -> bool {
+    record(metrics, id).is_some_and(|node| node.drained)
+}
+
+/// Returns whether the node is a read replica: a learner that is meant to stay one.
+pub(crate) fn is_read_replica(metrics: &Metrics, id: NodeId) -> bool {
+    record(metrics, id).is_some_and(|node| node.added_as_replica) && !voters(metrics).contains(&id)
 }
 
 /// Returns the voters.

@@ -49,6 +49,10 @@ pub(crate) struct MemberRecordMessage {
     /// The store ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub store: Bytes,
+    #[prost(bool, tag = "4")]
+    pub drained: bool,
+    #[prost(bool, tag = "5")]
+    pub added_as_replica: bool,
 }
 
 /// One set of voters.
@@ -184,6 +188,8 @@ impl From<&Membership<u64, Node>> for MembershipMessage {
             id: *id,
             address: node.address.clone(),
             store: encode_store_id(node.store_id),
+            drained: node.drained,
+            added_as_replica: node.added_as_replica,
         });
         Self { voters: voters.collect(), members: members.collect() }
     }
@@ -191,7 +197,12 @@ impl From<&Membership<u64, Node>> for MembershipMessage {
 
 impl From<MemberRecordMessage> for Node {
     fn from(message: MemberRecordMessage) -> Self {
-        Self { address: message.address, store_id: decode_store_id(&message.store) }
+        Self {
+            address: message.address,
+            store_id: decode_store_id(&message.store),
+            drained: message.drained,
+            added_as_replica: message.added_as_replica,
+        }
     }
 }
 

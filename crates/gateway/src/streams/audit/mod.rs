@@ -5,7 +5,7 @@ mod export;
 
 pub(crate) use export::{Export, open as export};
 
-use super::{ResponseStream, is_operator_or_auditor, until_shutdown};
+use super::{ResponseStream, is_operator_or_auditor, until_drained};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
@@ -32,7 +32,7 @@ pub(crate) async fn open_event_stream(
     call: &CallContext,
     input: &v1::TailEventsRequest,
 ) -> Result<Events, ApiError> {
-    let permit = gateway.admission.stream_permit()?;
+    let permit = gateway.resumable_stream_permit()?;
     let view = gateway.replica.view();
     let facility = match input.facility.as_str() {
         "" => None,
@@ -74,7 +74,7 @@ pub(crate) async fn open_event_stream(
         let _permit = &permit;
         message.map_err(|error| error.status(language))
     });
-    Ok(until_shutdown(gateway, call, messages))
+    Ok(until_drained(gateway, call, messages))
 }
 
 /// Returns whether an event is a patient's death that ends a booking at this facility. The

@@ -5,7 +5,7 @@ mod item;
 
 use super::batch::Batch;
 use super::events::{self, EventFilter, WatchUpdate};
-use super::{ResponseStream, receive_error, until_shutdown};
+use super::{ResponseStream, receive_error, until_drained};
 use crate::admission::{CallContext, CallerIdentity, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::{
@@ -37,7 +37,7 @@ pub(crate) fn open(
     rate_limit_key: RateLimitKey,
     mut messages: Streaming<v1::StreamCapacityRequest>,
 ) -> Result<FacilityStream, ApiError> {
-    let permit = gateway.admission.stream_permit()?;
+    let permit = gateway.resumable_stream_permit()?;
     let shared = Arc::clone(gateway);
     let opening = stream::once(async move {
         let language = call.language;
@@ -54,7 +54,7 @@ pub(crate) fn open(
         let _permit = &permit;
         Ok(v1::StreamCapacityResponse { message: Some(message?) })
     });
-    Ok(until_shutdown(gateway, &call, responses))
+    Ok(until_drained(gateway, &call, responses))
 }
 
 /// The identity and parameters of the client that sends on a facility stream, taken from the
