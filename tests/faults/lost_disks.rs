@@ -187,9 +187,10 @@ async fn documented_steps_recover_from_loss_of_one_node() {
     scenario.book(4);
     scenario.export_bookings();
     scenario.terminal.destroy_node(3);
-    scenario
-        .terminal
-        .run_section(&Section::from_cluster_manual("maintenance.md", "## Replace a node"));
+    scenario.terminal.run_section(&Section::from_cluster_manual(
+        "maintenance.md",
+        "### In the development cluster",
+    ));
     scenario.assert_missing(&[]);
 }
 

@@ -10,3 +10,4 @@ mod lost_disks;
 pub mod network;
 mod quorum;
 mod slow_consumer;
+mod soak;

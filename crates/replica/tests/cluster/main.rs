@@ -7,6 +7,8 @@ mod consensus;
 mod crash_recovery;
 #[cfg(test)]
 mod levels;
+#[cfg(test)]
+mod maintenance;
 mod membership;
 #[cfg(test)]
 mod reading;
