@@ -62,7 +62,7 @@ impl Client {
 
     /// Bootstraps a cluster from the servers with these IDs and addresses, without a policy.
     pub async fn bootstrap(&self, members: impl Iterator<Item = (u64, String)>) {
-        let member = |(id, address)| Member { id, address, voter: true };
+        let member = |(id, address)| Member { id, address, voter: true, ..Member::default() };
         let request = InitializeRequest { members: members.map(member).collect() };
         let response = ClusterServiceClient::new(self.channel(0)).initialize(request).await;
         response.expect("the servers are not initialised yet");

@@ -119,10 +119,7 @@ impl Cluster {
         let mut cluster = Self::configure().await;
         cluster.start_nodes().await;
         let proxy = Proxy::start(&cluster, seed).await;
-        let member = |(index, node): (usize, &Node)| {
-            let proxy_port = cluster.proxy_peer_port(index) - PEER_PORT_OFFSET;
-            (node.id, format!("127.0.0.1:{proxy_port}"))
-        };
+        let member = |(index, node): (usize, &Node)| (node.id, cluster.proxied_address(index));
         cluster.client().bootstrap(cluster.nodes.iter().enumerate().map(member)).await;
         cluster.wait_until_ready().await;
         (cluster, proxy)
@@ -138,8 +135,13 @@ impl Cluster {
         self.peer_port(index) + PROXIED_PORT_OFFSET
     }
 
+    /// Returns the member address that makes peers reach a node through the proxy.
+    pub fn proxied_address(&self, index: usize) -> String {
+        format!("127.0.0.1:{}", self.proxy_peer_port(index) - PEER_PORT_OFFSET)
+    }
+
     /// Starts the servers and waits until they respond.
-    async fn start_nodes(&mut self) {
+    pub async fn start_nodes(&mut self) {
         for node in &mut self.nodes {
             node.start();
         }

@@ -50,6 +50,11 @@ pub struct Load {
 impl Load {
     /// Starts `desks` concurrent desks, with RNGs derived from `seed`.
     pub fn start(desk: &Desk, desks: u64, seed: u64) -> Self {
+        Self::with_pause(desk, desks, seed, PAUSE_BETWEEN_PATIENTS)
+    }
+
+    /// Like [`Self::start`], but each desk pauses this long between two patients.
+    pub fn with_pause(desk: &Desk, desks: u64, seed: u64, pause: Duration) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let mut load = Self { stop: Arc::clone(&stop), desks: JoinSet::new() };
         for number in 0..desks {
@@ -58,7 +63,7 @@ impl Load {
             load.desks.spawn(async move {
                 while !stop.load(Ordering::Relaxed) {
                     desk.serve_patient(&mut rng).await;
-                    tokio::time::sleep(PAUSE_BETWEEN_PATIENTS).await;
+                    tokio::time::sleep(pause).await;
                 }
             });
         }

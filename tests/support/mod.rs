@@ -16,6 +16,7 @@ pub mod proxy;
 pub mod scenario;
 pub mod secrets;
 pub mod terminal;
+pub mod wait;
 
 pub use client::{Client, reason_of};
 pub use cluster::Cluster;
@@ -23,3 +24,4 @@ pub use country::SyntheticCountry;
 pub use desk::{Desk, Load};
 pub use outcome_check::check_final_state;
 pub use scenario::Scenario;
+pub use wait::wait_until;

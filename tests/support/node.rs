@@ -126,11 +126,21 @@ impl Node {
 
     /// Returns the resident memory in bytes.
     pub fn resident_bytes(&self) -> u64 {
+        self.memory_bytes("VmRSS:")
+    }
+
+    /// Returns the resident memory in bytes, without the pages of the binary and of other files,
+    /// which the kernel loads and evicts as it likes.
+    pub fn anonymous_resident_bytes(&self) -> u64 {
+        self.memory_bytes("RssAnon:")
+    }
+
+    fn memory_bytes(&self, label: &str) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.pid()));
         let status = status.expect("/proc has the status of a running process");
-        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
+        let line = status.lines().find_map(|line| line.strip_prefix(label));
         let kibibytes = line.and_then(|line| line.trim().strip_suffix(" kB")?.parse::<u64>().ok());
-        kibibytes.expect("the status has a VmRSS line") << 10
+        kibibytes.expect("the status has that line") << 10
     }
 
     /// Returns the whole log.

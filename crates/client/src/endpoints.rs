@@ -1,6 +1,7 @@
 //! Parsing of the server list.
 
 use super::error::ClientError;
+use std::net::SocketAddr;
 use std::path::Path;
 use tonic::codegen::http::Uri;
 
@@ -15,6 +16,12 @@ pub fn is_subset(requested: &str, allowed: &str) -> bool {
     requested.is_ok_and(|requested| {
         allowed.is_ok_and(|allowed| requested.iter().all(|address| allowed.contains(address)))
     })
+}
+
+/// Returns whether the address is a loopback address.
+pub(crate) fn is_local_address(address: &str) -> bool {
+    let is_loopback = |address: SocketAddr| address.ip().is_loopback();
+    address.starts_with("localhost:") || address.parse().is_ok_and(is_loopback)
 }
 
 /// The prefix of an address that requires TLS.

@@ -1,7 +1,7 @@
 //! The connections and settings that one CLI command uses to call the cluster.
 
 use super::call_kind::CallKind;
-use super::endpoints::{parse_endpoints, uses_tls};
+use super::endpoints::{is_local_address, parse_endpoints, uses_tls};
 use super::error::{ClientError, UnresponsiveServer};
 use super::reason::reason_of;
 use super::status;
@@ -10,7 +10,6 @@ use auth::{ClientTls, TlsError, connector};
 use configuration::limits::CONNECT_TIMEOUT;
 use i18n::{Language, Texts, process};
 use std::future::Future;
-use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -28,7 +27,7 @@ const TOKEN_METADATA_KEY: &str = "authorization";
 #[derive(Debug)]
 pub struct Session {
     servers: Vec<Server>,
-    /// The index of the server that responded last, which is tried first.
+    /// The index of the server to try first: the last that responded, unless it is drained.
     preferred_server: AtomicUsize,
     timeout: Duration,
     language: Language,
@@ -300,7 +299,8 @@ impl Session {
             let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
             let status = match tokio::time::timeout(attempt_timeout, attempt(current)).await {
                 Ok(Ok(response)) => {
-                    self.preferred_server.store(index, Ordering::Relaxed);
+                    let drained = response.metadata().contains_key(wire::DRAINED_HEADER);
+                    self.preferred_server.store(index + usize::from(drained), Ordering::Relaxed);
                     return Ok(response.into_inner());
                 }
                 Ok(Err(status)) => status,
@@ -466,12 +466,6 @@ fn record_failure(
 ) {
     unresponsive.retain(|server| server.address != address);
     unresponsive.push(UnresponsiveServer { address, last_error });
-}
-
-/// Returns whether the address is a loopback address.
-fn is_local_address(address: &str) -> bool {
-    let is_loopback = |address: SocketAddr| address.ip().is_loopback();
-    address.starts_with("localhost:") || address.parse().is_ok_and(is_loopback)
 }
 
 /// Creates a lazily connected channel, with keep-alives that detect a dead connection quickly.

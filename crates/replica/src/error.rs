@@ -283,6 +283,48 @@ pub enum MembershipError {
         /// The problem with the list.
         reason: String,
     },
+    /// After the change, fewer than a majority of the voters would be available.
+    #[error("it would cost the quorum: {} of {voters} voters are unavailable", unavailable.len())]
+    QuorumAtRisk {
+        /// The number of voters after the change.
+        voters: usize,
+        /// The voters that would be drained, or that are down or far behind.
+        unavailable: Vec<NodeId>,
+    },
+    /// The node cannot lead, because it does not vote.
+    #[error("node {id} is not a voter: promote it first")]
+    NotAVoter {
+        /// The requested node.
+        id: NodeId,
+    },
+    /// The node cannot become a read replica, because it is a voter.
+    #[error("node {id} is already a voter")]
+    AlreadyAVoter {
+        /// The requested node.
+        id: NodeId,
+    },
+    /// The node cannot lead, because it is drained.
+    #[error("node {id} is drained: undrain it first")]
+    Drained {
+        /// The requested node.
+        id: NodeId,
+    },
+    /// The node cannot lead, because it is down, far behind, short of disk space or has a skewed
+    /// clock.
+    #[error("node {id} is not fit to lead")]
+    UnfitToLead {
+        /// The requested node.
+        id: NodeId,
+    },
+    /// No other voter can lead.
+    #[error("no other voter can lead")]
+    NoSuccessor,
+    /// The cluster's feature level is too low for the change.
+    #[error("this needs feature level {level}: upgrade every node, then `cupo cluster upgrade`")]
+    FeatureLevelTooLow {
+        /// The required feature level.
+        level: FeatureLevel,
+    },
     /// Another membership change is in progress, or this change timed out. Retrying resumes it.
     #[error("the change is not complete ({reason}): retry to resume it")]
     Incomplete {

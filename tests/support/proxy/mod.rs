@@ -12,6 +12,8 @@ pub use link::Links;
 use super::Cluster;
 use pump::PumpExit;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 
@@ -19,6 +21,7 @@ use tokio::task::JoinSet;
 pub struct Proxy {
     /// The faults applied to each link between two nodes.
     pub links: Links,
+    pids: Arc<[AtomicU32]>,
     _listeners: JoinSet<()>,
 }
 
@@ -27,7 +30,7 @@ impl Proxy {
     /// running.
     pub async fn start(cluster: &Cluster, seed: u64) -> Self {
         let links = Links::new(cluster.nodes.len(), seed);
-        let pids: Vec<u32> = cluster.nodes.iter().map(|node| node.pid()).collect();
+        let pids: Arc<[_]> = cluster.nodes.iter().map(|node| AtomicU32::new(node.pid())).collect();
         let mut listeners = JoinSet::new();
         for to in 0..cluster.nodes.len() {
             let (proxy_port, target) = (cluster.proxy_peer_port(to), cluster.peer_port(to));
@@ -36,16 +39,28 @@ impl Proxy {
             let (pids, links) = (pids.clone(), links.clone());
             listeners.spawn(listen(listener, target, to, pids, links));
         }
-        Self { links, _listeners: listeners }
+        Self { links, pids, _listeners: listeners }
+    }
+
+    /// Records the process of a node that was restarted, so that its connections are accepted.
+    pub fn set_pid(&self, index: usize, pid: u32) {
+        self.pids[index].store(pid, Ordering::Relaxed);
     }
 }
 
 /// Accepts connections to one node. They are closed when this task ends.
-async fn listen(listener: TcpListener, target: u16, to: usize, pids: Vec<u32>, links: Links) {
+async fn listen(
+    listener: TcpListener,
+    target: u16,
+    to: usize,
+    pids: Arc<[AtomicU32]>,
+    links: Links,
+) {
     let mut connections = JoinSet::new();
     loop {
         let (inbound, peer) = listener.accept().await.expect("accept succeeds");
         let local = listener.local_addr().expect("the listener is bound");
+        let pids: Vec<u32> = pids.iter().map(|pid| pid.load(Ordering::Relaxed)).collect();
         // Skip the connection if the caller has already exited.
         let Some(from) = caller::find_process_index(peer, local, &pids) else { continue };
         let links = links.clone();

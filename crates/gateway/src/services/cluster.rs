@@ -2,7 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::PAGE_SIZE_MAX;
+use crate::limits::{MEMBERSHIP_CATCH_UP_TIMEOUT, PAGE_SIZE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
 use crate::streams::backup::{self, SnapshotCopy};
@@ -10,7 +10,7 @@ use crate::streams::watch::{self, Watch};
 use i18n::t;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment};
-use replica::{Member, MemberLevel, MemberStatus, MembershipError, NodeId, Role, TaskFailure};
+use replica::{Consistency, Instant, Member, MemberLevel, MemberStatus, NodeId, Role, TaskFailure};
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::sync::Arc;
@@ -74,7 +74,7 @@ impl ClusterService for Cluster {
         let dead = NodeId(input.dead_id);
         let change = async {
             let member = member?;
-            check_replacement(&self.0.replica.status().members, dead, &member)?;
+            check_replacement(dead, &member)?;
             Ok(self.0.replica.replace(dead, member).await?)
         };
         call.respond(self.apply_membership_change(&call, change).await)
@@ -89,6 +89,53 @@ impl ClusterService for Cluster {
             check_removal(&self.0.replica.status().members, NodeId(input.id))?;
             Ok(self.0.replica.remove(NodeId(input.id)).await?)
         };
+        call.respond(self.apply_membership_change(&call, change).await)
+    }
+
+    async fn add_read_replica(
+        &self,
+        request: Request<v1::AddReadReplicaRequest>,
+    ) -> Result<Response<v1::MembershipResponse>, Status> {
+        let (call, input) = self.0.begin(request)?;
+        let member = read_member(input.member.as_ref());
+        let change = async { Ok(self.0.replica.add_read_replica(member?).await?) };
+        call.respond(self.apply_membership_change(&call, change).await)
+    }
+
+    async fn promote(
+        &self,
+        request: Request<v1::PromoteRequest>,
+    ) -> Result<Response<v1::MembershipResponse>, Status> {
+        let (call, input) = self.0.begin(request)?;
+        let change = async { Ok(self.0.replica.promote(read_node_id(input.id)?).await?) };
+        call.respond(self.apply_membership_change(&call, change).await)
+    }
+
+    async fn drain(
+        &self,
+        request: Request<v1::DrainRequest>,
+    ) -> Result<Response<v1::MembershipResponse>, Status> {
+        let (call, input) = self.0.begin(request)?;
+        let change = async { Ok(self.0.replica.drain(read_node_id(input.id)?).await?) };
+        call.respond(self.apply_membership_change(&call, change).await)
+    }
+
+    async fn undrain(
+        &self,
+        request: Request<v1::UndrainRequest>,
+    ) -> Result<Response<v1::MembershipResponse>, Status> {
+        let (call, input) = self.0.begin(request)?;
+        let change = async { Ok(self.0.replica.undrain(read_node_id(input.id)?).await?) };
+        call.respond(self.apply_membership_change(&call, change).await)
+    }
+
+    async fn transfer_leadership(
+        &self,
+        request: Request<v1::TransferLeadershipRequest>,
+    ) -> Result<Response<v1::MembershipResponse>, Status> {
+        let (call, input) = self.0.begin(request)?;
+        let to = input.id.map(read_node_id).transpose();
+        let change = async { Ok(self.0.replica.transfer_leadership(to?).await?) };
         call.respond(self.apply_membership_change(&call, change).await)
     }
 
@@ -186,29 +233,24 @@ impl Cluster {
     ) -> Result<v1::MembershipResponse, ApiError> {
         let changed = tokio::time::timeout_at(call.deadline, change);
         changed.await.map_err(|_| ErrorReason::OutcomeUnknown)??;
-        let members = self.0.replica.status().members;
-        Ok(v1::MembershipResponse { members: members.iter().map(member_message).collect() })
+        // The leader made the change, and this node may not have seen it yet. The change stands
+        // even if the read fails.
+        let deadline = call.deadline.min(Instant::now() + MEMBERSHIP_CATCH_UP_TIMEOUT);
+        drop(self.0.replica.read(Consistency::Linearizable, deadline).await);
+        let status = self.0.replica.status();
+        Ok(v1::MembershipResponse {
+            members: status.members.iter().map(member_message).collect(),
+            leader_id: status.leader.map(|leader| leader.id.0),
+        })
     }
 }
 
-/// Rejects a replacement whose new node has the same ID as the dead node, or is already a voter
-/// while the dead node still is one.
-fn check_replacement(members: &[MemberStatus], dead: NodeId, new: &Member) -> Result<(), ApiError> {
-    if dead == new.id {
-        return Err(ApiError::invalid_membership(
-            Code::InvalidArgument,
-            t!("api-new-node-needs-id", dead),
-        ));
+/// Rejects a replacement whose new node has the same ID as the dead node.
+fn check_replacement(dead: NodeId, new: &Member) -> Result<(), ApiError> {
+    if dead != new.id {
+        return Ok(());
     }
-    let find_voter =
-        |id: NodeId| members.iter().find(|entry| entry.member.id == id && entry.is_voter);
-    match (find_voter(dead), find_voter(new.id)) {
-        (Some(_), Some(existing)) => {
-            let existing = existing.member.clone();
-            Err(MembershipError::DuplicateMember { existing }.into())
-        }
-        _ => Ok(()),
-    }
+    Err(ApiError::invalid_membership(Code::InvalidArgument, t!("api-new-node-needs-id", dead)))
 }
 
 /// Rejects removing the last voter.
@@ -221,21 +263,29 @@ fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), ApiError> {
     Err(ApiError::invalid_membership(Code::FailedPrecondition, t!("api-node-only-voter", id)))
 }
 
+fn read_node_id(id: u64) -> Result<NodeId, FieldError> {
+    if id == 0 { Err(FieldError::new("id", Problem::Missing)) } else { Ok(NodeId(id)) }
+}
+
 fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> {
     let missing = |field: &str| FieldError::new(field, Problem::Missing);
     let member_input = member_input.ok_or_else(|| missing("member"))?;
-    if member_input.id == 0 {
-        return Err(missing("id"));
-    }
+    let id = read_node_id(member_input.id)?;
     if member_input.address.is_empty() {
         return Err(missing("address"));
     }
-    Ok(Member { id: NodeId(member_input.id), address: member_input.address.clone() })
+    Ok(Member { id, address: member_input.address.clone() })
 }
 
 fn member_message(entry: &MemberStatus) -> v1::Member {
     let Member { id, address } = &entry.member;
-    v1::Member { id: id.0, address: address.clone(), voter: entry.is_voter }
+    v1::Member {
+        id: id.0,
+        address: address.clone(),
+        voter: entry.is_voter,
+        read_replica: entry.is_read_replica,
+        drained: entry.is_drained,
+    }
 }
 
 fn upgrade_response(level: FeatureLevel, members: &[MemberLevel]) -> v1::UpgradeResponse {
@@ -358,6 +408,8 @@ mod tests {
         let entry = |id: &u64| MemberStatus {
             member: member_message(*id),
             is_voter: *id != learner,
+            is_read_replica: false,
+            is_drained: false,
             is_silent: false,
             revision: None,
             level: None,
@@ -367,17 +419,10 @@ mod tests {
 
     #[test]
     fn replacement_needs_an_unused_id() {
-        let all = members(&[1, 2, 3], 4);
-        let check = |dead, new| check_replacement(&all, NodeId(dead), &member_message(new));
+        let check = |dead, new| check_replacement(NodeId(dead), &member_message(new));
         let reused = check(2, 2).expect_err("a voter's id cannot be reused");
         assert_eq!(reused.code(), Code::InvalidArgument);
-        let existing = member_message(3);
-        assert_eq!(check(2, 3), Err(MembershipError::DuplicateMember { existing }.into()));
-        // All three are allowed: a new node, a learner that is catching up, and the retry of a
-        // replacement that was interrupted half-way.
-        for (dead, new) in [(2, 5), (2, 4), (9, 3)] {
-            assert_eq!(check(dead, new), Ok(()), "{dead} {new}");
-        }
+        assert_eq!(check(2, 5), Ok(()));
     }
 
     #[test]

@@ -183,6 +183,8 @@ impl Inner {
             };
             MemberStatus {
                 is_voter: voters.contains(&member.id),
+                is_read_replica: members::is_read_replica(metrics, member.id),
+                is_drained: members::is_drained(metrics, member.id),
                 revision,
                 level,
                 is_silent: member.id != own

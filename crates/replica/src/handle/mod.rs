@@ -192,9 +192,62 @@ impl Replica {
     /// Removes a node.
     ///
     /// # Errors
-    /// Fails if it is not a member, or the change times out. The call can be retried.
+    /// Fails if it is not a member, the remaining voters would have no quorum, or the change times
+    /// out. The call can be retried.
     pub async fn remove(&self, id: NodeId) -> Result<(), MembershipError> {
         self.inner.membership_manager.change(Change::Remove(id)).await
+    }
+
+    /// Adds a read replica: a member that receives the log but does not vote.
+    ///
+    /// # Errors
+    /// Same as [`Replica::join`]. Also fails if the node is a voter.
+    pub async fn add_read_replica(&self, member: Member) -> Result<(), MembershipError> {
+        self.inner.membership_manager.change(Change::AddReadReplica(member)).await
+    }
+
+    /// Makes a read replica a voter, once it has caught up.
+    ///
+    /// # Errors
+    /// Fails if it does not respond, or the new set of voters would have no quorum.
+    pub async fn promote(&self, id: NodeId) -> Result<(), MembershipError> {
+        self.inner.membership_manager.change(Change::Promote(id)).await
+    }
+
+    /// Drains a member: it still votes, but leads only if no other voter can. The membership
+    /// records this, so it lasts until [`Replica::undrain`].
+    ///
+    /// # Errors
+    /// Fails if the cluster would have no quorum without its drained members.
+    pub async fn drain(&self, id: NodeId) -> Result<(), MembershipError> {
+        self.inner.membership_manager.change(Change::Drain(id)).await
+    }
+
+    /// Returns a drained member to service.
+    ///
+    /// # Errors
+    /// Fails if it is not a member, or there is no quorum.
+    pub async fn undrain(&self, id: NodeId) -> Result<(), MembershipError> {
+        self.inner.membership_manager.change(Change::Undrain(id)).await
+    }
+
+    /// Returns whether this node is drained.
+    #[must_use]
+    pub fn is_drained(&self) -> bool {
+        self.inner.core.gate.is_drained()
+    }
+
+    /// Waits until this node is drained.
+    pub async fn wait_until_drained(&self) {
+        self.inner.core.gate.wait_until_drained().await;
+    }
+
+    /// Makes a voter the leader. Without an ID, the leader picks another voter that is fit to lead.
+    ///
+    /// # Errors
+    /// Fails if no such voter can lead, or it was not elected. The call can be retried.
+    pub async fn transfer_leadership(&self, to: Option<NodeId>) -> Result<(), MembershipError> {
+        self.inner.membership_manager.change(Change::TransferLeadership(to)).await
     }
 
     /// Handles a call from another node.

@@ -8,7 +8,7 @@ use crate::member::{Member, NodeId};
 use crate::membership::gossip::GossipMessage;
 use crate::membership::handshake::HandshakeMessage;
 use crate::membership::leadership_transfer::ElectMessage;
-use crate::membership::{ChangeMessage, ChangeResponseMessage};
+use crate::membership::messages::{ChangeMessage, ChangeResponseMessage};
 use crate::peers::header::{PeerHeader, decode_message, split_header};
 use crate::propose::forward::{self, ForwardMessage, ForwardResponseMessage};
 use crate::raft::messages::{

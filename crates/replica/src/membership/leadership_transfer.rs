@@ -1,4 +1,4 @@
-//! Leadership transfer: a leader that is stopping hands over first, so that no request is rejected
+//! Leadership transfer: the leader hands over without an outage, so that no request is rejected
 //! meanwhile.
 //!
 //! openraft has no leadership transfer, and followers grant no vote until their leader's lease has
@@ -45,16 +45,18 @@ const LEASE_EXPIRY_MARGIN: Duration = Duration::from_millis(10);
 /// The maximum number of elections that a node starts when the outgoing leader asks it to take
 /// over.
 const ELECTION_ATTEMPTS_MAX: u32 = 8;
-/// How long a node with a nearly full disk waits for other nodes to campaign first, measured in
-/// leader leases since the leader's last message. It is long enough for two elections.
+/// How long a node that is drained or has a nearly full disk waits for others to campaign first,
+/// measured in leader leases since the leader's last message. It is long enough for two elections.
 const CAMPAIGN_DELAY_LEASES: u32 = 4;
 
 impl LeadershipTransfer {
-    /// Transfers leadership. Returns false if this node still leads, or no follower could take
-    /// over.
+    /// Transfers leadership, to a drained voter only as a last resort. Returns false if this node
+    /// still leads, or no follower could take over.
     pub async fn transfer(&self) -> bool {
         let voters = members::voters(&self.core.metrics.borrow());
-        self.transfer_to(&voters).await
+        let is_drained = |id: &NodeId| members::is_drained(&self.core.metrics.borrow(), *id);
+        let (drained, others): (Vec<_>, Vec<_>) = voters.into_iter().partition(is_drained);
+        self.transfer_to(&others).await || !drained.is_empty() && self.transfer_to(&drained).await
     }
 
     /// Like [`LeadershipTransfer::transfer`], but transfers to one of these voters.
@@ -126,8 +128,8 @@ impl LeadershipTransfer {
     }
 
     /// Returns whether this node heard from a leader so recently that the leader may still be in
-    /// place, or a successor may still be elected. While this is true, a node with a nearly full
-    /// disk does not campaign, so that better candidates can go first.
+    /// place, or a successor may still be elected. While this is true, a node that is drained or
+    /// has a nearly full disk does not campaign, so that better candidates can go first.
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,6 +4,10 @@ pub(crate) mod gossip;
 pub(crate) mod handshake;
 pub(crate) mod leadership_transfer;
 pub(crate) mod levels;
+pub(crate) mod messages;
+
+mod leadership;
+mod quorum;
 
 use crate::core::Core;
 use crate::error::MembershipError;
@@ -11,20 +15,25 @@ use crate::limits::{ADDRESS_BYTES_MAX, LEARNER_LAG_MAX, MEMBERS_MAX, NO_QUORUM_R
 use crate::member::{Member, NodeId};
 use crate::raft::config::Node;
 use crate::raft::members;
-use crate::raft::messages::MemberMessage;
 use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
+use futures::FutureExt;
+use gossip::Gossip;
 use ledger::model::FeatureLevel;
+use messages::{ChangeMessage, ChangeResponseMessage};
 use openraft::ChangeMembers;
 use openraft::error::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
-use prost::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use tokio::sync::Mutex;
 
 /// Performs membership changes.
-#[derive(Clone)]
 pub(crate) struct MembershipManager {
-    pub core: Core,
+    core: Core,
+    gossip: Gossip,
+    /// Held from checking a change until it is committed, so that two changes that are each safe
+    /// alone cannot cost the quorum together.
+    change_lock: Mutex<()>,
 }
 
 /// A membership change, as requested from the leader.
@@ -36,7 +45,21 @@ pub(crate) enum Change {
     Replace(NodeId, Member),
     /// Remove a node.
     Remove(NodeId),
+    /// Add a node that stays a learner.
+    AddReadReplica(Member),
+    /// Make a learner a voter.
+    Promote(NodeId),
+    /// Mark a member as drained.
+    Drain(NodeId),
+    /// Return a drained member to service.
+    Undrain(NodeId),
+    /// Make this voter the leader, or any other that is fit to lead.
+    TransferLeadership(Option<NodeId>),
 }
+
+/// The feature level of every change except a join, a replacement and a removal. Older nodes cannot
+/// perform those changes, and would drop a member's drain and replica flags.
+const MAINTENANCE_LEVEL: FeatureLevel = FeatureLevel(9);
 
 /// The timeout for bootstrapping a cluster.
 const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(10);
@@ -46,6 +69,10 @@ const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(600);
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(610);
 
 impl MembershipManager {
+    pub fn new(gossip: Gossip) -> Self {
+        Self { core: gossip.core.clone(), gossip, change_lock: Mutex::new(()) }
+    }
+
     /// Bootstraps a cluster with these members.
     ///
     /// # Errors
@@ -62,7 +89,8 @@ impl MembershipManager {
                 }
                 store_id = handshake.store();
             }
-            nodes.insert(member.id.0, Node { address: member.address, store_id });
+            nodes
+                .insert(member.id.0, Node { address: member.address, store_id, ..Node::default() });
         }
         match self.core.raft.initialize(nodes).await {
             Ok(()) => {}
@@ -93,6 +121,11 @@ impl MembershipManager {
     /// The reason why the change failed.
     pub async fn change(&self, change: Change) -> Result<(), MembershipError> {
         let leader = self.leader()?;
+        let needs_level =
+            !matches!(change, Change::Join(_) | Change::Replace(..) | Change::Remove(_));
+        if needs_level && self.core.published.position().level < MAINTENANCE_LEVEL {
+            return Err(MembershipError::FeatureLevelTooLow { level: MAINTENANCE_LEVEL });
+        }
         if leader.id == self.core.node {
             return self.apply_on_leader(change).await;
         }
@@ -112,36 +145,116 @@ impl MembershipManager {
     /// The reason why the change failed.
     pub async fn apply_on_leader(&self, change: Change) -> Result<(), MembershipError> {
         match change {
-            Change::Join(member) => {
-                self.add_learner_and_wait(&member).await?;
-                let ids = BTreeSet::from([member.id.0]);
-                self.change_membership(ChangeMembers::AddVoterIds(ids), true).await
-            }
-            Change::Replace(dead, new) => {
-                let current_members = members::members(&self.core.metrics.borrow());
-                if !current_members.iter().any(|m| m.id == dead) && !current_members.contains(&new)
-                {
-                    return Err(MembershipError::NotAMember { id: dead });
-                }
-                self.add_learner_and_wait(&new).await?;
-                let voters = members::voters(&self.core.metrics.borrow()).into_iter();
-                let mut voters: BTreeSet<u64> = voters.map(|id| id.0).collect();
-                voters.remove(&dead.0);
-                voters.insert(new.id.0);
-                self.change_membership(ChangeMembers::ReplaceAllVoters(voters), false).await?;
-                self.remove_node(dead).await
-            }
-            Change::Remove(id) => {
-                if !members::members(&self.core.metrics.borrow()).iter().any(|m| m.id == id) {
-                    return Err(MembershipError::NotAMember { id });
-                }
-                if members::voters(&self.core.metrics.borrow()).contains(&id) {
-                    let ids = BTreeSet::from([id.0]);
-                    self.change_membership(ChangeMembers::RemoveVoters(ids), false).await?;
-                }
-                self.remove_node(id).await
-            }
+            Change::Join(member) => self.join(&member).await,
+            Change::Replace(dead, new) => self.replace(dead, &new).await,
+            Change::Remove(id) => self.remove(id).await,
+            Change::AddReadReplica(member) => self.add_read_replica(&member).await,
+            Change::Promote(id) => self.promote(id).await,
+            Change::Drain(id) => self.drain(id).await,
+            Change::Undrain(id) => self.set_drained(id, false).await,
+            Change::TransferLeadership(id) => self.transfer_leadership(id).await,
         }
+    }
+
+    async fn join(&self, member: &Member) -> Result<(), MembershipError> {
+        self.add_learner_and_wait(member, false).await?;
+        let _changing = self.change_lock.lock().await;
+        if self.is_read_replica(member.id) {
+            return Ok(());
+        }
+        self.add_voter(member.id).await
+    }
+
+    async fn add_read_replica(&self, member: &Member) -> Result<(), MembershipError> {
+        if self.voters().contains(&member.id) {
+            return Err(MembershipError::AlreadyAVoter { id: member.id });
+        }
+        self.add_learner_and_wait(member, true).await
+    }
+
+    async fn promote(&self, id: NodeId) -> Result<(), MembershipError> {
+        let member = self.member(id)?;
+        let is_learner = !self.voters().contains(&id);
+        if is_learner {
+            self.add_learner_and_wait(&member, false).await?;
+        }
+        let _changing = self.change_lock.lock().await;
+        if is_learner {
+            self.check_promotion(id).await?;
+        }
+        // For a voter, this completes a promotion that was interrupted in the joint configuration.
+        self.add_voter(id).await
+    }
+
+    /// Replaces a member. The new node takes over its part, as a voter or as a read replica.
+    async fn replace(&self, dead: NodeId, new: &Member) -> Result<(), MembershipError> {
+        let current_members = members::members(&self.core.metrics.borrow());
+        if !current_members.iter().any(|m| m.id == dead) && !current_members.contains(new) {
+            return Err(MembershipError::NotAMember { id: dead });
+        }
+        // In a joint configuration both nodes vote, because this replacement was interrupted.
+        let membership = self.core.metrics.borrow().membership_config.clone();
+        if let [voters] = &membership.membership().get_joint_config()[..]
+            && voters.contains(&dead.0)
+            && voters.contains(&new.id.0)
+        {
+            return Err(MembershipError::DuplicateMember { existing: self.member(new.id)? });
+        }
+        self.add_learner_and_wait(new, self.is_read_replica(dead)).await?;
+        let _changing = self.change_lock.lock().await;
+        let mut voters: BTreeSet<u64> = self.voters().into_iter().map(|id| id.0).collect();
+        if voters.remove(&dead.0) || !self.is_read_replica(new.id) {
+            voters.insert(new.id.0);
+            self.change_membership(ChangeMembers::ReplaceAllVoters(voters), false).await?;
+        }
+        self.remove_node(dead).await
+    }
+
+    async fn remove(&self, id: NodeId) -> Result<(), MembershipError> {
+        let _changing = self.change_lock.lock().await;
+        self.member(id)?;
+        if self.voters().contains(&id) {
+            self.check_removal(id).await?;
+            let ids = BTreeSet::from([id.0]);
+            self.change_membership(ChangeMembers::RemoveVoters(ids), false).await?;
+        }
+        self.remove_node(id).await
+    }
+
+    async fn add_voter(&self, id: NodeId) -> Result<(), MembershipError> {
+        self.change_membership(ChangeMembers::AddVoterIds(BTreeSet::from([id.0])), true).await
+    }
+
+    /// Changes what the membership records about a member. The caller holds `change_lock`.
+    async fn update_record(
+        &self,
+        id: NodeId,
+        update: impl FnOnce(&mut Node),
+    ) -> Result<(), MembershipError> {
+        let recorded = members::record(&self.core.metrics.borrow(), id).cloned();
+        let recorded = recorded.ok_or(MembershipError::NotAMember { id })?;
+        let mut node = recorded.clone();
+        update(&mut node);
+        if node == recorded {
+            return Ok(());
+        }
+        self.change_membership(ChangeMembers::SetNodes(BTreeMap::from([(id.0, node)])), true).await
+    }
+
+    fn member(&self, id: NodeId) -> Result<Member, MembershipError> {
+        members::member(&self.core.metrics.borrow(), id.0).ok_or(MembershipError::NotAMember { id })
+    }
+
+    fn voters(&self) -> Vec<NodeId> {
+        members::voters(&self.core.metrics.borrow())
+    }
+
+    fn is_read_replica(&self, id: NodeId) -> bool {
+        members::is_read_replica(&self.core.metrics.borrow(), id)
+    }
+
+    fn is_drained(&self, id: NodeId) -> bool {
+        members::is_drained(&self.core.metrics.borrow(), id)
     }
 
     fn leader(&self) -> Result<Member, MembershipError> {
@@ -152,11 +265,16 @@ impl MembershipManager {
 
     /// Adds a node as a learner or, if it is already a member and still has its data, updates its
     /// address. Then waits until the node has caught up with the log.
-    async fn add_learner_and_wait(&self, member: &Member) -> Result<(), MembershipError> {
+    async fn add_learner_and_wait(
+        &self,
+        member: &Member,
+        as_replica: bool,
+    ) -> Result<(), MembershipError> {
         let store_id = handshake::request_handshake(&self.core, member).await?.store();
+        let changing = self.change_lock.lock().await;
         let (members, recorded) = {
             let metrics = self.core.metrics.borrow();
-            let recorded = metrics.membership_config.membership().get_node(&member.id.0);
+            let recorded = members::record(&metrics, member.id);
             (members::members(&metrics), recorded.map(|node| node.store_id))
         };
         let others = members.iter().find(|m| m.id != member.id && m.address == member.address);
@@ -168,28 +286,33 @@ impl MembershipManager {
         if recorded.is_some_and(|recorded| recorded != store_id) {
             return Err(MembershipError::DuplicateMember { existing: member.clone() });
         }
-        if recorded.is_some() && !members.contains(member) {
-            let node = Node { address: member.address.clone(), store_id };
-            let moved = BTreeMap::from([(member.id.0, node)]);
-            self.change_membership(ChangeMembers::SetNodes(moved), true).await?;
-        }
-        let members = members::members(&self.core.metrics.borrow());
-        if members.len() >= MEMBERS_MAX && !members.contains(member) {
+        let address = member.address.clone();
+        if recorded.is_some() {
+            let update = |node: &mut Node| {
+                node.address = address;
+                node.added_as_replica |= as_replica;
+            };
+            self.update_record(member.id, update).await?;
+        } else if members.len() >= MEMBERS_MAX {
             let reason = format!("the cluster already has {MEMBERS_MAX} members");
             return Err(MembershipError::InvalidMembers { reason });
-        }
-        if !members.contains(member) {
-            let node = Node { address: member.address.clone(), store_id };
+        } else {
+            let node = Node { address, store_id, drained: false, added_as_replica: as_replica };
             let nodes = BTreeMap::from([(member.id.0, node)]);
             self.change_membership(ChangeMembers::AddNodes(nodes), true).await?;
         }
-        self.wait_until_caught_up(member.id).await
+        drop(changing);
+        self.wait_until_caught_up(member.id, CATCH_UP_TIMEOUT).await
     }
 
-    /// Waits until a learner has nearly all of the log.
-    async fn wait_until_caught_up(&self, id: NodeId) -> Result<(), MembershipError> {
+    /// Waits until a member has nearly all of the log.
+    async fn wait_until_caught_up(
+        &self,
+        id: NodeId,
+        timeout: Duration,
+    ) -> Result<(), MembershipError> {
         let mut metrics = self.core.metrics.clone();
-        let deadline = Instant::now() + CATCH_UP_TIMEOUT;
+        let deadline = Instant::now() + timeout;
         loop {
             {
                 let metrics = metrics.borrow_and_update();
@@ -228,12 +351,22 @@ impl MembershipManager {
         change: ChangeMembers<u64, Node>,
         retain: bool,
     ) -> Result<(), MembershipError> {
-        match self.core.raft.change_membership(change, retain).await {
+        let mut metrics = self.core.metrics.clone();
+        let term = metrics.borrow().current_term;
+        // Give up when the term ends. A deposed leader may never learn the outcome, and would hold
+        // `change_lock` meanwhile.
+        let changed = tokio::select! {
+            biased;
+            changed = self.core.raft.change_membership(change, retain) => changed,
+            () = metrics.wait_for(|metrics| metrics.current_term > term).map(drop) => {
+                return Err(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY });
+            }
+        };
+        match changed {
             Ok(response) => {
                 // Wait until raft's metrics show the new membership. They are updated slightly
                 // after the change returns, and the following steps read them.
                 let index = response.log_id.index;
-                let mut metrics = self.core.metrics.clone();
                 let seen = metrics.wait_for(|metrics| {
                     metrics.membership_config.log_id().is_some_and(|id| id.index >= index)
                 });
@@ -280,175 +413,9 @@ fn check_members(members: &[Member], own: NodeId) -> Result<(), MembershipError>
     Err(MembershipError::InvalidMembers { reason })
 }
 
-/// A membership change, forwarded to the leader.
-#[derive(Clone, PartialEq, Message)]
-pub(crate) struct ChangeMessage {
-    /// The node to add.
-    #[prost(message, optional, tag = "1")]
-    pub join: Option<MemberMessage>,
-    /// The node to remove.
-    #[prost(uint64, optional, tag = "2")]
-    pub remove: Option<u64>,
-}
-
-impl From<Change> for ChangeMessage {
-    fn from(change: Change) -> Self {
-        let message = |member: Member| MemberMessage { id: member.id.0, address: member.address };
-        match change {
-            Change::Join(member) => Self { join: Some(message(member)), remove: None },
-            Change::Replace(dead, new) => Self { join: Some(message(new)), remove: Some(dead.0) },
-            Change::Remove(id) => Self { join: None, remove: Some(id.0) },
-        }
-    }
-}
-
-impl ChangeMessage {
-    /// Decodes the change. Returns `None` if the message specifies none.
-    pub fn into_change(self) -> Option<Change> {
-        let member =
-            |message: MemberMessage| Member { id: NodeId(message.id), address: message.address };
-        match (self.join, self.remove) {
-            (Some(join), None) => Some(Change::Join(member(join))),
-            (Some(join), Some(dead)) => Some(Change::Replace(NodeId(dead), member(join))),
-            (None, Some(id)) => Some(Change::Remove(NodeId(id))),
-            (None, None) => None,
-        }
-    }
-}
-
-/// The result of a membership change.
-#[derive(Clone, PartialEq, Message)]
-pub(crate) struct ChangeResponseMessage {
-    /// 0 for success, otherwise the number that identifies the `MembershipError` variant.
-    #[prost(uint32, tag = "1")]
-    pub kind: u32,
-    /// The node that the error is about.
-    #[prost(message, optional, tag = "2")]
-    pub member: Option<MemberMessage>,
-    /// A numeric detail of the error. Depending on `kind`, it is a second node ID, two feature
-    /// levels packed together, or an identity key's version.
-    #[prost(uint64, tag = "3")]
-    pub other: u64,
-    /// The error's text.
-    #[prost(string, tag = "4")]
-    pub reason: String,
-}
-
-impl From<Result<(), MembershipError>> for ChangeResponseMessage {
-    fn from(result: Result<(), MembershipError>) -> Self {
-        use MembershipError as Error;
-        let node = |id: NodeId| Some(MemberMessage { id: id.0, address: String::new() });
-        let message = |kind| Self { kind, ..Self::default() };
-        match result {
-            Ok(()) => message(0),
-            Err(Error::AlreadyInitialized) => message(1),
-            Err(Error::NoQuorum { .. }) => message(2),
-            Err(Error::DuplicateMember { existing }) => {
-                let member = MemberMessage { id: existing.id.0, address: existing.address };
-                Self { member: Some(member), ..message(3) }
-            }
-            Err(Error::NotAMember { id }) => Self { member: node(id), ..message(4) },
-            Err(Error::Unreachable { id, reason }) => {
-                Self { member: node(id), reason, ..message(5) }
-            }
-            Err(Error::NodeIdMismatch { expected, found }) => {
-                Self { member: node(expected), other: found.0, ..message(6) }
-            }
-            Err(Error::OtherCluster { id }) => Self { member: node(id), ..message(7) },
-            Err(Error::ConfigMismatch { id }) => Self { member: node(id), ..message(8) },
-            Err(Error::InvalidMembers { reason }) => Self { reason, ..message(9) },
-            Err(Error::Incomplete { reason }) => Self { reason, ..message(10) },
-            Err(Error::Stopping) => message(11),
-            Err(Error::OutsideJurisdiction { id, found, allowed }) => {
-                let member = MemberMessage { id: id.0, address: found };
-                Self { member: Some(member), reason: allowed, ..message(12) }
-            }
-            Err(Error::VersionTooOld { id, known: supported, in_force }) => {
-                let levels = u64::from(in_force.0) << 16 | u64::from(supported.0);
-                let reason = Error::VersionTooOld { id, known: supported, in_force }.to_string();
-                Self { member: node(id), other: levels, reason, ..message(13) }
-            }
-            Err(Error::OtherIdentityKeys { id, version }) => {
-                Self { member: node(id), other: version.into(), ..message(14) }
-            }
-        }
-    }
-}
-
-impl ChangeResponseMessage {
-    /// Decodes the result.
-    ///
-    /// # Errors
-    /// The reason why the change failed.
-    pub fn into_result(self) -> Result<(), MembershipError> {
-        use MembershipError as Error;
-        let member = self.member.unwrap_or_default();
-        let id = NodeId(member.id);
-        Err(match self.kind {
-            0 => return Ok(()),
-            1 => Error::AlreadyInitialized,
-            2 => Error::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY },
-            3 => Error::DuplicateMember { existing: Member { id, address: member.address } },
-            4 => Error::NotAMember { id },
-            5 => Error::Unreachable { id, reason: self.reason },
-            6 => Error::NodeIdMismatch { expected: id, found: NodeId(self.other) },
-            7 => Error::OtherCluster { id },
-            8 => Error::ConfigMismatch { id },
-            9 => Error::InvalidMembers { reason: self.reason },
-            11 => Error::Stopping,
-            12 => {
-                let (found, allowed) = (member.address, self.reason);
-                Error::OutsideJurisdiction { id, found, allowed }
-            }
-            13 => {
-                let level = |bits: u64| FeatureLevel(u16::try_from(bits & 0xffff).unwrap_or(0));
-                Error::VersionTooOld {
-                    id,
-                    known: level(self.other),
-                    in_force: level(self.other >> 16),
-                }
-            }
-            14 => {
-                let version = u32::try_from(self.other).unwrap_or(0);
-                Error::OtherIdentityKeys { id, version }
-            }
-            _ => Error::Incomplete { reason: self.reason },
-        })
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn errors_round_trip_through_the_wire_format() {
-        use MembershipError as Error;
-        let id = NodeId(4);
-        let reason = String::from("so");
-        let existing = Member { id, address: String::from("there") };
-        let rows = [
-            Ok(()),
-            Err(Error::AlreadyInitialized),
-            Err(Error::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }),
-            Err(Error::DuplicateMember { existing }),
-            Err(Error::NotAMember { id }),
-            Err(Error::Unreachable { id, reason: reason.clone() }),
-            Err(Error::NodeIdMismatch { expected: id, found: NodeId(5) }),
-            Err(Error::OtherCluster { id }),
-            Err(Error::ConfigMismatch { id }),
-            Err(Error::InvalidMembers { reason: reason.clone() }),
-            Err(Error::Incomplete { reason }),
-            Err(Error::Stopping),
-            Err(Error::OutsideJurisdiction { id, found: "US".into(), allowed: "MX".into() }),
-            Err(Error::VersionTooOld { id, known: FeatureLevel(2), in_force: FeatureLevel(3) }),
-            Err(Error::OtherIdentityKeys { id, version: 2 }),
-        ];
-        for row in rows {
-            let bytes = ChangeResponseMessage::from(row.clone()).encode_to_vec();
-            assert_eq!(ChangeResponseMessage::decode(&bytes[..]).unwrap().into_result(), row);
-        }
-    }
 
     #[test]
     fn invalid_member_lists_are_rejected() {

@@ -1,6 +1,6 @@
 //! Detects divergence by comparing state digests between nodes: equal revisions must have equal
 //! digests. A node that is in the minority must stop. If there is no known majority, nothing more
-//! is proposed.
+//! is proposed. Only voters count: a learner's digest can neither stop a voter nor decide for one.
 
 use crate::limits::{DIGEST_INTERVAL, DIGESTS_MAX, DIGESTS_PER_GOSSIP_MAX};
 use crate::member::NodeId;
@@ -67,9 +67,10 @@ impl Digests {
         newest.map(|(revision, digest)| (*revision, *digest)).collect()
     }
 
-    /// Records a peer's digests, and compares them with this node's.
+    /// Records a peer's digests, and compares the voters' digests with those of this `node`.
     pub fn compare(
         &self,
+        node: NodeId,
         from: NodeId,
         peer_digests: impl IntoIterator<Item = (Revision, Digest)>,
         voters: &[NodeId],
@@ -84,13 +85,18 @@ impl Digests {
         let DigestRecords { own, others, .. } = &mut *state;
         let mut comparison = DigestComparison::Equal;
         let mut minority = None;
+        let own_votes = usize::from(voters.contains(&node));
         others.retain(|revision, peer_digests| {
             let Some(own) = own.get(revision) else {
                 return true;
             };
-            match compare_revision(*revision, *own, peer_digests, voters) {
+            peer_digests.retain(|peer, _| voters.contains(peer));
+            match compare_revision(*revision, *own, own_votes, peer_digests, voters.len()) {
                 // Forget a revision's digests once all voters have reported the same one.
-                DigestComparison::Equal => return peer_digests.len() + 1 < voters.len(),
+                DigestComparison::Equal => {
+                    return !peer_digests.is_empty()
+                        && peer_digests.len() + own_votes < voters.len();
+                }
                 stop @ DigestComparison::Minority(_) => minority = Some(stop),
                 other => comparison = other,
             }
@@ -104,22 +110,20 @@ impl Digests {
     }
 }
 
+/// Compares one revision's digests. `own_votes` is 1 on a voter and 0 on a learner.
 fn compare_revision(
     revision: Revision,
     own: Digest,
+    own_votes: usize,
     peer_digests: &BTreeMap<NodeId, Digest>,
-    voters: &[NodeId],
+    voters: usize,
 ) -> DigestComparison {
     if peer_digests.values().all(|digest| *digest == own) {
         return DigestComparison::Equal;
     }
-    let majority = voters.len() / 2 + 1;
-    let votes_for = |digest: Digest| {
-        let others = peer_digests.iter().filter(|(node, d)| **d == digest && voters.contains(node));
-        others.count()
-    };
-    // This node counts as one vote for its own digest, whether or not it is a voter.
-    if votes_for(own) + 1 >= majority {
+    let majority = voters / 2 + 1;
+    let votes_for = |digest: Digest| peer_digests.values().filter(|d| **d == digest).count();
+    if votes_for(own) + own_votes >= majority {
         return DigestComparison::Majority;
     }
     if peer_digests.values().any(|digest| *digest != own && votes_for(*digest) >= majority) {
@@ -150,9 +154,32 @@ mod tests {
             let mut result = DigestComparison::Equal;
             for (node, reported) in [(NodeId(2), two), (NodeId(3), three)] {
                 let reported = reported.map(|digest| (Revision(256), Digest(digest)));
-                result = digests.compare(node, reported, &voters);
+                result = digests.compare(NodeId(1), node, reported, &voters);
             }
             assert_eq!(result, expected, "{two:?} {three:?}");
+        }
+    }
+
+    #[test]
+    fn learner_does_not_count_toward_a_majority() {
+        let (voters, revision) = ([NodeId(1), NodeId(2), NodeId(3)], Revision(256));
+        // Node 4 is a learner. Each row gives this node, whose digest is 7, and its peers' digests.
+        let rows: [(u64, &[(u64, u64)], _); 5] = [
+            (4, &[(1, 7), (2, 8)], DigestComparison::Undecided(revision)),
+            (4, &[(1, 7), (2, 8), (3, 8)], DigestComparison::Minority(revision)),
+            (4, &[(1, 7), (2, 7), (3, 8)], DigestComparison::Majority),
+            (1, &[(4, 8)], DigestComparison::Equal),
+            (1, &[(4, 7), (2, 8)], DigestComparison::Undecided(revision)),
+        ];
+        for (node, reports, expected) in rows {
+            let digests = Digests::default();
+            digests.record_entry_end(revision, || Digest(7));
+            let mut result = None;
+            for &(peer, digest) in reports {
+                let reported = [(revision, Digest(digest))];
+                result = Some(digests.compare(NodeId(node), NodeId(peer), reported, &voters));
+            }
+            assert_eq!(result, Some(expected), "node {node}: {reports:?}");
         }
     }
 

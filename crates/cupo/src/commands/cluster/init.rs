@@ -68,7 +68,7 @@ fn report_upgrade_failure(context: &Context, error: ClientError) -> Result<Exit,
 }
 
 fn to_member(MemberArgument { node: id, address }: MemberArgument) -> Member {
-    Member { id, address, voter: true }
+    Member { id, address, voter: true, ..Member::default() }
 }
 
 async fn bootstrap(context: &Context, members: Vec<Member>) -> Result<Vec<Member>, ClientError> {

@@ -1,4 +1,4 @@
-//! `cupo cluster join`, `replace` and `remove`.
+//! The `cupo cluster` commands that change the members or the leader.
 
 use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
@@ -10,9 +10,12 @@ use output::tables;
 use std::net::SocketAddr;
 use tonic::{Response, Status};
 use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRequest};
+use wire::v1::{
+    AddReadReplicaRequest, DrainRequest, JoinRequest, Member, MembershipResponse, PromoteRequest,
+    RemoveRequest, ReplaceRequest, TransferLeadershipRequest, UndrainRequest,
+};
 
-/// Subcommands that change the cluster's membership.
+/// Subcommands that change the cluster's members or its leader.
 #[derive(Clone, Debug, Subcommand)]
 pub enum ClusterChange {
     #[command(about = localize(t!("help-cluster-change-join")))]
@@ -20,11 +23,29 @@ pub enum ClusterChange {
     #[command(about = localize(t!("help-cluster-change-replace")))]
     Replace(Replacement),
     #[command(about = localize(t!("help-cluster-change-remove")))]
-    Remove {
-        #[arg(long, value_name = "N", help = localize(t!("help-node-id")),
+    Remove(ExistingNode),
+    #[command(about = localize(t!("member-help-add-replica")))]
+    AddReplica(NewNode),
+    #[command(about = localize(t!("member-help-promote")))]
+    Promote(ExistingNode),
+    #[command(about = localize(t!("member-help-drain")))]
+    Drain(ExistingNode),
+    #[command(about = localize(t!("member-help-undrain")))]
+    Undrain(ExistingNode),
+    #[command(about = localize(t!("member-help-transfer-leader")))]
+    TransferLeader {
+        #[arg(long, value_name = "N", help = localize(t!("member-help-next-leader")),
             value_parser = clap::value_parser!(u64).range(1..))]
-        node: u64,
+        node: Option<u64>,
     },
+}
+
+/// A member of the cluster.
+#[derive(Clone, Debug, Args)]
+pub struct ExistingNode {
+    #[arg(long, value_name = "N", help = localize(t!("help-node-id")),
+        value_parser = clap::value_parser!(u64).range(1..))]
+    pub node: u64,
 }
 
 /// A node to add to the cluster.
@@ -50,16 +71,29 @@ pub struct Replacement {
     pub new: NewNode,
 }
 
-/// Changes the membership and prints the resulting members.
+/// Makes the change and prints the resulting members. A leadership transfer prints only the leader.
 ///
 /// # Errors
 /// Fails if an address is invalid, or the call fails or is rejected.
 pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, CommandError> {
     check(&change)?;
-    let response = context
+    let mut response = context
         .session
         .send_with_kind(CallKind::Membership, |attempt| send(attempt, &change))
         .await?;
+    match (&change, response.leader_id) {
+        (ClusterChange::TransferLeader { .. }, Some(leader)) => {
+            response.members.retain(|member| member.id == leader);
+            context.print_notice(t!("member-notice-leader", leader));
+        }
+        (ClusterChange::Drain(ExistingNode { node }), leader) => {
+            context.print_notice(match leader == Some(*node) {
+                true => t!("member-notice-drained-still-leads", node),
+                false => t!("member-notice-drained", node),
+            });
+        }
+        _ => {}
+    }
     let rows: Vec<_> = response.members.iter().map(tables::membership).collect();
     context.print_table(&tables::MEMBERSHIP, &rows)?;
     Ok(Exit::Success)
@@ -69,10 +103,12 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Comma
 /// other are not checked here, because only the servers know them.
 fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
-        ClusterChange::Join(new) | ClusterChange::Replace(Replacement { new, .. }) => {
+        ClusterChange::Join(new)
+        | ClusterChange::AddReplica(new)
+        | ClusterChange::Replace(Replacement { new, .. }) => {
             vec![(new.node, new.address)]
         }
-        ClusterChange::Remove { .. } => Vec::new(),
+        _ => Vec::new(),
     };
     check_addresses(&members, 0)
 }
@@ -83,7 +119,7 @@ async fn send(
 ) -> Result<Response<MembershipResponse>, Status> {
     let mut client = ClusterServiceClient::new(attempt.channel.clone());
     let member = |new: &NewNode| {
-        Some(Member { id: new.node, address: new.address.to_string(), voter: true })
+        Some(Member { id: new.node, address: new.address.to_string(), ..Member::default() })
     };
     match change {
         ClusterChange::Join(new) => {
@@ -93,8 +129,25 @@ async fn send(
             let request = ReplaceRequest { dead_id: *dead, member: member(new) };
             client.replace(attempt.request(request)).await
         }
-        ClusterChange::Remove { node } => {
+        ClusterChange::Remove(ExistingNode { node }) => {
             client.remove(attempt.request(RemoveRequest { id: *node })).await
+        }
+        ClusterChange::Promote(ExistingNode { node }) => {
+            client.promote(attempt.request(PromoteRequest { id: *node })).await
+        }
+        ClusterChange::Drain(ExistingNode { node }) => {
+            client.drain(attempt.request(DrainRequest { id: *node })).await
+        }
+        ClusterChange::Undrain(ExistingNode { node }) => {
+            client.undrain(attempt.request(UndrainRequest { id: *node })).await
+        }
+        ClusterChange::AddReplica(new) => {
+            let request = AddReadReplicaRequest { member: member(new) };
+            client.add_read_replica(attempt.request(request)).await
+        }
+        ClusterChange::TransferLeader { node } => {
+            let request = TransferLeadershipRequest { id: *node };
+            client.transfer_leadership(attempt.request(request)).await
         }
     }
 }

@@ -128,7 +128,7 @@ mod tests {
     use uuid::Uuid;
 
     fn member(id: u64) -> Member {
-        Member { id, address: format!("h:{id}"), voter: true }
+        Member { id, address: format!("h:{id}"), voter: true, ..Member::default() }
     }
 
     fn status(id: u64, revision: u64, members: &[u64]) -> Result<GetStatusResponse, ClientError> {

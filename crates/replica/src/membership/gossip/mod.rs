@@ -110,6 +110,7 @@ impl Gossip {
     /// changes, because a new leader cannot timestamp entries until it has clock samples from a
     /// majority of the voters.
     pub async fn run(mut self) {
+        self.update_drained();
         self.check_at_startup().await;
         if !self.core.gate.is_startup_checked() {
             // The startup check failed, so this node must stop and must not campaign.
@@ -136,7 +137,7 @@ impl Gossip {
                             return;
                         }
                         let now = self.core.metrics.borrow().current_leader;
-                        if now != leader {
+                        if self.update_drained() || now != leader {
                             leader = now;
                             break;
                         }
@@ -144,6 +145,16 @@ impl Gossip {
                 }
             }
         }
+    }
+
+    /// Copies this node's drain state from the membership to the gate. Returns whether it changed.
+    fn update_drained(&self) -> bool {
+        let drained = members::is_drained(&self.core.metrics.borrow(), self.core.node);
+        let changed = drained != self.core.gate.is_drained();
+        if changed {
+            self.core.gate.set_drained(drained);
+        }
+        changed
     }
 
     /// Returns whether this status was received recently.
@@ -256,7 +267,7 @@ impl Gossip {
         let voters = members::voters(&self.core.metrics.borrow());
         let peer_digests = message.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
         let keys_in_doubt = self.check_identity_keys(&voters);
-        match self.digests.compare(from, peer_digests, &voters) {
+        match self.digests.compare(self.core.node, from, peer_digests, &voters) {
             DigestComparison::Equal => self.core.gate.set_diverged(keys_in_doubt),
             DigestComparison::Majority => {
                 tracing::error!(
@@ -355,24 +366,40 @@ impl Gossip {
     }
 
     /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
-    /// leader. A node with a nearly full disk leaves the leadership to nodes with free space, if
-    /// there are any.
+    /// leader. A node that is drained or has a nearly full disk leaves the leadership to a better
+    /// node, if there is one.
     fn check_eligibility(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
         let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_disk_full());
+        let drained = self.core.gate.is_drained();
         let defers = skewed
             || self.core.gate.is_stopping()
-            || (full && self.leadership_transfer.has_recent_leader());
+            || ((full || drained) && self.leadership_transfer.has_recent_leader());
         self.core.raft.runtime_config().elect(!defers);
         self.core.gate.set_clock_skewed(skewed);
-        let successors = if skewed { voters } else { self.eligible_leaders(voters) };
-        let steps_down = skewed || full && !successors.is_empty();
+        let mut successors = self.preferred_successors();
+        if skewed {
+            successors = voters;
+        } else if full && successors.is_empty() {
+            // A drained node can still accept commands, unlike one with a full disk.
+            successors = self.eligible_leaders(voters);
+        }
+        let steps_down = (skewed || full || drained) && !successors.is_empty();
         if steps_down && self.core.is_leader() && !self.core.gate.is_transferring_leadership() {
             let leadership_transfer = self.leadership_transfer.clone();
             self.core.tasks.spawn("leadership-transfer", async move {
                 leadership_transfer.transfer_to(&successors).await;
             });
         }
+    }
+
+    /// Returns the other voters that are fit to lead and are not drained.
+    pub fn preferred_successors(&self) -> Vec<NodeId> {
+        let mut voters = members::voters(&self.core.metrics.borrow());
+        voters.retain(|id| {
+            *id != self.core.node && !members::is_drained(&self.core.metrics.borrow(), *id)
+        });
+        self.eligible_leaders(voters)
     }
 
     /// Returns the nodes that recently reported being fit to lead.

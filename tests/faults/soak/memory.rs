@@ -1,0 +1,76 @@
+//! Samples the nodes' memory, and checks that of the one process that lives through the whole soak.
+//!
+//! Within an hour, a node retains something for every command by design: the booking, the cached
+//! response (for a day), the ended booking (for two hours), and entries in the caches of the log,
+//! the events and the history index, which fill only much later. Memory is flat if nothing else
+//! grows: time, searches, connections and faults get no allowance.
+
+use super::nemesis::SURVIVOR;
+use crate::support::{Cluster, wait_until};
+
+/// The memory that one command may retain.
+const RETAINED_BYTES_PER_COMMAND: u64 = 2_048;
+
+/// The allowance for the allocator, which takes and returns memory in large blocks.
+const NOISE_BYTES: u64 = 12 << 20;
+
+/// The survivor's memory over time.
+#[derive(Default)]
+pub struct MemoryLog {
+    samples: Vec<Sample>,
+}
+
+#[derive(Clone, Copy)]
+struct Sample {
+    /// The number of commands applied so far.
+    revision: u64,
+    bytes: u64,
+}
+
+impl MemoryLog {
+    /// Records the survivor's memory, and returns a line with that of every node.
+    pub async fn sample(&mut self, cluster: &Cluster) -> String {
+        let (client, mut revision) = (cluster.client(), 0);
+        wait_until("the survivor reports its revision", async || {
+            client.status(SURVIVOR).await.map(|status| revision = status.revision).is_ok()
+        })
+        .await;
+        let bytes = cluster.nodes[SURVIVOR].anonymous_resident_bytes();
+        self.samples.push(Sample { revision, bytes });
+        let nodes = cluster.nodes.iter().map(|node| {
+            format!("node {:>2}: {:>5.1}", node.id, mebibytes(node.anonymous_resident_bytes()))
+        });
+        format!("revision {revision:>6}  resident MiB  {}", nodes.collect::<Vec<_>>().join("  "))
+    }
+
+    /// Compares the second quarter of the run with the last. The first quarter is the warm-up.
+    pub fn assert_flat(&self) {
+        let quarter = self.samples.len() / 4;
+        let early = median(&self.samples[quarter..quarter * 2]);
+        let late = median(&self.samples[self.samples.len() - quarter..]);
+        let commands = late.revision - early.revision;
+        let growth = late.bytes.saturating_sub(early.bytes);
+        let allowed = commands * RETAINED_BYTES_PER_COMMAND + NOISE_BYTES;
+        let summary = format!(
+            "the node that never restarted went from {:.1} to {:.1} MiB in {commands} commands; it \
+             may grow by {:.1} MiB",
+            mebibytes(early.bytes),
+            mebibytes(late.bytes),
+            mebibytes(allowed)
+        );
+        assert!(growth <= allowed, "{summary}");
+        eprintln!("{summary}");
+    }
+}
+
+/// Returns the median revision and the median memory, so that one checkpoint's peak is ignored.
+fn median(samples: &[Sample]) -> Sample {
+    let mut bytes: Vec<_> = samples.iter().map(|sample| sample.bytes).collect();
+    bytes.sort_unstable();
+    let middle = samples.len() / 2;
+    Sample { revision: samples[middle].revision, bytes: bytes[middle] }
+}
+
+fn mebibytes(bytes: u64) -> f64 {
+    bytes as f64 / f64::from(1 << 20)
+}

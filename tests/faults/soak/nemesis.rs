@@ -1,0 +1,239 @@
+//! The soak's cluster, and the faults and maintenance that it undergoes.
+
+use super::traffic::Traffic;
+use crate::support::proxy::Proxy;
+use crate::support::{Client, Cluster, wait_until};
+use rand::rngs::StdRng;
+use rand::seq::IteratorRandom;
+use std::fs;
+
+/// The index of the node whose process is never restarted, so that it can show a leak. It suffers
+/// every other fault.
+pub const SURVIVOR: usize = 0;
+
+/// Three voters and one read replica.
+const NODES: usize = 4;
+
+/// A fault, or a maintenance operation.
+#[derive(Clone, Copy, Debug)]
+pub enum Fault {
+    /// `kill -9` of the leader.
+    KillLeader,
+    /// `kill -9` of a follower or of the read replica.
+    KillFollower,
+    /// `SIGSTOP` until the others notice.
+    Pause,
+    /// The leader's links to its peers are cut until they notice.
+    CutLinks,
+    /// A graceful restart.
+    Restart,
+    /// A leadership transfer to the survivor, or away from it.
+    Transfer,
+    /// A drain, which is then undone.
+    Drain,
+    /// A voter loses its disk. The read replica replaces it, and a new read replica joins.
+    Replace,
+}
+
+impl Fault {
+    pub const ALL: &[Self] = &[
+        Self::KillLeader,
+        Self::KillFollower,
+        Self::Pause,
+        Self::CutLinks,
+        Self::Restart,
+        Self::Transfer,
+        Self::Drain,
+        Self::Replace,
+    ];
+}
+
+/// A cluster, and the means to disturb it.
+pub struct Nemesis {
+    pub cluster: Cluster,
+    client: Client,
+    proxy: Proxy,
+    /// The index of the read replica.
+    replica: usize,
+}
+
+impl Nemesis {
+    /// Starts the cluster behind a proxy, at the newest feature level.
+    pub async fn start(seed: u64, slow_elections: bool) -> Self {
+        let mut cluster = Cluster::configure().await;
+        cluster.add_node(NODES as u64);
+        let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
+        // The nodes get no list of members, or they would use its addresses to bypass the proxy.
+        let (settings, _) = text.split_once("[[members]]").expect("the file lists members");
+        let mut settings = settings.to_owned();
+        if slow_elections {
+            for (fast, slow) in [(100, 400), (300, 2_000), (400, 2_500)].into_iter().rev() {
+                let line_end = |value: u32| format!("_milliseconds = {value}\n");
+                assert!(settings.contains(&line_end(fast)), "{settings}");
+                settings = settings.replace(&line_end(fast), &line_end(slow));
+            }
+        }
+        let file = cluster.directory().join("cluster-of-nodes.toml");
+        fs::write(&file, settings).expect("the directory is writable");
+        for node in &mut cluster.nodes {
+            node.cluster_config = Some(file.clone());
+        }
+        cluster.start_nodes().await;
+        let (client, proxy) = (cluster.client(), Proxy::start(&cluster, seed).await);
+        let replica = NODES - 1;
+        let voter = |index: usize| (cluster.nodes[index].id, cluster.proxied_address(index));
+        client.bootstrap((0..replica).map(voter)).await;
+        let nemesis = Self { cluster, client, proxy, replica };
+        nemesis.run("cluster upgrade").await;
+        nemesis.add_replica().await;
+        nemesis.wait_until_healthy().await;
+        nemesis
+    }
+
+    /// Injects a fault, waits for the load to make progress despite it, and ends it. Returns the ID
+    /// of the affected node.
+    pub async fn inject(&mut self, fault: Fault, rng: &mut StdRng, traffic: &Traffic) -> u64 {
+        let index = self.choose_node(fault, rng).await;
+        let id = self.cluster.nodes[index].id;
+        match fault {
+            Fault::KillLeader | Fault::KillFollower => {
+                self.cluster.nodes[index].kill();
+                traffic.wait_for_progress().await;
+                self.start_node(index);
+            }
+            Fault::Pause => {
+                self.cluster.nodes[index].signal("STOP");
+                self.wait_until_silent(index).await;
+                traffic.wait_for_progress().await;
+                self.cluster.nodes[index].signal("CONT");
+            }
+            Fault::CutLinks => {
+                for (from, to) in (0..NODES).flat_map(|other| [(index, other), (other, index)]) {
+                    self.proxy.links.change(from, to, |link| link.blocked = true);
+                }
+                self.wait_until_silent(index).await;
+                traffic.wait_for_progress().await;
+                self.proxy.links.heal();
+            }
+            Fault::Restart => {
+                self.cluster.nodes[index].stop().await;
+                traffic.wait_for_progress().await;
+                self.start_node(index);
+            }
+            Fault::Transfer => self.run(&format!("cluster transfer-leader --node {id}")).await,
+            Fault::Drain => {
+                self.run(&format!("cluster drain --node {id}")).await;
+                traffic.wait_for_progress().await;
+                self.run(&format!("cluster undrain --node {id}")).await;
+            }
+            Fault::Replace => self.replace(index).await,
+        }
+        id
+    }
+
+    /// Returns the index of the node for a fault. To kill the leader, first moves the leadership
+    /// off the survivor.
+    async fn choose_node(&self, fault: Fault, rng: &mut StdRng) -> usize {
+        let mut leader = self.leader().await;
+        while matches!(fault, Fault::KillLeader) && leader == SURVIVOR {
+            self.run("cluster transfer-leader").await;
+            leader = self.leader().await;
+        }
+        let is_candidate = |index: &usize| match fault {
+            Fault::KillLeader | Fault::CutLinks | Fault::Drain => *index == leader,
+            Fault::KillFollower => *index != leader && *index != SURVIVOR,
+            Fault::Restart => *index != SURVIVOR,
+            Fault::Replace => *index != SURVIVOR && *index != self.replica,
+            Fault::Transfer if leader != SURVIVOR => *index == SURVIVOR,
+            Fault::Transfer => *index != leader && *index != self.replica,
+            Fault::Pause => true,
+        };
+        (0..NODES).filter(is_candidate).choose(rng).expect("every fault has a candidate")
+    }
+
+    async fn replace(&mut self, index: usize) {
+        self.cluster.nodes[index].kill();
+        let (dead, replica) = (self.cluster.nodes[index].id, self.cluster.nodes[self.replica].id);
+        let address = self.cluster.proxied_address(self.replica);
+        self.run(&format!("cluster replace --dead {dead} --node {replica} --address {address}"))
+            .await;
+        let highest = self.cluster.nodes.iter().map(|node| node.id).max();
+        let node = &mut self.cluster.nodes[index];
+        node.id = highest.expect("the cluster has nodes") + 1;
+        fs::remove_dir_all(&node.data_dir).expect("the data directory exists");
+        let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
+        let text = text.replace(&format!("node = {dead}\n"), &format!("node = {}\n", node.id));
+        fs::write(&node.config, text).expect("the file is writable");
+        self.start_node(index);
+        self.replica = index;
+        self.add_replica().await;
+    }
+
+    async fn add_replica(&self) {
+        let id = self.cluster.nodes[self.replica].id;
+        let address = self.cluster.proxied_address(self.replica);
+        self.run(&format!("cluster add-replica --node {id} --address {address}")).await;
+    }
+
+    fn start_node(&mut self, index: usize) {
+        self.cluster.nodes[index].start();
+        self.proxy.set_pid(index, self.cluster.nodes[index].pid());
+    }
+
+    /// Runs an operator's command until it succeeds. All of them are safe to repeat.
+    async fn run(&self, command: &str) {
+        let line = format!("{command} --author operator:1 --timeout 30s");
+        let arguments: Vec<&str> = line.split(' ').collect();
+        wait_until(&format!("`cupo {command}` succeeds"), async || {
+            let output = self.cluster.cli(&arguments).await;
+            if output.code != Some(0) {
+                eprintln!(
+                    "repeating `cupo {command}`: {}",
+                    output.err.lines().next().unwrap_or("")
+                );
+            }
+            output.code == Some(0)
+        })
+        .await;
+    }
+
+    /// Returns the index of the node that the survivor follows.
+    async fn leader(&self) -> usize {
+        let mut leader = None;
+        wait_until("there is a leader", async || {
+            let id = self.client.status(SURVIVOR).await.ok().and_then(|status| status.leader_id);
+            leader = self.cluster.nodes.iter().position(|node| Some(node.id) == id);
+            leader.is_some()
+        })
+        .await;
+        leader.expect("the wait ended with a leader")
+    }
+
+    /// Waits until another node no longer hears from this one, which proves the fault's effect.
+    async fn wait_until_silent(&self, index: usize) {
+        let id = self.cluster.nodes[index].id;
+        wait_until(&format!("node {id} is reported as silent"), async || {
+            let status = self.client.status((index + 1) % NODES).await;
+            status.is_ok_and(|status| status.silent_member_ids.contains(&id))
+        })
+        .await;
+    }
+
+    /// Waits until every node is ready, and lists three voters and the read replica.
+    pub async fn wait_until_healthy(&self) {
+        let replica = self.cluster.nodes[self.replica].id;
+        for (index, node) in self.cluster.nodes.iter().enumerate() {
+            wait_until(&format!("node {} is healthy", node.id), async || {
+                self.client.status(index).await.is_ok_and(|status| {
+                    status.ready
+                        && status.members.len() == NODES
+                        && status
+                            .members
+                            .iter()
+                            .all(|member| member.voter != (member.id == replica))
+                })
+            })
+            .await;
+        }
+    }
+}

@@ -1,0 +1,16 @@
+//! Waits for a condition, long enough for a heavily loaded machine.
+
+use std::time::{Duration, Instant};
+
+/// How long a condition may take. It only has to tell a slow cluster from a stuck one.
+pub const PATIENCE: Duration = Duration::from_secs(180);
+
+/// Polls the condition until it holds. Panics with `expectation` after [`PATIENCE`].
+pub async fn wait_until(expectation: &str, mut condition: impl AsyncFnMut() -> bool) {
+    let started = Instant::now();
+    while !condition().await {
+        assert!(started.elapsed() < PATIENCE, "timed out waiting until {expectation}");
+        // Poll less often as time passes, to leave the CPU to the servers.
+        tokio::time::sleep(Duration::from_millis(50) + started.elapsed() / 10).await;
+    }
+}
