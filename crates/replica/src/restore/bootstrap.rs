@@ -102,7 +102,12 @@ impl Recovery {
         let (id, store) = (to.node.0, encode_store_id(to.store_id));
         let membership = MembershipMessage {
             voters: vec![VotersMessage { ids: vec![id] }],
-            members: vec![MemberRecordMessage { id, address: to.address.clone(), store }],
+            members: vec![MemberRecordMessage {
+                id,
+                address: to.address.clone(),
+                store,
+                ..MemberRecordMessage::default()
+            }],
         };
         let position = LogPositionMessage {
             last,
