@@ -17,7 +17,9 @@ const PAUSE: Duration = Duration::from_millis(40);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn maintenance_under_load_loses_no_booking() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::configure().await;
+    cluster.slow_down_elections(3);
+    cluster.bootstrap().await;
     let too_early = run(&cluster, "drain --node 1").await;
     assert_eq!(too_early.stderr_field("reason"), Some("UPGRADE_UNFINISHED"), "{}", too_early.err);
     run(&cluster, "upgrade").await.expect_success();

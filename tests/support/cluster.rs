@@ -105,6 +105,20 @@ impl Cluster {
         cluster
     }
 
+    /// Lengthens the election timeouts in `cluster.toml`, so that a busy machine causes no
+    /// elections of its own. Call it before the servers start.
+    pub fn slow_down_elections(&self, factor: u32) {
+        let text = fs::read_to_string(self.config_file()).expect("the cluster file exists");
+        let lines = text.lines().map(|line| match line.split_once("_milliseconds = ") {
+            Some((name, value)) => {
+                let value: u32 = value.parse().expect("a timeout is a number");
+                format!("{name}_milliseconds = {}\n", value * factor)
+            }
+            None => format!("{line}\n"),
+        });
+        fs::write(self.config_file(), lines.collect::<String>()).expect("the file is writable");
+    }
+
     /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
     /// consent policy is installed, because the tests book for people who are not registered.
     pub async fn bootstrap(&mut self) {

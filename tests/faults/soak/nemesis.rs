@@ -62,17 +62,12 @@ impl Nemesis {
     pub async fn start(seed: u64, slow_elections: bool) -> Self {
         let mut cluster = Cluster::configure().await;
         cluster.add_node(NODES as u64);
+        if slow_elections {
+            cluster.slow_down_elections(6);
+        }
         let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
         // The nodes get no list of members, or they would use its addresses to bypass the proxy.
         let (settings, _) = text.split_once("[[members]]").expect("the file lists members");
-        let mut settings = settings.to_owned();
-        if slow_elections {
-            for (fast, slow) in [(100, 400), (300, 2_000), (400, 2_500)].into_iter().rev() {
-                let line_end = |value: u32| format!("_milliseconds = {value}\n");
-                assert!(settings.contains(&line_end(fast)), "{settings}");
-                settings = settings.replace(&line_end(fast), &line_end(slow));
-            }
-        }
         let file = cluster.directory().join("cluster-of-nodes.toml");
         fs::write(&file, settings).expect("the directory is writable");
         for node in &mut cluster.nodes {

@@ -10,7 +10,10 @@ use crate::streams::watch::{self, Watch};
 use i18n::t;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment};
-use replica::{Consistency, Instant, Member, MemberLevel, MemberStatus, NodeId, Role, TaskFailure};
+use replica::{
+    Consistency, Instant, Member, MemberLevel, MemberStatus, MembershipError, NodeId, Role,
+    TaskFailure,
+};
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::sync::Arc;
@@ -136,7 +139,8 @@ impl ClusterService for Cluster {
         let (call, input) = self.0.begin(request)?;
         let to = input.id.map(read_node_id).transpose();
         let change = async { Ok(self.0.replica.transfer_leadership(to?).await?) };
-        call.respond(self.apply_membership_change(&call, change).await)
+        let response = self.apply_membership_change(&call, change).await;
+        call.respond(response.and_then(|response| check_leader(response, input.id)))
     }
 
     async fn upgrade(
@@ -243,6 +247,19 @@ impl Cluster {
             leader_id: status.leader.map(|leader| leader.id.0),
         })
     }
+}
+
+/// Fails a leadership transfer whose response would not show the requested leader, because another
+/// election followed or this node has not seen the result yet.
+fn check_leader(
+    response: v1::MembershipResponse,
+    requested: Option<u64>,
+) -> Result<v1::MembershipResponse, ApiError> {
+    if response.leader_id.is_some_and(|leader| requested.is_none_or(|id| id == leader)) {
+        return Ok(response);
+    }
+    let reason = String::from("the new leader is not confirmed");
+    Err(MembershipError::Incomplete { reason }.into())
 }
 
 /// Rejects a replacement whose new node has the same ID as the dead node.

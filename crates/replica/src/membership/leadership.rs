@@ -10,7 +10,7 @@ use tokio::sync::oneshot;
 const HANDOVER_LEASES: u32 = 12;
 
 impl MembershipManager {
-    /// Drains a member. If it is this leader, waits until another node leads, provided that one can.
+    /// Drains a member. If it is this leader, waits until another node leads, if one can.
     pub(super) async fn drain(&self, id: NodeId) -> Result<(), MembershipError> {
         self.set_drained(id, true).await?;
         if id != self.core.node || self.gossip.preferred_successors().is_empty() {
