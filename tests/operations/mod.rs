@@ -2,6 +2,7 @@
 
 mod bootstrap;
 mod helm;
+mod maintenance;
 mod members;
 mod rolling;
 mod services;

@@ -105,6 +105,20 @@ impl Cluster {
         cluster
     }
 
+    /// Lengthens the election timeouts in `cluster.toml`, so that a busy machine causes no
+    /// elections of its own. Call it before the servers start.
+    pub fn slow_down_elections(&self, factor: u32) {
+        let text = fs::read_to_string(self.config_file()).expect("the cluster file exists");
+        let lines = text.lines().map(|line| match line.split_once("_milliseconds = ") {
+            Some((name, value)) => {
+                let value: u32 = value.parse().expect("a timeout is a number");
+                format!("{name}_milliseconds = {}\n", value * factor)
+            }
+            None => format!("{line}\n"),
+        });
+        fs::write(self.config_file(), lines.collect::<String>()).expect("the file is writable");
+    }
+
     /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
     /// consent policy is installed, because the tests book for people who are not registered.
     pub async fn bootstrap(&mut self) {
@@ -119,10 +133,7 @@ impl Cluster {
         let mut cluster = Self::configure().await;
         cluster.start_nodes().await;
         let proxy = Proxy::start(&cluster, seed).await;
-        let member = |(index, node): (usize, &Node)| {
-            let proxy_port = cluster.proxy_peer_port(index) - PEER_PORT_OFFSET;
-            (node.id, format!("127.0.0.1:{proxy_port}"))
-        };
+        let member = |(index, node): (usize, &Node)| (node.id, cluster.proxied_address(index));
         cluster.client().bootstrap(cluster.nodes.iter().enumerate().map(member)).await;
         cluster.wait_until_ready().await;
         (cluster, proxy)
@@ -138,8 +149,13 @@ impl Cluster {
         self.peer_port(index) + PROXIED_PORT_OFFSET
     }
 
+    /// Returns the member address that makes peers reach a node through the proxy.
+    pub fn proxied_address(&self, index: usize) -> String {
+        format!("127.0.0.1:{}", self.proxy_peer_port(index) - PEER_PORT_OFFSET)
+    }
+
     /// Starts the servers and waits until they respond.
-    async fn start_nodes(&mut self) {
+    pub async fn start_nodes(&mut self) {
         for node in &mut self.nodes {
             node.start();
         }
