@@ -136,17 +136,16 @@ impl Session {
         self.caller_metadata.contains_key(TOKEN_METADATA_KEY)
     }
 
+    /// Returns a server on another machine that calls would reach unencrypted, if there is one.
+    pub fn plaintext_address(&self) -> Option<String> {
+        let mut addresses = self.servers.iter().map(|server| &server.address);
+        addresses.find(|address| self.tls.is_none() && !is_local_address(address)).cloned()
+    }
+
     /// Fails if the token would be sent unencrypted to another machine.
     fn check_token_transport(self) -> Result<Self, ClientError> {
-        let is_plaintext =
-            |server: &&Server| self.tls.is_none() && !is_local_address(&server.address);
-        let mut plaintext = self.servers.iter().filter(is_plaintext);
-        match plaintext.next() {
-            Some(server) if self.is_signed_in() => {
-                Err(ClientError::TokenOverPlaintext { address: server.address.clone() })
-            }
-            _ => Ok(self),
-        }
+        let exposed = self.plaintext_address().filter(|_| self.is_signed_in());
+        exposed.map_or(Ok(self), |address| Err(ClientError::TokenOverPlaintext { address }))
     }
 
     /// Enables TLS if a CA file, a client certificate or an `https://` address is given. Without a

@@ -148,7 +148,8 @@ impl Cluster {
         })
     }
 
-    fn check(&self) -> Result<(), ConfigurationError> {
+    /// Validates the settings.
+    pub fn check(&self) -> Result<(), ConfigurationError> {
         self.check_jurisdictions()?;
         self.messages.check()?;
         if !is_cluster_name(&self.name) {

@@ -30,6 +30,16 @@ pub struct Configuration {
     pub node: Node,
     /// Every value with its origin, sorted by key, cluster settings first.
     pub values: Vec<SourcedValue>,
+    node_file: PathBuf,
+    cluster_file: PathBuf,
+    flags: NodeFlags,
+}
+
+impl Configuration {
+    /// Reads the same files again, with the same flags.
+    pub fn read_again(&self) -> Result<Self, ConfigurationError> {
+        read(&self.node_file, Some(&self.cluster_file), &self.flags)
+    }
 }
 
 /// The name of the cluster-wide file, expected next to the node's file.
@@ -69,7 +79,8 @@ pub fn read(
             (node.parsed_jurisdiction().to_string(), cluster.jurisdictions.join(", "));
         return Err(ConfigurationError::OutsideJurisdiction { node_jurisdiction, allowed });
     }
-    Ok(Configuration { cluster, node, values })
+    let (node_file, flags) = (node_file.to_path_buf(), flags.clone());
+    Ok(Configuration { cluster, node, values, node_file, cluster_file, flags })
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
 
 /// The messages to patients. Nothing is sent unless `smtp` or `gateway` is set. Not part of the
-/// fingerprint, so a rolling restart changes them.
+/// fingerprint, so a reload changes them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Messages {

@@ -1,5 +1,8 @@
 //! Limits of the CLI.
 
+/// How often `cupo settings apply` asks whether a restarted node is back. A restart takes seconds.
+pub const SETTINGS_POLL_INTERVAL: std::time::Duration = std::time::Duration::from_millis(250);
+
 /// Maximum size of a message with one checkpoint chunk and its metadata, in bytes.
 pub const CHUNK_MESSAGE_BYTES_MAX: usize = replica::codec::limits::CHUNK_BYTES_MAX + 4_096;
 

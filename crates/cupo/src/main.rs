@@ -27,6 +27,9 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let arguments: Vec<String> =
         std::env::args_os().map(|argument| argument.to_string_lossy().into_owned()).collect();
+    if arguments.windows(2).any(|words| words == ["server", "run"]) {
+        node::survive_hangup();
+    }
     let language = process::init(&arguments);
     let explanation = match arguments::parse(&arguments) {
         Ok(parsed) => {

@@ -103,6 +103,20 @@ pub(crate) const BOOKING_BYTES_MAX: usize = 2 << 20;
 /// The maximum bytes of a cluster administration request.
 pub(crate) const CLUSTER_BYTES_MAX: usize = 64 << 10;
 
+/// How often a node checks whether it must switch identity keys; a fraction of the gossip interval.
+pub(crate) const KEY_SWITCH_POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// How long a node that switches identity keys waits to catch up before it tries again.
+pub(crate) const KEY_SWITCH_READ_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The age up to which a peer's report on its identity keys is trusted: four rounds of gossip.
+pub(crate) const KEY_REPORT_AGE_MAX: Duration = Duration::from_secs(2);
+
+/// How long a switch of identity keys waits for a member that fell silent with the old key. By then
+/// that member has stopped registering people, and its last command has expired.
+pub(crate) const KEY_SWITCH_SILENCE_MAX: Duration =
+    wire::DEADLINE_MAX.saturating_add(KEY_REPORT_AGE_MAX.saturating_mul(2));
+
 /// The maximum bytes of a message about people; enough for one part of an affiliation feed, which
 /// has 256 lines.
 pub(crate) const PEOPLE_BYTES_MAX: usize = 256 << 10;

@@ -1,9 +1,10 @@
 //! Serves all services behind admission on one listener until the node stops.
 
-use crate::admission::{Admission, AdmissionLayer};
+use crate::admission::{Admission, AdmissionLayer, ReloadableLimiters};
 use crate::background;
 use crate::changes::Changes;
 use crate::connections::accept_connections;
+use crate::control::NodeControl;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::ProtocolRouter;
 use crate::limits::{
@@ -14,8 +15,8 @@ use crate::limits::{
 };
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
-    People, Policies, Referrals, Staff,
+    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages,
+    NodeSettings, Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -25,7 +26,7 @@ use prost_types::FileDescriptorSet;
 use replica::{Clock, Replica};
 use std::future::Future;
 use std::net::SocketAddr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tonic::service::{LayerExt, Routes};
@@ -47,6 +48,7 @@ use wire::v1::occupancy_service_server::OccupancyServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
 use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
+use wire::v1::settings_service_server::SettingsServiceServer;
 use wire::v1::staff_service_server::StaffServiceServer;
 use workers::{Executor, SearchIndex};
 
@@ -100,6 +102,7 @@ impl Gateway {
             replica,
             admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
             clock,
+            control: OnceLock::new(),
             service_index,
             bed_monitor: crate::bed_monitor::BedMonitor::default(),
             integrity_scan: IntegrityScan::default(),
@@ -114,6 +117,17 @@ impl Gateway {
     #[must_use]
     pub fn with_site<S: Site>(self, site: impl FnOnce(Changes) -> S) -> Self {
         Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.gateway))))), ..self }
+    }
+
+    /// Lets the settings service call the server process. Only the first call has an effect.
+    pub fn set_control(&self, control: Arc<dyn NodeControl>) {
+        self.gateway.control.get_or_init(|| control);
+    }
+
+    /// Returns the rate limiters, for a reload.
+    #[must_use]
+    pub fn rate_limiters(&self) -> ReloadableLimiters {
+        self.gateway.admission.rate_limiters.clone()
     }
 
     /// Returns all routes: the services behind admission, health and reflection.
@@ -154,6 +168,7 @@ impl Gateway {
             .add_service(admitted!(PeopleServiceServer(People), PEOPLE_BYTES_MAX))
             .add_service(admitted!(PolicyServiceServer(Policies), PERMISSION_BYTES_MAX))
             .add_service(admitted!(ReferralServiceServer(Referrals), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(SettingsServiceServer(NodeSettings), CLUSTER_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(Staff), PEOPLE_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)

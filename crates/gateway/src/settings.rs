@@ -1,6 +1,8 @@
 //! The gateway's settings; plain data.
 
 use crate::backup_progress::BackupProgress;
+use crate::control::ReloadStatus;
+use crate::key_ring::KeyRing;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
@@ -59,11 +61,13 @@ pub struct Settings {
     pub allowed_origins: Vec<String>,
     /// The keys that pseudonymize personal identifiers such as the CURP. Without these keys,
     /// requests can refer to people only by person ID.
-    pub identity_keys: Option<Arc<identity::Keys>>,
+    pub identity_keys: KeyRing,
     /// The verifier of the signed credentials (health cards) that people present at a counter.
     pub credential_verifier: Option<Arc<identity::Verifier>>,
     /// The SMS and e-mail channels for messages to patients. Without them, the cluster sends none.
-    pub messenger: Option<Arc<notifications::Messenger>>,
+    pub messenger: watch::Receiver<Option<Arc<notifications::Messenger>>>,
+    /// The outcome of the last reload; `None` if the gateway runs without configuration files.
+    pub reload: Option<watch::Receiver<ReloadStatus>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
@@ -165,9 +169,10 @@ impl Default for Settings {
             staleness_default: Duration::from_secs(10),
             stop_grace: Duration::from_secs(5),
             allowed_origins: Vec::new(),
-            identity_keys: None,
+            identity_keys: KeyRing::default(),
             credential_verifier: None,
-            messenger: None,
+            messenger: watch::channel(None).1,
+            reload: None,
             attestation: None,
             backup: None,
             acceptor: None,

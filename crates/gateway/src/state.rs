@@ -2,6 +2,7 @@
 
 use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
 use crate::bed_monitor::BedMonitor;
+use crate::control::NodeControl;
 use crate::errors::ApiError;
 use crate::integrity_scan::IntegrityScan;
 use crate::ownership::check::Resource;
@@ -14,7 +15,7 @@ use ledger::model::{
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Replica, Role};
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use tokio::sync::watch;
 use tonic::metadata::MetadataMap;
 use tonic::{Extensions, Request, Status};
@@ -31,6 +32,8 @@ pub(crate) struct GatewayState {
     pub clock: Arc<dyn Clock>,
     /// The settings.
     pub settings: Settings,
+    /// The server process, which carries out changes of the settings.
+    pub control: OnceLock<Arc<dyn NodeControl>>,
     /// Rate limits and quotas.
     pub admission: Arc<Admission>,
     /// The spatial index of services.

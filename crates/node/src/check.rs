@@ -1,7 +1,7 @@
 //! Validates the files and providers that a configuration names, without starting a node.
 
 use super::error::StartError;
-use super::{keys, messages, node, signing_key, travel_times, web_ui};
+use super::{keys, messages, signing_key, travel_times, web_ui};
 use auth::{PublicCertificate, Tls};
 use configuration::Configuration;
 
@@ -20,7 +20,7 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
     if let Some(authenticator) = keys::load_authenticator(config)? {
         authenticator.check_issuers().map_err(|problem| keys::callers_error(config, problem))?;
     }
-    if let Some((files, node)) = node::tls_files_and_subject(config) {
+    if let Some((files, node)) = keys::tls_files_and_subject(config) {
         let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
         let address = member.map_or(config.node.listen, |member| member.address).ip();
         Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;

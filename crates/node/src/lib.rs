@@ -17,6 +17,8 @@ mod notice;
 mod rate_limits;
 pub mod restore;
 mod servers;
+mod settings;
+mod shared_record;
 mod shutdown;
 mod signing_key;
 mod transport;
@@ -26,6 +28,9 @@ mod web_ui;
 pub use check::{check, check_providers};
 pub use data::adopt_cluster_config;
 pub use error::StartError;
+pub use keys::{read_key_file, write_key_file};
+pub use shared_record::shared_settings;
+pub use shutdown::survive_hangup;
 
 use configuration::Configuration;
 use errors::Exit;

@@ -60,6 +60,23 @@ const _: () = {
 /// How often a starting server checks for a leader.
 pub const READY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
+/// How long a node waits for a peer to report its settings. A silent peer counts as down.
+pub const SETTINGS_STATUS_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// How often a key rotation asks whether all members have switched; less than a round of gossip.
+pub const KEY_SWITCH_POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+/// A member is ready for another to restart if it was up to date within this time, or within its
+/// election timeouts if those are longer.
+pub const READY_STALENESS_MAX: Duration = Duration::from_secs(2);
+
+/// How many past fingerprints of the shared settings a node remembers. A cluster.toml that has
+/// missed more changes than this is rejected.
+pub const PAST_FINGERPRINTS_MAX: usize = 64;
+
+/// The maximum size of the record of the shared settings, which holds those fingerprints.
+pub const SHARED_RECORD_BYTES_MAX: u64 = 16 << 10;
+
 /// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six
 /// million pairs; a million covers the 400 nearest to each, in about 32 MiB.
 pub const TRAVEL_TIMES_MAX: usize = 1_000_000;

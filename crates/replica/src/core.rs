@@ -1,5 +1,6 @@
 //! The state shared by most components of a replica.
 
+use crate::agreement::Agreement;
 use crate::gate::AdmissionGate;
 use crate::member::{ClusterIdentity, NodeId, Residency};
 use crate::peers::Peers;
@@ -11,7 +12,6 @@ use crate::runtime::clock::Clock;
 use crate::runtime::fatal::Fatal;
 use crate::views::published::PublishedState;
 use ledger::model::{FeatureLevel, Moment};
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
@@ -30,8 +30,8 @@ pub(crate) struct Core {
     /// This node's legal jurisdiction, and the jurisdictions in which cluster members may be
     /// located.
     pub residency: Residency,
-    /// The fingerprints of this node's identity keys, by version.
-    pub identity_keys: Arc<BTreeMap<u32, u64>>,
+    /// The accepted configuration fingerprints, and the identity keys' fingerprints.
+    pub agreement: Arc<Agreement>,
     /// The raft instance.
     pub raft: Raft,
     /// The raft metrics.

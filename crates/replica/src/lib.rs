@@ -22,6 +22,7 @@ pub mod history;
 pub mod limits;
 pub mod restore;
 
+mod agreement;
 mod backup;
 mod core;
 mod error;
@@ -43,6 +44,7 @@ mod status;
 mod views;
 
 pub use crate::handle::Replica;
+pub use agreement::{Agreement, KeyReport};
 pub use backup::CheckpointBackup;
 pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,

@@ -111,6 +111,16 @@ impl Tls {
         Ok(Self(sender))
     }
 
+    /// Loads the files now, instead of at the next poll.
+    ///
+    /// # Errors
+    /// If one of the files is invalid.
+    pub fn reload(&self, files: &TlsFiles, node: &Subject) -> Result<(), FileError> {
+        let loaded = LoadedTls::new(files, &TlsFileContents::read(files)?, node)?;
+        self.0.send_replace(Arc::new(loaded));
+        Ok(())
+    }
+
     /// Returns the current configuration.
     pub(crate) fn current(&self) -> Arc<LoadedTls> {
         Arc::clone(&self.0.borrow())

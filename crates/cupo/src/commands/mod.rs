@@ -27,6 +27,7 @@ mod explain;
 mod facility;
 mod failure;
 mod hold;
+mod keys;
 mod login;
 mod message;
 mod occupancy;
@@ -39,6 +40,7 @@ mod referral;
 mod remind;
 mod schedule;
 mod server;
+mod settings;
 mod snapshot;
 mod staff;
 pub(crate) mod table_files;
@@ -140,6 +142,10 @@ pub enum OnlineCommand {
     Staff(staff::StaffCommand),
     #[command(subcommand, about = localize(t!("help-cluster-about")))]
     Cluster(ClusterCommand),
+    #[command(subcommand, about = localize(t!("settings-help-about")))]
+    Settings(settings::SettingsCommand),
+    #[command(subcommand, about = localize(t!("settings-help-keys")))]
+    Keys(keys::KeysCommand),
     #[command(subcommand, about = localize(t!("help-facility-about")))]
     Facility(FacilityCommand),
     #[command(subcommand, about = localize(t!("help-ward-about")))]
@@ -250,6 +256,8 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,
         OnlineCommand::Staff(subcommand) => staff::run(context, subcommand).await,
         OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
+        OnlineCommand::Settings(subcommand) => settings::run(context, subcommand).await,
+        OnlineCommand::Keys(subcommand) => keys::run(context, subcommand).await,
         OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
         OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,
         OnlineCommand::Occupancy(subcommand) => occupancy::run(context, subcommand).await,

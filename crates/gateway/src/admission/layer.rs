@@ -2,7 +2,8 @@
 
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
-use super::rate_limiter::{RateLimitKey, RateLimiters};
+use super::rate_limiter::RateLimitKey;
+use super::reloadable_limiters::ReloadableLimiters;
 use super::{AdmissionDelay, Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
 use crate::admission::roles::AccessRule;
 use crate::connections::ConnectionInfo;
@@ -25,7 +26,7 @@ use wire::v1::ErrorReason;
 /// The admission state shared by all services.
 pub(crate) struct Admission {
     /// The rate limits.
-    pub rate_limiters: RateLimiters,
+    pub rate_limiters: ReloadableLimiters,
     /// The limits on how many places (beds or appointment slots) each caller may hold or book.
     pub quotas: Quotas,
     queue: CallQueue,
@@ -38,7 +39,7 @@ impl Admission {
     /// Creates the admission state from the settings.
     pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
         Self {
-            rate_limiters: RateLimiters::new(settings),
+            rate_limiters: ReloadableLimiters::new(settings),
             quotas: Quotas::new(settings),
             queue: CallQueue::new(settings.calls_max),
             stream_permits: Arc::new(Semaphore::new(
@@ -82,7 +83,7 @@ impl Admission {
             authentication.as_ref().unwrap_or(&Authentication::Anonymous),
             &origin,
         );
-        let delay = self.rate_limiters.admit(key)?;
+        let delay = self.rate_limiters.current().admit(key)?;
         let authentication = authentication?;
         let requested =
             headers.get("grpc-timeout").and_then(|value| parse_grpc_timeout(value.to_str().ok()?));

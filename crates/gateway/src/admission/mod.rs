@@ -15,6 +15,7 @@ mod origin;
 mod queue;
 mod quotas;
 mod rate_limiter;
+mod reloadable_limiters;
 pub(crate) mod roles;
 
 pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
@@ -23,3 +24,4 @@ pub(crate) use deadline::{AdmissionDelay, CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
 pub(crate) use quotas::Quotas;
 pub(crate) use rate_limiter::RateLimitKey;
+pub use reloadable_limiters::ReloadableLimiters;

@@ -211,6 +211,13 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (READ_HISTORY, &["ListReferralHistory"]),
         (STAFF_READS, &["ListOffers", "ListReturns"]),
     ]),
+    ("SettingsService", &[
+        (cluster_admin([N, N, N, N, A, A]), &["GetSettings", "GetIdentityKeys"]),
+        (
+            cluster_admin([N, N, N, N, A, N]),
+            &["ReloadSettings", "ChangeSharedSettings", "PutIdentityKeys"]
+        ),
+    ]),
     ("StaffService", &[
         (row([N, O, O, N, A, O]), &["PutDisplayName"]),
         (AUTHENTICATED, &["GetDisplayNames"]),

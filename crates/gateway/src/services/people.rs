@@ -61,7 +61,7 @@ impl PeopleService for People {
                 .await
                 .map(|changed| person_response(&changed))
         };
-        call.respond(registered.await)
+        call.respond(self.0.while_key_is_stable(&call, registered).await)
     }
 
     async fn link_person(
@@ -83,7 +83,7 @@ impl PeopleService for People {
                 .await
                 .map(|changed| person_response(&changed))
         };
-        call.respond(linked.await)
+        call.respond(self.0.while_key_is_stable(&call, linked).await)
     }
 
     async fn unlink_person(
@@ -248,7 +248,7 @@ impl GatewayState {
         field: &str,
         value: Option<&v1::PersonReference>,
     ) -> Result<PersonRef, ApiError> {
-        parse_reference(self.settings.identity_keys.as_deref(), field, value)
+        parse_reference(&self.settings.identity_keys, field, value)
     }
 
     /// Parses a reference that must be an identifier such as a CURP. A person ID is rejected,
@@ -276,6 +276,14 @@ fn person_response(changed: &AppliedChange) -> v1::PersonResponse {
 }
 
 async fn feed(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::FeedAffiliationsRequest,
+) -> Result<v1::FeedAffiliationsResponse, ApiError> {
+    gateway.while_key_is_stable(call, apply_feed(gateway, call, input)).await
+}
+
+async fn apply_feed(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::FeedAffiliationsRequest,

@@ -58,7 +58,8 @@ pub(super) async fn sign_in(
         Some(Shown::LlaveMxCode(code)) => {
             let account = citizens.fetch_account(code.clone()).await?;
             let (curp, verified) = (account.curp.as_str(), account.verified);
-            let person = find_or_register(gateway, call, input, curp, verified).await?;
+            let person = find_or_register(gateway, call, input, curp, verified);
+            let person = gateway.while_key_is_stable(call, person).await?;
             // An unverified account may have been opened with another person's CURP.
             if verified {
                 let call = call.with_caller(citizen_context(person, verified, call.not_after));
@@ -107,7 +108,7 @@ async fn find_or_register(
 ) -> Result<PersonId, ApiError> {
     let reference =
         v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() };
-    let keys = gateway.settings.identity_keys.as_deref();
+    let keys = &gateway.settings.identity_keys;
     let PersonRef::IdentifierTokens(identity) = parse_reference(keys, "person", Some(&reference))?
     else {
         return Err(Rejection::UnknownPerson.into());
@@ -159,7 +160,7 @@ async fn sign_in_at_counter(
     let staff = staff.ok_or(ErrorReason::LoginMissing)?;
     let view = gateway.read(&call, None).await?;
     let person = if credential_input.code.is_empty() {
-        let keys = gateway.settings.identity_keys.as_deref();
+        let keys = &gateway.settings.identity_keys;
         let subject = parse_reference(keys, "credential.person", credential_input.person.as_ref())?;
         let person = subject.find("credential.person", &view)?;
         if call.caller.authenticated_author().is_some() && staff.role != Role::Operator {

@@ -93,8 +93,14 @@ impl BulkStream {
             return Err(FieldError::new("first_sequence", Problem::Missing).into());
         }
         let timeout = timeout(message.timeout_millis)?;
-        let rejection =
-            self.gateway.admission.rate_limiters.throttle(self.rate_limit_key, count).await.err();
+        let rejection = self
+            .gateway
+            .admission
+            .rate_limiters
+            .current()
+            .throttle(self.rate_limit_key, count)
+            .await
+            .err();
         let micros = u64::try_from(timeout.as_micros()).unwrap_or(u64::MAX);
         let not_after =
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));

@@ -5,6 +5,7 @@ pub(crate) mod open;
 pub(crate) mod peer_handler;
 pub(crate) mod start;
 
+use crate::agreement::Agreement;
 use crate::backup::CheckpointBackup;
 use crate::codec;
 use crate::core::ClusterClock;
@@ -330,7 +331,14 @@ impl Replica {
             note = self.inner.history.pruned_summary_at(newest.revision());
         }
         let core = &self.inner.core;
-        newest.with_cluster_info(core.cluster_identity.cluster, note, &core.identity_keys).map(Some)
+        let keys = core.agreement.identity_keys();
+        newest.with_cluster_info(core.cluster_identity.cluster, note, &keys).map(Some)
+    }
+
+    /// Returns what this node must agree on with its peers.
+    #[must_use]
+    pub fn agreement(&self) -> &Agreement {
+        &self.inner.core.agreement
     }
 
     /// Checks the integrity of the state in memory and on disk. Reads everything on the calling

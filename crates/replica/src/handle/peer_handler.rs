@@ -42,7 +42,8 @@ impl Inner {
             // Answer even another cluster's handshake, so the caller can report the mismatch.
             return Ok(encode(&self.handshake()));
         }
-        let (header, body) = split_header(&self.settings.cluster_identity, body)?;
+        let is_accepted = |other: &[u8]| self.core.agreement.accepts_fingerprint(other);
+        let (header, body) = split_header(&self.settings.cluster_identity, is_accepted, body)?;
         self.check_store_id(call, header)?;
         if call.is_consensus() && !self.core.gate.is_startup_checked() {
             let reason = "this node is still checking its previous state with its peers";
@@ -112,7 +113,7 @@ impl Inner {
     }
 
     fn handshake(&self) -> HandshakeMessage {
-        HandshakeMessage::new(&self.settings, self.is_initialised())
+        HandshakeMessage::new(&self.settings, &self.core.agreement, self.is_initialised())
     }
 
     fn is_initialised(&self) -> bool {

@@ -1,5 +1,6 @@
 //! Replica startup. Every component is opened, created and started here.
 
+use crate::agreement::Agreement;
 use crate::core::Core;
 use crate::error::StartError;
 use crate::gate::AdmissionGate;
@@ -223,7 +224,7 @@ async fn start_raft(
         store_id: settings.store_id,
         supported_level: settings.supported_level,
         residency: settings.residency.clone(),
-        identity_keys: Arc::new(settings.identity_keys.clone()),
+        agreement: Arc::new(Agreement::new(settings)),
         metrics: raft.metrics(),
         raft,
         peers,

@@ -74,11 +74,7 @@ pub(crate) fn join(directory: &str, name: &str) -> String {
 }
 
 /// Reads all of `file`, failing if it is larger than `bytes_max`.
-pub(crate) fn read_whole(
-    disk: &dyn Disk,
-    file: &str,
-    bytes_max: u64,
-) -> Result<Vec<u8>, StoreError> {
+pub fn read_whole(disk: &dyn Disk, file: &str, bytes_max: u64) -> Result<Vec<u8>, StoreError> {
     let size = disk.size(file)?;
     StoreError::check_limit("a file loaded into memory", size, bytes_max)?;
     let mut bytes = vec![0; usize::try_from(size).expect("bounded by bytes_max")];
@@ -88,7 +84,7 @@ pub(crate) fn read_whole(
 }
 
 /// Writes a file atomically and durably: writes a temporary file, syncs it, then renames it.
-pub(crate) fn write_atomically(
+pub fn write_atomically(
     disk: &dyn Disk,
     directory: &str,
     name: &str,

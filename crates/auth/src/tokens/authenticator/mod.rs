@@ -92,6 +92,7 @@ impl AuthError {
 #[derive(Debug)]
 pub struct Authenticator {
     callers: watch::Receiver<Arc<CallersConfig>>,
+    updates: watch::Sender<Arc<CallersConfig>>,
     replay_cache: Mutex<ReplayCache>,
 }
 
@@ -111,7 +112,8 @@ struct IssuerClaim {
 
 impl Default for Authenticator {
     fn default() -> Self {
-        Self { callers: watch::channel(Arc::default()).1, replay_cache: Mutex::default() }
+        let (updates, callers) = watch::channel(Arc::default());
+        Self { callers, updates, replay_cache: Mutex::default() }
     }
 }
 
@@ -127,10 +129,21 @@ impl Authenticator {
         let first = CallersConfig::open(&text, cluster, &CallersConfig::default())?;
         let (sender, callers) = watch::channel(Arc::new(first));
         let (file, cluster) = (file.to_path_buf(), cluster.to_owned());
+        let updates = sender.clone();
         let thread = thread::Builder::new().name("callers".to_owned());
         let spawned = thread.spawn(move || reload_loop(&file, &cluster, text, &sender));
         spawned.map_err(|error| i18n::io_error(&error))?;
-        Ok(Self { callers, replay_cache: Mutex::default() })
+        Ok(Self { callers, updates, replay_cache: Mutex::default() })
+    }
+
+    /// Loads the file now, instead of at the next poll.
+    ///
+    /// # Errors
+    /// Same as [`Authenticator::open`].
+    pub fn reload(&self, file: &Path, cluster: &str) -> Result<(), Texts<String>> {
+        let (text, current) = (http_client::read_text_file(file)?, self.callers.borrow().clone());
+        self.updates.send_replace(Arc::new(CallersConfig::open(&text, cluster, &current)?));
+        Ok(())
     }
 
     /// Authenticates a bearer token issued for this cluster. A certificate-bound token is accepted

@@ -7,6 +7,7 @@ mod phrases;
 mod places;
 mod problems;
 mod request;
+mod settings;
 
 use crate::{Code, Exit, Reason};
 use i18n::Message;
@@ -39,7 +40,7 @@ const fn first(durations: &[Duration]) -> Option<Duration> {
 
 /// Returns all reasons.
 pub fn all() -> impl Iterator<Item = &'static Reason> {
-    [request::ROWS, places::ROWS, people::ROWS, auth::ROWS].into_iter().flatten()
+    [request::ROWS, places::ROWS, people::ROWS, auth::ROWS, settings::ROWS].into_iter().flatten()
 }
 
 /// Returns the localised phrase for a metadata key and value.

@@ -28,7 +28,7 @@ pub(super) async fn share(
     call: &CallContext,
     input: &v1::ShareCalendarRequest,
 ) -> Result<v1::ShareCalendarResponse, ApiError> {
-    let keys = gateway.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?;
+    let keys = gateway.settings.identity_keys.get().ok_or(ErrorReason::IdentityKeysMissing)?;
     let author =
         call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
     let request = format!("{author} {} {} ", input.request_id, input.service);

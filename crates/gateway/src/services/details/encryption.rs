@@ -8,6 +8,7 @@ use ledger::model::{self, Case, Detail, DetailField, Encrypted, Moment, PersonId
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
 use prost::Message;
+use std::sync::Arc;
 use wire::convert::details;
 use wire::v1::ErrorReason;
 use wire::{AGE_YEARS_MAX, FieldError, Problem, v1};
@@ -47,7 +48,7 @@ impl Values {
         let encrypt = |(field, text): &(DetailField, String)| {
             let stored = view.details(person).and_then(|details| details.get(*field));
             let is_same =
-                |_: &&Encrypted| decrypt_field(keys, view, person, *field).as_ref() == Some(text);
+                |_: &&Encrypted| decrypt_field(&keys, view, person, *field).as_ref() == Some(text);
             let value = stored.filter(is_same).cloned();
             let value =
                 value.or_else(|| keys.encrypt(Binding::Detail(person, *field), text.as_bytes()));
@@ -84,8 +85,8 @@ pub(super) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
 
 impl GatewayState {
     /// Returns the keys that encrypt details.
-    pub(super) fn details_keys(&self) -> Result<&Keys, ApiError> {
-        Ok(self.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?)
+    pub(super) fn details_keys(&self) -> Result<Arc<Keys>, ApiError> {
+        Ok(self.settings.identity_keys.get().ok_or(ErrorReason::IdentityKeysMissing)?)
     }
 }
 

@@ -165,7 +165,8 @@ fn patient(
     let person = access.person.filter(|_| access.scope >= Scope::Summary);
     let details = person.and_then(|person| stored_details(gateway, viewer.view, person));
     let keys = gateway.details_keys().ok()?;
-    let stored = stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(keys, stored));
+    let stored =
+        stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(&keys, stored));
     let mut summary = stored.unwrap_or_default();
     if let Some(details) = &details {
         summary.age_years = summary.age_years.or(age_years(&details.birth_date, viewer.now));

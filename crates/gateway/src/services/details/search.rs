@@ -44,7 +44,7 @@ pub(super) async fn search(
         let facility = view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?;
         let mut found = match gateway.details_keys() {
             Ok(keys) if view.stores_details() && !query.is_empty() => {
-                find(keys, &viewer, facility, &query)
+                find(&keys, &viewer, facility, &query)
             }
             _ => Vec::new(),
         };

@@ -20,7 +20,7 @@ pub(in crate::services) async fn store_from_account(
     profile: &Profile,
 ) {
     let view = gateway.replica.view();
-    let (Ok(keys), Some(author)) = (gateway.details_keys(), call.caller.author) else { return };
+    let (Ok(keys), Some(author)) = (&gateway.details_keys(), call.caller.author) else { return };
     if !view.stores_details() || !gateway.accepts_requests() {
         return;
     }
@@ -87,7 +87,7 @@ pub(in crate::services) async fn store_from_feed(
         });
         // Write only the values that changed, because a write restarts the retention period and a
         // daily feed would otherwise keep the details forever.
-        let mut set = values.encrypt(gateway.details_keys()?, view, person);
+        let mut set = values.encrypt(&*gateway.details_keys()?, view, person);
         set.retain(|detail| !current.fields.contains(detail));
         if !set.is_empty() {
             let (clear, add_only) = (Vec::new(), Vec::new());

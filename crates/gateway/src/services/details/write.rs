@@ -40,7 +40,7 @@ pub(super) async fn put_details(
             return Err(denied);
         }
     };
-    let set = values.encrypt(gateway.details_keys()?, &view, person);
+    let set = values.encrypt(&*gateway.details_keys()?, &view, person);
     let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only });
     let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::PersonResponse { number: request::person_bytes(Some(person)), revision })
@@ -62,7 +62,7 @@ pub(crate) async fn mark_phone_verified(
     if viewer.add_only_fields(person)?.contains(&DetailField::Phone) {
         return Err(Rejection::DetailProtected.into());
     }
-    let current = decrypt_field(gateway.details_keys()?, &view, person, DetailField::Phone);
+    let current = decrypt_field(&*gateway.details_keys()?, &view, person, DetailField::Phone);
     let stored = view.details(person).and_then(|details| details.get(DetailField::Phone));
     let stored = stored.filter(|_| current.as_deref() == Some(phone));
     let phone = stored.ok_or(Rejection::PhoneChanged)?.clone();
@@ -80,7 +80,7 @@ pub(super) async fn put_summary(
     let summary =
         input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
     let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
-    let value = encrypt_summary(gateway.details_keys()?, case, &summary);
+    let value = encrypt_summary(&*gateway.details_keys()?, case, &summary);
     let revision =
         apply(gateway, call, input, Operation::PutSummary(PutSummary { case, value })).await?;
     Ok(v1::ChangeResponse { revision, ..Default::default() })

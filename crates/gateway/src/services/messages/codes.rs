@@ -16,33 +16,33 @@ use ledger::operations::{EnterCode, IssueCode};
 use ledger::{Command, Operation, Outcome, View};
 use notifications::Outgoing;
 use replica::Consistency;
+use std::sync::Arc;
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::v1::send_code_request::Use;
 use wire::{FieldError, Problem, time, v1};
 
 /// The data that a one-time code is hashed with, so that the code is valid only in this context.
-pub(in crate::services) struct CodeContext<'a> {
-    keys: &'a Keys,
+pub(in crate::services) struct CodeContext {
+    keys: Arc<Keys>,
     person: PersonId,
     details: v1::PersonDetails,
     code_use: Use,
     institution: Option<InstitutionCode>,
 }
 
-impl<'a> CodeContext<'a> {
+impl CodeContext {
     /// Checks that the caller may use one-time codes of this person for `code_use`. Only the person
     /// and their own institution can verify a phone, so that other staff cannot pass off a phone as
     /// the person's.
     pub fn new(
-        gateway: &'a GatewayState,
+        gateway: &GatewayState,
         call: &CallContext,
         view: &View,
         person: PersonId,
         code_use: Use,
     ) -> Result<Self, ApiError> {
-        let keys =
-            gateway.settings.identity_keys.as_ref().ok_or(ErrorReason::IdentityKeysMissing)?;
+        let keys = gateway.settings.identity_keys.get().ok_or(ErrorReason::IdentityKeysMissing)?;
         let resource = match code_use {
             Use::Unspecified => return Err(FieldError::new("code_use", Problem::Missing).into()),
             Use::ConfirmPhone => Resource::Record(person),
@@ -124,7 +124,7 @@ pub(super) async fn send(
 ) -> Result<v1::SendCodeResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let subject = gateway.person_ref("person", input.person.as_ref())?;
-    let messenger = gateway.settings.messenger.as_ref();
+    let messenger = gateway.settings.messenger.borrow().clone();
     let messenger = messenger.filter(|messenger| messenger.supports(Medium::Phone));
     let messenger = messenger.ok_or(ErrorReason::CodeNotSent)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
@@ -140,7 +140,7 @@ pub(super) async fn send(
     if revision > view.revision() {
         gateway.record_disclosure_async(call, [person], None, Purpose::Booking);
         let message = binding.message(&view, &code, format!("code-{}", revision.0));
-        let sending = send_blocking(messenger, Medium::Phone, message);
+        let sending = send_blocking(&messenger, Medium::Phone, message);
         let sent = tokio::time::timeout_at(call.deadline, sending).await;
         let sent = sent.map_err(|_| ErrorReason::CodeNotSent)?;
         sent.inspect_err(|error| report_failure(gateway, Medium::Phone, error.detail()))

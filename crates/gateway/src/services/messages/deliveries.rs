@@ -76,7 +76,8 @@ fn delivery_status(
             (DeliveryStatus::NoContact, None, booking.granted)
         }
         None => {
-            let due = plan::due_message(view, &visit, gateway.settings.messenger.as_ref()?, now)?;
+            let messenger = gateway.settings.messenger.borrow().clone()?;
+            let due = plan::due_message(view, &visit, &messenger, now)?;
             (DeliveryStatus::Pending, Some(due.topic), now)
         }
     };

@@ -31,7 +31,7 @@ fn resolve<'a>(gateway: &GatewayState, view: &'a View, token: &str) -> Result<Vi
         let signature = u128::from_str_radix(signature, 16).ok()?.to_be_bytes();
         let signature = signature.strip_prefix(&[0; 4])?;
         let visit = Visit::for_commitment(view, CommitmentId(number.parse().ok()?))?;
-        let keys = gateway.settings.identity_keys.as_ref()?;
+        let keys = gateway.settings.identity_keys.get()?;
         let is_valid = keys.verify_link(visit.id, visit.person, signature)
             && gateway.now(view) < visit.start
             && view.person(visit.person).is_ok();

@@ -26,7 +26,7 @@ impl Recipient {
         patient: PersonId,
         now: Moment,
     ) -> Option<Self> {
-        let messenger = gateway.settings.messenger.as_ref()?;
+        let messenger = gateway.settings.messenger.borrow().clone()?;
         let alive = |id| Some(view.person(id).ok().filter(|(_, person)| !person.has_died())?.0);
         let reachable = |person, is_representative| {
             let details = stored_details(gateway, view, person)?;

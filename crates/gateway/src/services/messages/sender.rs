@@ -131,7 +131,7 @@ impl<'a> Sender<'a> {
                 && !visit.mode.is_from_home()
                 && previous.is_some_and(|previous| previous.facility != visit.facility),
             is_for_representative: recipient.is_representative,
-            link_token: &links::token(self.gateway.settings.identity_keys.as_ref()?, visit),
+            link_token: &links::token(&*self.gateway.settings.identity_keys.get()?, visit),
         };
         // A restored cluster may reuse a sequence number, so the ID also covers the content.
         let content = (message.topic, message.facts_hash, message.lead_hours);

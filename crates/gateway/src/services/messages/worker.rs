@@ -19,12 +19,23 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use workers::Executor;
 
-/// Runs the worker until its task is aborted. Returns at once if no channel is configured.
+/// Runs the worker until its task is aborted. It starts afresh, as on a new leader, whenever a
+/// reload changes the channels.
 pub(super) async fn run(gateway: Arc<GatewayState>) {
-    let Some(messenger) = &gateway.settings.messenger else { return };
-    let senders = Medium::ALL.map(|medium| Sender::new(&gateway, messenger, medium));
-    let sending = futures::future::join_all(senders.iter().map(Sender::run));
-    tokio::join!(queue_messages(&gateway, messenger, &senders), sending);
+    let mut updates = gateway.settings.messenger.clone();
+    loop {
+        let messenger = updates.borrow_and_update().clone();
+        let work = async {
+            let Some(messenger) = &messenger else { return std::future::pending().await };
+            let senders = Medium::ALL.map(|medium| Sender::new(&gateway, messenger, medium));
+            let sending = futures::future::join_all(senders.iter().map(Sender::run));
+            tokio::join!(queue_messages(&gateway, messenger, &senders), sending);
+        };
+        tokio::select! {
+            () = work => return,
+            Ok(()) = updates.changed() => {}
+        }
+    }
 }
 
 async fn queue_messages(

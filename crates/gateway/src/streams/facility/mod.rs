@@ -277,6 +277,7 @@ impl InboundParser {
             .gateway
             .admission
             .rate_limiters
+            .current()
             .throttle(self.sender.rate_limit_key, count)
             .await
             .err();

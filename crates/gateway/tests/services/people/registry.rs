@@ -32,7 +32,7 @@ pub fn settings_with_keys(first: u8, current: u8) -> Settings {
         |version: u8| format!("[[key]]\nversion = {version}\nsecret = \"{}\"\n", secret(version));
     let versions: String = (first..=current).map(key).collect();
     let keys = Keys::parse(&format!("current = {current}\n{versions}")).expect("a valid key file");
-    Settings { identity_keys: Some(Arc::new(keys)), ..Settings::default() }
+    Settings { identity_keys: gateway::KeyRing::new(Some(Arc::new(keys))), ..Settings::default() }
 }
 
 fn secret(version: u8) -> String {

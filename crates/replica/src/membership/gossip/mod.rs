@@ -53,6 +53,9 @@ pub(crate) struct GossipMessage {
     /// The fingerprints of the sender's identity keys, by version.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
+    /// The identity key that the sender registers people with; see [`crate::KeyReport::current`].
+    #[prost(uint32, optional, tag = "20")]
+    pub current_key: Option<u32>,
     /// Identifies the process run of the receiver that `held_before` refers to, by that run's start
     /// time. It is needed because the receiver may have restarted since. Set only in requests.
     #[prost(uint64, optional, tag = "9")]
@@ -169,7 +172,8 @@ impl Gossip {
             )),
             held_before: 0,
             held_before_start: None,
-            identity_keys: (*self.core.identity_keys).clone(),
+            identity_keys: self.core.agreement.identity_keys(),
+            current_key: self.core.agreement.current_key(),
             failures: self.core.tasks.failures().local(),
         }
     }
@@ -230,8 +234,9 @@ impl Gossip {
         let run = previous.map_or_else(ProcessRun::default, |previous| previous.run);
         let run =
             message.run.as_ref().map_or(run, |message| run.with_message(message, acknowledged));
-        let mismatched_key =
-            handshake::mismatched_key_version(&self.core.identity_keys, &message.identity_keys);
+        let (agreement, keys) = (&self.core.agreement, &message.identity_keys);
+        agreement.record_key_report(from, keys.clone(), message.current_key);
+        let mismatched_key = handshake::mismatched_key_version(&agreement.identity_keys(), keys);
         all.insert(
             from,
             PeerStatus {

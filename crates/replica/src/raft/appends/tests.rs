@@ -31,7 +31,7 @@ impl Network for SlowPeer {
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
         let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
-        let (_, message) = crate::peers::header::split_header(&cluster_identity, body)
+        let (_, message) = crate::peers::header::split_header(&cluster_identity, |_| false, body)
             .expect("the peer header is valid");
         let append = AppendMessage::decode(message).expect("the message is an append");
         let request = append.into_request().expect("the append has all required fields");
