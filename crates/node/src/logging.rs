@@ -1,7 +1,12 @@
 //! Sets up a server's log.
 
 use std::io::{self, IsTerminal};
-use tracing_subscriber::EnvFilter;
+use std::sync::OnceLock;
+use tracing_subscriber::prelude::*;
+use tracing_subscriber::{EnvFilter, Registry, fmt, reload};
+
+/// The filter of this process's log, once [`init`] has run.
+static FILTER: OnceLock<reload::Handle<EnvFilter, Registry>> = OnceLock::new();
 
 /// Log targets that released versions used, each paired with the target that now logs those events.
 const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
@@ -11,11 +16,18 @@ const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
 /// set.
 pub(crate) fn init(setting: &str) {
     let colours = io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-    tracing_subscriber::fmt()
-        .with_env_filter(EnvFilter::new(with_renamed_targets(setting)))
-        .with_ansi(colours)
-        .with_writer(io::stderr)
-        .init();
+    let (filter, handle) = reload::Layer::new(EnvFilter::new(with_renamed_targets(setting)));
+    let output = fmt::layer().with_ansi(colours).with_writer(io::stderr);
+    Registry::default().with(filter).with(output).init();
+    FILTER.get_or_init(|| handle);
+}
+
+/// Applies the `log` setting.
+pub(crate) fn set_configured_filter(setting: &str) {
+    let filter = EnvFilter::new(with_renamed_targets(setting));
+    if let Some(Err(error)) = FILTER.get().map(|handle| handle.reload(filter)) {
+        tracing::error!(%error, "failed to change the log level");
+    }
 }
 
 /// For each filter directive that names a target in `RENAMED_LOG_TARGETS`, adds a copy for the
