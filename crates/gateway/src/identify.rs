@@ -2,16 +2,15 @@
 //! goes no further.
 
 use crate::errors::ApiError;
+use crate::key_ring::KeyRing;
 use identity::{
-    Bilingual, Curp, CurpError, Identifier, Keys, TemporaryId, TemporaryIdError, TemporaryKind,
-    Token,
+    Bilingual, Curp, CurpError, Identifier, TemporaryId, TemporaryIdError, TemporaryKind, Token,
 };
 use ledger::model::{Clues, Link, PersonId, PersonStatus};
 use ledger::{Rejection, View};
 use std::num::NonZeroU8;
 use wire::convert::person;
 use wire::convert::person::ParsedPersonReference;
-use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, v1};
 
 /// The person that a request refers to, without any raw identifier, so that it is safe to pass to
@@ -95,10 +94,10 @@ impl IdentifierTokens {
 /// Parses a person reference and replaces its identifier with tokens.
 ///
 /// # Errors
-/// If the reference is empty, includes biometric data or has an invalid identifier, or no identity
-/// keys are configured.
+/// If the reference is empty, includes biometric data or has an invalid identifier, or the
+/// identity keys are missing or outdated.
 pub(crate) fn parse_reference(
-    keys: Option<&Keys>,
+    keys: &KeyRing,
     field: &str,
     input: Option<&v1::PersonReference>,
 ) -> Result<PersonRef, ApiError> {
@@ -115,7 +114,7 @@ pub(crate) fn parse_reference(
             .map_err(|error| error.within("temporary").within(field))?
             .into(),
     };
-    let keys = keys.ok_or(ErrorReason::IdentityKeysMissing)?;
+    let keys = keys.for_identifiers()?;
     let tokens = keys.all_tokens(&identifier);
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the tokens include one for the current key");

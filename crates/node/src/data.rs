@@ -1,13 +1,16 @@
 //! A node's data directory: its identity, its exclusive lock and the stores in it.
 
 use super::error::StartError;
+use super::shared_record::{SharedRecord, fingerprint, with_shared_settings};
 use super::signing_key;
 use audit::Signer;
 use configuration::Configuration;
 use replica::history::{DirectoryStorage, IndexStorage};
 use std::sync::Arc;
 use store::disk::{Disk, RealDisk};
-use store::identity::{DirectoryLock, Identity, adopt_fingerprint, claim_identity};
+use store::identity::{
+    DirectoryLock, Identity, IdentityError, adopt_fingerprint, claim_identity, read_identity,
+};
 
 /// The subdirectory that holds the node's identity.
 pub(super) const IDENTITY_DIR: &str = "node";
@@ -24,6 +27,8 @@ pub(super) struct DataDirectory {
     pub store_id: u128,
     /// The node's signing key.
     pub signer: Signer,
+    /// The shared settings that the node has accepted.
+    pub shared: SharedRecord,
     /// The exclusive lock on the directory, held until the process ends.
     pub lock: DirectoryLock,
 }
@@ -41,13 +46,46 @@ impl DataDirectory {
         })?;
         let lock = DirectoryLock::acquire(directory)?;
         let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(directory)?);
-        let identity = expected_identity(config);
+        let shared = accepted_settings(disk.as_ref(), config)?;
+        let identity =
+            Identity { fingerprint: fingerprint(&shared.settings), ..expected_identity(config) };
         let Identity { incarnation: store_id, .. } =
             claim_identity(disk.as_ref(), IDENTITY_DIR, &identity)?;
         let signer = signing_key::open(directory, &config.node.signing_key)?;
         let index = Box::new(DirectoryStorage { path: directory.join(INDEX_DIR) });
-        Ok(Self { disk, index, store_id, signer, lock })
+        Ok(Self { disk, index, store_id, signer, shared, lock })
     }
+
+    /// Returns the configuration with the shared settings that the node has accepted.
+    pub fn config_in_force(&self, config: &Configuration) -> Configuration {
+        let mut in_force = config.clone();
+        in_force.cluster = with_shared_settings(&config.cluster, &self.shared.settings);
+        in_force
+    }
+}
+
+/// Returns the node's record if it covers both the data and cluster.toml. Otherwise returns the
+/// settings of the file, which must then match the data.
+fn accepted_settings(disk: &dyn Disk, config: &Configuration) -> Result<SharedRecord, StartError> {
+    let stored = read_identity(disk, IDENTITY_DIR)?;
+    let record = SharedRecord::read(disk, IDENTITY_DIR)?.filter(|record| {
+        record.knows(&config.cluster.fingerprint())
+            && stored.is_some_and(|stored| record.knows(&stored.fingerprint))
+    });
+    let Some(record) = record else { return Ok(SharedRecord::new(&config.cluster)) };
+    adopt_settings(disk, config, &record)?;
+    Ok(record)
+}
+
+/// Gives the data the fingerprint of the record's settings.
+pub(super) fn adopt_settings(
+    disk: &dyn Disk,
+    config: &Configuration,
+    record: &SharedRecord,
+) -> Result<(), IdentityError> {
+    let identity =
+        Identity { fingerprint: fingerprint(&record.settings), ..expected_identity(config) };
+    adopt_fingerprint(disk, IDENTITY_DIR, &identity).map(drop)
 }
 
 /// Returns the identity that the data must have according to the configuration.
@@ -62,8 +100,8 @@ pub(super) fn expected_identity(config: &Configuration) -> Identity {
     }
 }
 
-/// Makes a stopped node's data accept a changed cluster.toml. Returns false if there is no data or
-/// its fingerprint already matches.
+/// Makes a stopped node's data accept a changed cluster.toml, and forget any values from `cupo
+/// settings apply`. Returns false if there is no data or its fingerprint already matches.
 ///
 /// # Errors
 /// If the data belongs to another node, is locked or corrupt, or an I/O operation fails.
@@ -74,6 +112,8 @@ pub fn adopt_cluster_config(config: &Configuration) -> Result<bool, StartError> 
     }
     let _lock = DirectoryLock::acquire(directory)?;
     let configured = expected_identity(config);
-    let stored = adopt_fingerprint(&RealDisk::open(directory)?, IDENTITY_DIR, &configured)?;
+    let disk = RealDisk::open(directory)?;
+    let stored = adopt_fingerprint(&disk, IDENTITY_DIR, &configured)?;
+    SharedRecord::remove(&disk, IDENTITY_DIR)?;
     Ok(stored.is_some_and(|stored| stored.fingerprint != configured.fingerprint))
 }

@@ -88,13 +88,9 @@ impl KeyFingerprints {
         Ok(())
     }
 
-    /// Records the configured keys if they have changed.
-    pub fn save(&self) -> Result<(), StoreError> {
-        if self.recorded == self.configured {
-            Ok(())
-        } else {
-            save_fingerprints(&*self.disk, &self.configured)
-        }
+    /// Records the keys in use if they have changed. They may come from a reload.
+    pub fn save(&self, in_use: &Fingerprints) -> Result<(), StoreError> {
+        if self.recorded == *in_use { Ok(()) } else { save_fingerprints(&*self.disk, in_use) }
     }
 }
 

@@ -7,6 +7,7 @@ use i18n::{Texts, t};
 use notifications::Messenger;
 use notifications::channels::{SmtpClient, Webhook};
 use notifications::timing::QuietHours;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -48,6 +49,15 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
     let (public_url, reminder_hours) =
         (settings.public_url.clone(), settings.reminder_hours.clone());
     Ok(Some(Arc::new(Messenger { public_url, mail, gateway, reminder_hours, quiet })))
+}
+
+/// Hashes the secret files of `[messages]`, so that a reload notices when one has changed.
+pub(super) fn hash_secrets(config: &Configuration) -> u64 {
+    let (settings, mut hasher) = (&config.cluster.messages, DefaultHasher::new());
+    for file in [&settings.smtp_login, &settings.gateway_secret] {
+        secret_text(file).ok().as_deref().hash(&mut hasher);
+    }
+    hasher.finish()
 }
 
 fn invalid(key: &'static str, problem: impl Into<Texts<String>>) -> StartError {

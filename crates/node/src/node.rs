@@ -4,119 +4,187 @@ use super::data::DataDirectory;
 use super::error::StartError;
 use super::key_check::KeyFingerprints;
 use super::servers::Server;
+use super::settings::{self, Controller};
+use super::shared_record::{self, SharedRecord};
 use super::shutdown::{self, ShutdownSignal};
 use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
 use audit::Signer;
-use auth::{Subject, Tls, TlsFiles};
+use auth::{Authenticator, Tls};
 use configuration::Configuration;
 use errors::Exit;
-use gateway::{Gateway, SigningIdentity};
+use gateway::{Gateway, KeyRing, SigningIdentity};
 use i18n::process;
-use identity::Keys;
 use replica::{ClusterIdentity, Dependencies, ElectionTiming, Fatal, NodeId, Replica, Residency};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
+use tokio::signal::unix::Signal;
+use tokio::sync::watch;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 /// Runs the node until a stop signal or a fatal error.
 ///
 /// # Errors
 /// If the node cannot start.
-pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
-    let language = process::current();
+pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let mut signal = ShutdownSignal::new().map_err(StartError::ThreadSpawnFailed)?;
+    let reload_signal = shutdown::reload_signal().map_err(StartError::ThreadSpawnFailed)?;
     auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
-    let identity_keys = keys::read(&config.node.identity_keys)?;
-    let messenger = messages::load(config)?;
+    let identity_keys = KeyRing::new(keys::read(&loaded.node.identity_keys)?);
+    let messenger = watch::Sender::new(messages::load(loaded)?);
     let (travel_times, authenticator) =
-        (travel_times::read(&config.node.measured_ways)?, keys::load_authenticator(config)?);
+        (travel_times::read(&loaded.node.measured_ways)?, keys::load_authenticator(loaded)?);
     let (web_settings, public) =
-        (web_ui::load_settings(config)?, web_ui::public_certificate(config)?);
-    let tls =
-        tls_files_and_subject(config).map(|(files, node)| Tls::open(files, node)).transpose()?;
-    let DataDirectory { disk, index, store_id, signer, lock: _lock } = DataDirectory::open(config)?;
+        (web_ui::load_settings(loaded)?, web_ui::public_certificate(loaded)?);
+    let tls = keys::tls_files_and_subject(loaded);
+    let tls = tls.map(|(files, node)| Tls::open(files, node)).transpose()?;
+    let data = DataDirectory::open(loaded)?;
+    let config = &data.config_in_force(loaded);
+    let DataDirectory { disk, index, store_id, signer, shared, lock: _lock } = data;
     let address = config.node.listen;
-    let peers = SocketAddr::new(address.ip(), address.port() + config.cluster.peer_port_offset);
+    let peers = settings::peer_address(config, config.cluster.peer_port_offset);
     let (client_listener, peer_listener) = (listen(address).await?, listen(peers).await?);
 
     let node = config.node.node;
-    let peer_identity = PeerIdentity::new(&config.cluster, node);
-    let network = Arc::new(peer_client(config, peer_identity.clone()).with_tls(tls.clone()));
-    let fingerprints = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    let key_record = KeyFingerprints::open(disk.clone(), fingerprints.clone());
-    let dependencies = Dependencies::new(disk, index, network, Arc::new(on_fatal_error));
-    let settings =
-        replica::Settings { identity_keys: fingerprints, ..replica_settings(config, store_id) };
-    let replica = Replica::start(settings, dependencies).await?;
-    key_record.check(&replica, &config.node.data)?;
+    let network = Arc::new(peer_client(config).with_tls(tls.clone()));
+    let dependencies =
+        Dependencies::new(disk.clone(), index, network.clone(), Arc::new(on_fatal_error));
+    let (replica, key_record) =
+        start_replica(config, store_id, &shared, &identity_keys, dependencies).await?;
+    let key_switching = identity_keys.follow_cluster(replica.clone()).await;
 
     let (stop_peers, stop_clients) = (CancellationToken::new(), CancellationToken::new());
-    // A cluster on several machines never accepts plaintext peers. A cluster on one machine does,
-    // because it may be in the middle of migrating to TLS.
-    let on_one_machine = address.ip().is_loopback();
-    let peer_acceptor = tls.as_ref().map(|tls| tls.peer_acceptor(on_one_machine));
-    let peer_server = PeerServer::new(peer_identity, replica.clone(), stop_peers.clone());
-    let peer_server = peer_server.with_acceptor(peer_acceptor);
+    let peer_server = peer_server(config, &replica, tls.as_ref(), stop_peers.clone());
     let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public_certificate(public));
-    let mut peer_server =
-        Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
-    if authenticator.as_ref().is_none_or(|authenticator| authenticator.trust_loopback()) {
-        Notice::UnauthenticatedLoopback.print(language);
-    }
+    let reload_status = settings::initial_status();
     let gateway_settings = gateway::Settings {
         credential_verifier: web_settings.verifier(),
-        identity_keys,
-        messenger,
+        identity_keys: identity_keys.clone(),
+        messenger: messenger.subscribe(),
+        reload: Some(reload_status.subscribe()),
         travel_times,
-        authenticator,
+        authenticator: authenticator.clone(),
         acceptor,
         ..gateway_settings(config, signer)
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
     let gateway = gateway.with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
+    let parts = settings::Parts {
+        config: config.clone(),
+        disk,
+        replica: replica.clone(),
+        network,
+        peer_server: peer_server.clone(),
+        tls,
+        authenticator: authenticator.clone(),
+        identity_keys,
+        rate_limiters: gateway.rate_limiters(),
+        messenger,
+        reload_status,
+    };
+    let controller = Controller::start(parts, loaded, shared).await;
+    gateway.set_control(controller.clone());
+    let peer_server = Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
-    let mut gateway = Server::spawn("gateway", serving, stop_clients);
-    let (address, peers) = (address.to_string(), peers.to_string());
-    Notice::Listening { node, address, peers }.print(language);
+    let gateway = Server::spawn("gateway", serving, stop_clients);
+    announce_listening(config, peers, authenticator.as_deref());
     tokio::spawn(announce_when_ready(replica.clone(), node, key_record));
+    tokio::spawn(reload_on_signal(reload_signal, controller.clone()));
+    let servers = Servers { gateway, peer_server, key_switching: tokio::spawn(key_switching) };
+    run_until_stopped(config, &mut signal, &controller, &replica, servers).await
+}
 
+/// The tasks without which a node cannot work.
+struct Servers {
+    gateway: Server,
+    peer_server: Server,
+    key_switching: JoinHandle<()>,
+}
+
+/// Serves until a stop signal, or until a change of the shared settings restarts the process.
+async fn run_until_stopped(
+    config: &Configuration,
+    signal: &mut ShutdownSignal,
+    controller: &Controller,
+    replica: &Replica,
+    servers: Servers,
+) -> Result<Exit, StartError> {
+    let Servers { mut gateway, mut peer_server, key_switching } = servers;
+    let mut restarts = false;
     tokio::select! {
         () = signal.wait() => {}
+        () = controller.restart_requested() => restarts = true,
         failure = gateway.wait_for_failure() => shutdown::exit_with_fatal_error(&failure),
         failure = peer_server.wait_for_failure() => shutdown::exit_with_fatal_error(&failure),
+        _ = key_switching => shutdown::exit_with_fatal_error(&Fatal::panic_in("key-switching")),
     }
-    stop_with_timeout(config, &mut signal, stop(&replica, gateway, peer_server)).await;
+    let stopped = stop(replica, gateway, peer_server);
+    let was_signalled = stop_with_timeout(config, signal, stopped).await;
+    if restarts && !was_signalled {
+        let reason = shutdown::restart_process().to_string();
+        shutdown::exit_with_fatal_error(&Fatal::TaskFailed { task: "restart", reason });
+    }
     Ok(Exit::Success)
+}
+
+/// Starts the replica, and checks that the identity keys fit its data.
+async fn start_replica(
+    config: &Configuration,
+    store_id: u128,
+    shared: &SharedRecord,
+    keys: &KeyRing,
+    dependencies: Dependencies,
+) -> Result<(Replica, KeyFingerprints), StartError> {
+    let identity_keys = keys.get().map(|keys| keys.fingerprints()).unwrap_or_default();
+    let key_record = KeyFingerprints::open(dependencies.disk.clone(), identity_keys.clone());
+    let settings = replica::Settings {
+        identity_keys,
+        transition_fingerprint: shared.other_side().map(shared_record::fingerprint),
+        ..replica_settings(config, store_id)
+    };
+    let replica = Replica::start(settings, dependencies).await?;
+    key_record.check(&replica, &config.node.data)?;
+    Ok((replica, key_record))
+}
+
+/// Reloads on every `SIGHUP`, including one that arrived while the node was starting.
+async fn reload_on_signal(mut signal: Signal, controller: Arc<Controller>) {
+    while signal.recv().await.is_some() {
+        controller.reload_on_signal().await;
+    }
 }
 
 fn on_fatal_error(reason: Fatal) {
     shutdown::exit_with_fatal_error(&reason)
 }
 
-/// Waits for graceful shutdown, until its timeout or a second signal.
+/// Waits for graceful shutdown, until its timeout or a signal. Returns whether a signal arrived.
 async fn stop_with_timeout(
     config: &Configuration,
     signal: &mut ShutdownSignal,
     stopped: impl Future<Output = ()>,
-) {
+) -> bool {
     let (node, seconds, language) =
         (config.node.node, config.node.stop_seconds, process::current());
     Notice::Stopping { node, seconds }.print(language);
-    tokio::select! {
-        () = stopped => {}
+    let was_signalled = tokio::select! {
+        () = stopped => false,
         () = tokio::time::sleep(Duration::from_secs(seconds)) => {
             tracing::warn!(seconds, "graceful shutdown timed out; exiting");
+            false
         }
         () = signal.wait() => {
-            tracing::warn!("second stop signal received; exiting without waiting")
+            tracing::warn!("second stop signal received; exiting without waiting");
+            true
         }
-    }
+    };
     Notice::Stopped { node }.print(language);
+    was_signalled
 }
 
 /// Transfers leadership first, so that remaining requests are forwarded instead of rejected. Then
@@ -131,14 +199,21 @@ async fn stop(replica: &Replica, gateway: Server, peer_server: Server) {
     peer_server.stop().await;
 }
 
-/// Returns the node's TLS files and the identity that they must certify; `None` without TLS.
-pub(super) fn tls_files_and_subject(config: &Configuration) -> Option<(TlsFiles, Subject)> {
-    let configuration::Tls { certificate, key, authorities, revoked, .. } = config.node.tls.clone();
-    let node = Subject::Node { cluster: config.cluster.name.clone(), node: config.node.node };
-    config.node.has_tls().then_some((TlsFiles { certificate, key, authorities, revoked }, node))
+fn peer_server(
+    config: &Configuration,
+    replica: &Replica,
+    tls: Option<&Tls>,
+    stop: CancellationToken,
+) -> PeerServer {
+    // A cluster on several machines never accepts plaintext peers. A cluster on one machine does,
+    // because it may be in the middle of migrating to TLS.
+    let on_one_machine = config.node.listen.ip().is_loopback();
+    PeerServer::new(PeerIdentity::new(&config.cluster, config.node.node), replica.clone(), stop)
+        .with_acceptor(tls.map(|tls| tls.peer_acceptor(on_one_machine)))
 }
 
-fn peer_client(config: &Configuration, peer_identity: PeerIdentity) -> PeerClient {
+fn peer_client(config: &Configuration) -> PeerClient {
+    let peer_identity = PeerIdentity::new(&config.cluster, config.node.node);
     let members = config.cluster.members.iter();
     let addresses =
         members.map(|member| (NodeId(member.node), member.address.to_string())).collect();
@@ -188,6 +263,14 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
     }
 }
 
+fn announce_listening(config: &Configuration, peers: SocketAddr, callers: Option<&Authenticator>) {
+    if callers.is_none_or(Authenticator::trust_loopback) {
+        Notice::UnauthenticatedLoopback.print(process::current());
+    }
+    let (node, address) = (config.node.node, config.node.listen.to_string());
+    Notice::Listening { node, address, peers: peers.to_string() }.print(process::current());
+}
+
 /// Waits until the node knows a leader and has not diverged from its peers, which shows that the
 /// peers accept the node's identity keys. Then records the fingerprints of those keys, and prints
 /// that the node is ready.
@@ -199,7 +282,7 @@ async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerp
         }
         tokio::time::sleep(limits::READY_POLL_INTERVAL).await;
     };
-    if let Err(error) = key_record.save() {
+    if let Err(error) = key_record.save(&replica.agreement().identity_keys()) {
         replica.failures().record("identity-key-record", "", &error);
     }
     Notice::Ready { node, leader }.print(process::current());

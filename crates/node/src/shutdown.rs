@@ -1,9 +1,11 @@
-//! Server shutdown, on a signal or after a fatal error.
+//! Signals, and the end of the server process: a shutdown, a restart, or a fatal error.
 
 use errors::{Exit, Explanation};
 use i18n::{Message, Texts, process, t};
 use replica::Fatal;
 use std::io;
+use std::os::unix::process::CommandExt;
+use std::process::Command;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 /// Listens for shutdown signals.
@@ -31,6 +33,33 @@ impl ShutdownSignal {
             _ = self.interrupt.recv() => {}
         }
     }
+}
+
+/// Listens for `SIGHUP`, which asks for a reload.
+///
+/// # Errors
+/// If the handler cannot be installed.
+pub(super) fn reload_signal() -> io::Result<Signal> {
+    signal(SignalKind::hangup())
+}
+
+/// Keeps `SIGHUP` from killing this process. Call it first, before the configuration is read.
+pub fn survive_hangup() {
+    // The handler outlives this runtime. A failure recurs, and is reported, when the node starts.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
+    drop(runtime.map(|runtime| runtime.block_on(async { reload_signal().map(drop) })));
+}
+
+/// Replaces this process with a new run of the same command. The process ID stays, so a supervisor
+/// notices nothing, and none is needed. Returns only on failure.
+pub(super) fn restart_process() -> io::Error {
+    // If an upgrade has replaced the program's file, the running version starts again.
+    let program = std::env::current_exe().ok().filter(|program| program.exists());
+    let mut arguments = std::env::args_os();
+    Command::new(program.unwrap_or_else(|| "/proc/self/exe".into()))
+        .arg0(arguments.next().unwrap_or_default())
+        .args(arguments)
+        .exec()
 }
 
 /// Prints the fatal error and exits the process immediately, because a node that keeps running

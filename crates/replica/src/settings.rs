@@ -16,6 +16,9 @@ pub struct Settings {
     pub store_id: u128,
     /// The cluster ID and configuration fingerprint, equal on all nodes.
     pub cluster_identity: ClusterIdentity,
+    /// A second fingerprint that this node accepts from its peers, while the shared settings change
+    /// node by node.
+    pub transition_fingerprint: Option<[u8; 32]>,
     /// The jurisdiction that this node runs in, and those in which cluster members may run.
     pub residency: Residency,
     /// The incarnation with which a new, empty ledger starts. It must be equal on all nodes.
@@ -25,7 +28,7 @@ pub struct Settings {
     pub supported_level: FeatureLevel,
     /// The fingerprints of the keys that turn people's identifiers into tokens, by key version. If
     /// members had different keys for one version, they would register the same person as two
-    /// people. Empty if there are no keys.
+    /// people. Empty if there are no keys. [`crate::Agreement`] replaces them at run time.
     pub identity_keys: BTreeMap<u32, u64>,
     /// The heartbeat interval and election timeouts.
     pub election: ElectionTiming,
@@ -95,6 +98,7 @@ impl Settings {
             node,
             store_id,
             cluster_identity,
+            transition_fingerprint: None,
             residency: Residency::default(),
             incarnation,
             supported_level: FeatureLevel::NEWEST,

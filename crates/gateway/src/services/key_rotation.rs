@@ -58,10 +58,10 @@ impl GatewayState {
         view: &View,
         identities: &[&IdentifierTokens],
     ) -> Result<(), ApiError> {
-        let keys = self.settings.identity_keys.as_deref();
+        let keys = self.settings.identity_keys.get();
         let Some(keys) = keys.filter(|keys| keys.versions().len() > 1) else { return Ok(()) };
         let people = identities.iter().filter_map(|identity| identity.find(view));
-        let operations: Vec<_> = people.flat_map(|id| rewrap_operations(keys, view, id)).collect();
+        let operations: Vec<_> = people.flat_map(|id| rewrap_operations(&keys, view, id)).collect();
         for batch in operations.chunks(COMMANDS_PER_ENTRY_MAX) {
             let author = call.caller.resolve_author(author)?.ok_or(Rejection::RoleMissing)?;
             self.apply_idempotent(call, author, batch.to_vec()).await?;

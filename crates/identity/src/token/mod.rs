@@ -1,20 +1,19 @@
 //! Keyed tokens: pseudonyms that replace identifiers wherever those must not be stored.
 
+mod file;
 mod messages;
+
+pub use file::KeyFile;
 
 use crate::error::KeysError;
 use crate::identifier::Identifier;
-use crate::key_text::{SecretText, error_line};
-use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, TOKEN_BYTES};
+use crate::limits::TOKEN_BYTES;
 use hmac::{Hmac, KeyInit, Mac};
 use ledger::model::PersonId;
-use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::num::NonZeroU128;
-use subtle::ConstantTimeEq;
-use zeroize::Zeroizing;
 
 /// Domain separator for identifier tokens, so that other uses of the same key give different
 /// output.
@@ -60,68 +59,36 @@ impl Token {
 /// The secret token keys, newest first. The current key produces the tokens that are stored. During
 /// a key rotation, the other keys are used to look up tokens that were stored under an older key,
 /// or by a gateway that has already switched to a newer one. Zeroized on drop.
+#[derive(Clone)]
 pub struct Keys {
     /// Keyed HMAC instances, by descending version.
     keys: Vec<(u8, Hmac<Sha256>)>,
     current: u8,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct TokenKeysFile {
-    current: u8,
-    key: Vec<Key>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Key {
-    version: u8,
-    secret: SecretText,
-}
-
-impl Keys {
-    /// Parses a key file: `current = 2`, and for each key `[[key]]`, `version = 2` and `secret =
-    /// "…"` with 32 random bytes in hexadecimal or base64.
-    ///
-    /// # Errors
-    /// Fails if the file is malformed, has no keys or more than eight, has a duplicate or zero
-    /// version, has a duplicate or non-random secret, or lacks the current key. Errors never
-    /// contain secrets.
-    pub fn parse(text: &str) -> Result<Self, KeysError> {
-        if text.len() > KEY_FILE_BYTES_MAX {
-            return Err(KeysError::TooLarge { bytes: text.len() });
-        }
-        let file: TokenKeysFile = toml::from_str(text)
-            .map_err(|error| KeysError::Malformed { line: error_line(text, &error) })?;
-        if file.key.is_empty() || file.key.len() > KEY_VERSIONS_MAX {
-            return Err(KeysError::InvalidKeyCount { count: file.key.len() });
-        }
-        let mut secrets: Vec<(u8, Zeroizing<[u8; KEY_BYTES]>)> = Vec::with_capacity(file.key.len());
-        for Key { version, secret } in &file.key {
-            if *version == 0 {
-                return Err(KeysError::ZeroVersion);
-            }
-            let secret = secret.key().ok_or(KeysError::InvalidSecret { version: *version })?;
-            for (seen_version, other) in &secrets {
-                if seen_version == version {
-                    return Err(KeysError::DuplicateVersion { version: *version });
-                }
-                if bool::from(secret.ct_eq(&other[..])) {
-                    return Err(KeysError::DuplicateSecret { one: *seen_version, other: *version });
-                }
-            }
-            secrets.push((*version, secret));
-        }
-        if !secrets.iter().any(|(version, _)| *version == file.current) {
-            return Err(KeysError::NoCurrentKey { version: file.current });
-        }
-        secrets.sort_by_key(|(version, _)| std::cmp::Reverse(*version));
+impl From<&KeyFile> for Keys {
+    fn from(file: &KeyFile) -> Self {
         let keyed = |secret: &[u8]| {
             Hmac::new_from_slice(secret).expect("HMAC accepts keys of any length (RFC 2104)")
         };
-        let keys = secrets.iter().map(|(version, secret)| (*version, keyed(&secret[..]))).collect();
-        Ok(Self { keys, current: file.current })
+        let keys = file.secrets.iter().rev().map(|(version, key)| (*version, keyed(&key[..])));
+        Self { keys: keys.collect(), current: file.current }
+    }
+}
+
+impl Keys {
+    /// Parses a key file.
+    ///
+    /// # Errors
+    /// Same as [`KeyFile::parse`].
+    pub fn parse(text: &str) -> Result<Self, KeysError> {
+        KeyFile::parse(text).map(|file| Self::from(&file))
+    }
+
+    /// Returns these keys with another one as current; `None` if there is no such version.
+    #[must_use]
+    pub fn with_current(&self, version: u8) -> Option<Self> {
+        self.key(version).map(|_| Self { current: version, ..self.clone() })
     }
 
     /// Returns the identifier's token under the current key, which is the one to store.

@@ -1,8 +1,8 @@
 //! Peer transport: long-lived gRPC streams that start with the cluster id, configuration
 //! fingerprint, sender and recipient. Each call has a deadline.
 //!
-//! [`PeerClient`] sends calls and [`PeerServer`] receives them. Payloads belong to the replica and
-//! are opaque bytes here.
+//! [`PeerClient`] sends calls and [`PeerServer`] receives them. Payloads belong to the replica or
+//! to a [`SettingsHandler`], and are opaque bytes here.
 
 mod peer_channel;
 mod peer_client;
@@ -10,10 +10,13 @@ mod peer_server;
 mod peer_stream;
 
 pub use peer_client::PeerClient;
-pub use peer_server::PeerServer;
+pub use peer_server::{PeerServer, SettingsHandler};
 
 use configuration::Cluster;
 use wire::internal;
+
+/// The kind of a call for a [`SettingsHandler`], well above the numbers of [`replica::PeerCall`].
+const SETTINGS_CALL: u32 = 1_000;
 
 /// Identifies a node to its peers. The fields that must match are checked before any call is read.
 #[derive(Clone, Debug, PartialEq, Eq)]

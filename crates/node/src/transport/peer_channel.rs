@@ -6,7 +6,7 @@ use crate::limits;
 use auth::{Tls, connector};
 use bytes::Bytes;
 use configuration::limits::CONNECT_TIMEOUT;
-use replica::{Instant, PeerCall, Unreachable};
+use replica::{Instant, Unreachable};
 use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::Semaphore;
 use tonic::transport::{Channel, Endpoint, Error};
@@ -22,7 +22,7 @@ pub(super) enum ChannelKind {
     Consensus,
     /// Commands forwarded to the leader.
     Forwarding,
-    /// Checkpoints and the journal.
+    /// Checkpoints, the journal, and changes of the settings.
     Bulk,
 }
 
@@ -83,7 +83,7 @@ impl PeerChannel {
     /// If there is no response by the deadline.
     pub async fn call(
         &self,
-        call: PeerCall,
+        kind: u32,
         body: Bytes,
         deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
@@ -92,7 +92,7 @@ impl PeerChannel {
             let reason = String::from("too many calls in flight");
             return Err(Unreachable::NotSent { reason });
         };
-        let response = self.stream().send(call, body, deadline, permit);
+        let response = self.stream().send(kind, body, deadline, permit);
         match tokio::time::timeout_at(deadline, response).await {
             Ok(Ok(response)) => response,
             Ok(Err(_)) | Err(_) => {

@@ -1,7 +1,7 @@
 //! Sends calls to other nodes.
 
-use super::PeerIdentity;
 use super::peer_channel::{ChannelKind, PeerChannel};
+use super::{PeerIdentity, SETTINGS_CALL};
 use crate::limits;
 use async_trait::async_trait;
 use auth::Tls;
@@ -55,6 +55,29 @@ impl PeerClient {
         Self { tls, ..self }
     }
 
+    /// Returns a new client that calls the same members with another port offset.
+    #[must_use]
+    pub fn with_port_offset(&self, port_offset: u16) -> Self {
+        let relocated = self.relocated_nodes.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let client =
+            Self::new(self.identity.clone(), port_offset, self.configured_addresses.clone());
+        Self { relocated_nodes: Mutex::new(relocated), ..client.with_tls(self.tls.clone()) }
+    }
+
+    /// Calls a member's [`SettingsHandler`](super::SettingsHandler).
+    ///
+    /// # Errors
+    /// If there is no response by the deadline.
+    pub async fn call_settings(
+        &self,
+        to: &Member,
+        body: Bytes,
+        deadline: Instant,
+    ) -> Result<Bytes, Unreachable> {
+        let channel = self.channel(&self.current_address(to), ChannelKind::Bulk)?;
+        channel.call(SETTINGS_CALL, body, deadline).await
+    }
+
     /// Returns the member with the address currently used to call it.
     fn current_address(&self, to: &Member) -> Member {
         let moved = self.relocated_nodes.lock().unwrap_or_else(PoisonError::into_inner);
@@ -75,12 +98,7 @@ impl PeerClient {
         }
     }
 
-    fn channel(
-        &self,
-        to: &Member,
-        call: PeerCall,
-        bytes: usize,
-    ) -> Result<PeerChannel, Unreachable> {
+    fn channel(&self, to: &Member, kind: ChannelKind) -> Result<PeerChannel, Unreachable> {
         let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         if peers.get(&to.id).is_none_or(|peer| peer.address != to.address) {
             if peers.len() >= limits::PEERS_MAX {
@@ -89,7 +107,7 @@ impl PeerClient {
             peers.insert(to.id, self.new_peer_channels(to)?);
         }
         let peer = &peers[&to.id];
-        Ok(match channel_kind_for(call, bytes) {
+        Ok(match kind {
             ChannelKind::Consensus => peer.consensus.clone(),
             ChannelKind::Forwarding => peer.forwarding.clone(),
             ChannelKind::Bulk => peer.bulk.clone(),
@@ -151,8 +169,8 @@ impl Network for PeerClient {
         // reachable at the address given for it.
         let target =
             if call == PeerCall::Handshake { to.clone() } else { self.current_address(to) };
-        let channel = self.channel(&target, call, body.len())?;
-        let response = channel.call(call, body, deadline).await;
+        let channel = self.channel(&target, channel_kind_for(call, body.len()))?;
+        let response = channel.call(call.number(), body, deadline).await;
         let not_reached =
             matches!(response, Err(Unreachable::NotSent { .. })) && channel.is_disconnected();
         if not_reached && call != PeerCall::Handshake {

@@ -1,12 +1,15 @@
 //! Receives calls from other nodes.
 
-use super::PeerIdentity;
+use super::{PeerIdentity, SETTINGS_CALL};
 use crate::limits;
 use auth::{Acceptor, Subject};
+use bytes::Bytes;
+use futures::future::BoxFuture;
 use futures::{Stream, StreamExt, TryStreamExt};
 use gateway::ConnectionInfo;
 use replica::{PeerCall, PeerError, Replica};
 use std::pin::Pin;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -17,6 +20,12 @@ use wire::internal::converse_response::Outcome;
 use wire::internal::peer_service_server::{PeerService, PeerServiceServer};
 use wire::internal::{ConverseRequest, ConverseResponse};
 
+/// Handles the calls with which a peer changes this node's settings.
+pub trait SettingsHandler: Send + Sync {
+    /// Returns the response to a call, or the reason why it is rejected.
+    fn handle(&self, body: Bytes) -> BoxFuture<'_, Result<Bytes, String>>;
+}
+
 /// The server for calls that other nodes of the same cluster send to this node.
 #[derive(Clone)]
 pub struct PeerServer {
@@ -24,20 +33,32 @@ pub struct PeerServer {
     replica: Replica,
     /// The TLS acceptor; `None` for plaintext.
     acceptor: Option<Acceptor>,
+    settings_handler: Arc<OnceLock<Arc<dyn SettingsHandler>>>,
     stop: CancellationToken,
 }
 
 impl PeerServer {
     /// Creates a peer server that runs until `stop` is cancelled.
     #[must_use]
-    pub const fn new(identity: PeerIdentity, replica: Replica, stop: CancellationToken) -> Self {
-        Self { identity, replica, acceptor: None, stop }
+    pub fn new(identity: PeerIdentity, replica: Replica, stop: CancellationToken) -> Self {
+        Self { identity, replica, acceptor: None, settings_handler: Arc::default(), stop }
     }
 
     /// Sets the TLS acceptor.
     #[must_use]
     pub fn with_acceptor(self, acceptor: Option<Acceptor>) -> Self {
         Self { acceptor, ..self }
+    }
+
+    /// Sets the token that stops the server.
+    #[must_use]
+    pub fn with_stop(self, stop: CancellationToken) -> Self {
+        Self { stop, ..self }
+    }
+
+    /// Sets the settings handler of this server and its clones. Only the first call has an effect.
+    pub fn set_settings_handler(&self, handler: Arc<dyn SettingsHandler>) {
+        self.settings_handler.get_or_init(|| handler);
     }
 
     /// Serves until stopped, then finishes the accepted calls.
@@ -63,14 +84,12 @@ impl PeerServer {
             .await
     }
 
-    /// Checks that the caller belongs to this cluster and is addressing this node.
-    fn check_caller(&self, caller: &internal::Passport) -> Result<(), String> {
-        let PeerIdentity { cluster, fingerprint, node } = &self.identity;
+    /// Checks that the caller belongs to this cluster and is addressing this node. Returns the
+    /// fingerprint of its configuration.
+    fn check_caller(&self, caller: &internal::Passport) -> Result<[u8; 32], String> {
+        let PeerIdentity { cluster, node, .. } = &self.identity;
         if caller.cluster_id != *cluster {
             return Err(PeerError::OtherCluster.to_string());
-        }
-        if caller.fingerprint != *fingerprint {
-            return Err(PeerError::ConfigMismatch.to_string());
         }
         if caller.to != *node {
             return Err(format!("node {node} is at this address, not node {}", caller.to));
@@ -78,7 +97,7 @@ impl PeerServer {
         if caller.from == *node {
             return Err(format!("the caller has this node's own id, {node}"));
         }
-        Ok(())
+        audit::from_hex(&caller.fingerprint).ok_or_else(|| PeerError::ConfigMismatch.to_string())
     }
 
     /// Handles a peer's call. It always responds, even on timeout (with an empty outcome), because
@@ -86,28 +105,34 @@ impl PeerServer {
     async fn handle(
         self,
         request: ConverseRequest,
-        admitted: Result<(), String>,
+        caller: Result<[u8; 32], String>,
     ) -> Result<ConverseResponse, Status> {
         let ConverseRequest { number, kind, wait_micros, body, .. } = request;
-        let unknown = || String::from("unknown peer call: upgrade this node");
-        let call = PeerCall::from_number(kind).ok_or_else(unknown);
-        // Rejected peers still get a handshake response, so that they learn why they were rejected.
-        let call = call.and_then(|call| match call {
-            PeerCall::Handshake => Ok(call),
-            _ => admitted.map(|()| call),
-        });
-        let outcome = match call {
-            Ok(call) => {
-                let response = self.replica.handle_peer_call(call, body);
-                match tokio::time::timeout(Duration::from_micros(wait_micros), response).await {
-                    Ok(Ok(body)) => Some(Outcome::Body(body)),
-                    Ok(Err(error)) => Some(Outcome::Refusal(error.to_string())),
-                    Err(_) => None,
-                }
-            }
-            Err(reason) => Some(Outcome::Refusal(reason)),
-        };
+        let response = self.dispatch(kind, body, caller);
+        let outcome = tokio::time::timeout(Duration::from_micros(wait_micros), response).await;
+        let outcome =
+            outcome.ok().map(|result| result.map_or_else(Outcome::Refusal, Outcome::Body));
         Ok(ConverseResponse { number, outcome })
+    }
+
+    async fn dispatch(
+        &self,
+        kind: u32,
+        body: Bytes,
+        caller: Result<[u8; 32], String>,
+    ) -> Result<Bytes, String> {
+        if kind == SETTINGS_CALL {
+            // Any fingerprint will do, so that members whose settings differ can be reunited.
+            caller?;
+            let handler = self.settings_handler.get().ok_or("this node is still starting")?;
+            return handler.handle(body).await;
+        }
+        let call = PeerCall::from_number(kind).ok_or("unknown peer call: upgrade this node")?;
+        // Rejected peers still get a handshake response, so that they learn why they were rejected.
+        if call != PeerCall::Handshake && !self.replica.agreement().accepts_fingerprint(&caller?) {
+            return Err(PeerError::ConfigMismatch.to_string());
+        }
+        self.replica.handle_peer_call(call, body).await.map_err(|error| error.to_string())
     }
 }
 
@@ -137,11 +162,11 @@ impl PeerService for PeerServer {
             verify_certificate(&certificate.subject, header.from)
                 .map_err(Status::permission_denied)?;
         }
-        let admitted = self.check_caller(&header);
+        let caller = self.check_caller(&header);
         let server = self.clone();
         let responses = calls
             .take_until(self.stop.clone().cancelled_owned())
-            .map_ok(move |call| server.clone().handle(call, admitted.clone()))
+            .map_ok(move |call| server.clone().handle(call, caller.clone()))
             .try_buffer_unordered(limits::PEER_CONSENSUS_CALLS_MAX);
         Ok(Response::new(Box::pin(responses)))
     }

@@ -3,7 +3,7 @@
 use auth::TlsError;
 use bytes::Bytes;
 use futures::FutureExt;
-use replica::{Instant, PeerCall, Unreachable};
+use replica::{Instant, Unreachable};
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::panic::AssertUnwindSafe;
@@ -75,10 +75,10 @@ impl PeerStream {
         self.pending.lock().close_reason.is_some()
     }
 
-    /// Sends a call and returns the receiver for its response.
+    /// Sends a call of this kind and returns the receiver for its response.
     pub fn send(
         &self,
-        call: PeerCall,
+        kind: u32,
         body: Bytes,
         deadline: Instant,
         permit: OwnedSemaphorePermit,
@@ -97,7 +97,6 @@ impl PeerStream {
         state.calls.insert(number, PendingCall { reply, _permit: permit });
         let wait = deadline.saturating_duration_since(Instant::now());
         let wait_micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
-        let kind = call.number();
         let request = ConverseRequest { passport: None, number, kind, wait_micros, body };
         // Ignore a send error. It means that the stream has ended, and the task that reads
         // responses then fails all pending calls, including this one.

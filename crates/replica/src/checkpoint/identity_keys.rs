@@ -8,7 +8,7 @@
 
 use ledger::View;
 use ledger::model::Link;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
 /// A fingerprint of each identity key, by version.
@@ -77,6 +77,37 @@ pub fn compare_fingerprints(
     }
     let unreadable = unreadable.values().next().map(|version| (*version, unreadable.len() as u64));
     KeyCheck { missing: fit.missing.or(unreadable), ..fit }
+}
+
+/// What would be lost with one version of the identity keys.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct KeyDependents {
+    /// The people with an identifier token or a detail of this version. A token of a newer version
+    /// does not free a person, because it may belong to another of their identifiers.
+    pub people: u64,
+    /// The case summaries encrypted with this version.
+    pub case_summaries: u64,
+}
+
+/// Counts what depends on each key version. Scans every person in the ledger.
+#[must_use]
+pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
+    let mut counts: BTreeMap<u8, KeyDependents> = BTreeMap::new();
+    for (id, person) in view.people_from(0) {
+        let tokens = person.links().map(|link| link.version.get());
+        // The ID of a merged duplicate leads to the details of the surviving record.
+        let is_survivor = view.person(id).is_ok_and(|(survivor, _)| survivor == id);
+        let fields = view.details(id).filter(|_| is_survivor).into_iter();
+        let fields = fields.flat_map(|details| &details.fields);
+        let details = fields.map(|detail| detail.value.key_version());
+        for version in tokens.chain(details).collect::<BTreeSet<u8>>() {
+            counts.entry(version).or_default().people += 1;
+        }
+    }
+    for (_, summary) in view.all_case_summaries() {
+        counts.entry(summary.value.key_version()).or_default().case_summaries += 1;
+    }
+    counts
 }
 
 /// Returns whether a token, made with the key of this version, belongs to a registered person.
@@ -163,6 +194,13 @@ mod tests {
             Some((2, 1)),
             "another node had key 2"
         );
+    }
+
+    #[test]
+    fn person_depends_on_every_version_of_their_tokens() {
+        let counts = count_dependents(&people(&[&[1], &[1, 2], &[2], &[2]]));
+        let counts: Vec<_> = counts.iter().map(|(version, all)| (*version, all.people)).collect();
+        assert_eq!(counts, [(1, 2), (2, 3)]);
     }
 
     #[test]

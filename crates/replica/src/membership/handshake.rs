@@ -1,5 +1,6 @@
 //! The handshake that identifies a node before it joins the cluster.
 
+use crate::agreement::Agreement;
 use crate::core::Core;
 use crate::error::MembershipError;
 use crate::member::{ClusterIdentity, Member, NodeId, Residency};
@@ -49,16 +50,9 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl HandshakeMessage {
     /// Builds the handshake of a node with these settings.
-    pub fn new(settings: &Settings, initialised: bool) -> Self {
-        let Settings {
-            node,
-            cluster_identity,
-            store_id,
-            residency,
-            supported_level,
-            identity_keys,
-            ..
-        } = settings;
+    pub fn new(settings: &Settings, agreement: &Agreement, initialised: bool) -> Self {
+        let Settings { node, cluster_identity, store_id, residency, supported_level, .. } =
+            settings;
         Self {
             node: node.0,
             cluster: Bytes::copy_from_slice(&cluster_identity.cluster.to_be_bytes()),
@@ -67,7 +61,7 @@ impl HandshakeMessage {
             store: encode_store_id(*store_id),
             jurisdiction: residency.local.to_string(),
             level: supported_level.0.into(),
-            identity_keys: identity_keys.clone(),
+            identity_keys: agreement.identity_keys(),
         }
     }
 
@@ -89,13 +83,13 @@ impl HandshakeMessage {
         cluster_identity: &ClusterIdentity,
         residence: &Residency,
         current_level: FeatureLevel,
-        identity_keys: &BTreeMap<u32, u64>,
+        agreement: &Agreement,
     ) -> Result<(), MembershipError> {
         let id = member.id;
         if self.cluster[..] != cluster_identity.cluster.to_be_bytes() {
             return Err(MembershipError::OtherCluster { id });
         }
-        if self.fingerprint[..] != cluster_identity.fingerprint {
+        if !agreement.accepts_fingerprint(&self.fingerprint) {
             return Err(MembershipError::ConfigMismatch { id });
         }
         if self.node != id.0 {
@@ -114,7 +108,14 @@ impl HandshakeMessage {
                 in_force: current_level,
             });
         }
-        if let Some(version) = mismatched_key_version(identity_keys, &self.identity_keys) {
+        let own_keys = agreement.identity_keys();
+        let mismatched = mismatched_key_version(&own_keys, &self.identity_keys);
+        // A node with an outdated key file would not find the people registered since a rotation.
+        let lacks = |version: &u32| {
+            !self.identity_keys.is_empty() && !self.identity_keys.contains_key(version)
+        };
+        let lacking = own_keys.keys().copied().find(|version| !self.initialised && lacks(version));
+        if let Some(version) = mismatched.or(lacking) {
             return Err(MembershipError::OtherIdentityKeys { id, version });
         }
         Ok(())
@@ -158,7 +159,7 @@ pub(crate) async fn request_handshake(
         &core.cluster_identity,
         &core.residency,
         current_level,
-        &core.identity_keys,
+        &core.agreement,
     )?;
     Ok(response)
 }
@@ -199,8 +200,10 @@ mod tests {
             // The handshake also has key version 2, which this node lacks. That happens during key
             // rotation and must be accepted.
             settings.identity_keys = [(1, u64::from(level == 3)), (2, 7)].into();
-            let handshake = HandshakeMessage { level, ..HandshakeMessage::new(&settings, false) };
-            let own = [(1, 0)].into();
+            let handshake = HandshakeMessage::new(&settings, &Agreement::new(&settings), false);
+            let handshake = HandshakeMessage { level, ..handshake };
+            let own = Agreement::new(&Settings::new(NodeId(1), cluster_identity, 1, 5));
+            own.set_identity_keys([(1, 0)].into());
             let text = handshake
                 .check(&member, &cluster_identity, &Residency::default(), FeatureLevel(2), &own)
                 .map_or_else(|e| e.to_string(), |()| "".into());

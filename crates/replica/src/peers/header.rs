@@ -39,12 +39,14 @@ pub(crate) fn encode_with_header(
     bytes.freeze()
 }
 
-/// Returns the header and the message bytes.
+/// Returns the header and the message bytes. `is_accepted` decides on a fingerprint other than this
+/// node's own.
 ///
 /// # Errors
 /// If the header is malformed or belongs to another cluster or configuration.
 pub(crate) fn split_header(
     identity: &ClusterIdentity,
+    is_accepted: impl FnOnce(&[u8]) -> bool,
     mut body: Bytes,
 ) -> Result<(PeerHeader, Bytes), PeerError> {
     let malformed = |reason: &str| PeerError::Malformed { reason: reason.to_owned() };
@@ -57,7 +59,8 @@ pub(crate) fn split_header(
     if body.get_u128() != identity.cluster {
         return Err(PeerError::OtherCluster);
     }
-    if body.split_to(32)[..] != identity.fingerprint {
+    let fingerprint = body.split_to(32);
+    if fingerprint[..] != identity.fingerprint && !is_accepted(&fingerprint) {
         return Err(PeerError::ConfigMismatch);
     }
     let from = NodeId(body.get_u64());
@@ -81,9 +84,11 @@ mod tests {
     fn header_of_another_cluster_or_format_is_rejected() {
         let identity = ClusterIdentity { cluster: 7, fingerprint: [1; 32] };
         let encoded = encode_with_header(&identity, NodeId(3), 5, &String::from("hello"));
-        let (header, body) = split_header(&identity, encoded.clone()).unwrap();
+        let (header, body) = split_header(&identity, |_| false, encoded.clone()).unwrap();
         assert_eq!(header, PeerHeader { from: NodeId(3), target_store_id: 5 });
         assert_eq!(decode_message::<String>(body).unwrap(), "hello");
+        let changed = ClusterIdentity { fingerprint: [2; 32], ..identity };
+        assert!(split_header(&changed, |other| other == [1; 32], encoded.clone()).is_ok());
         let rows = [
             (ClusterIdentity { cluster: 8, ..identity }, encoded.clone(), "another cluster"),
             (
@@ -95,7 +100,7 @@ mod tests {
             (identity, Bytes::from(vec![9; 80]), "format"),
         ];
         for (identity, bytes, expected) in rows {
-            let error = split_header(&identity, bytes).unwrap_err().to_string();
+            let error = split_header(&identity, |_| false, bytes).unwrap_err().to_string();
             assert!(error.contains(expected), "{error} does not contain {expected}");
         }
     }

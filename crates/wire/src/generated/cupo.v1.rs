@@ -1387,6 +1387,12 @@ pub enum ErrorReason {
     PhoneUnverified = 314,
     AccountUnverified = 259,
     TooManyPlaces = 260,
+    SettingsRejected = 360,
+    MemberNeeded = 361,
+    KeyFileReadOnly = 362,
+    KeyInUse = 363,
+    IdentityKeysOutdated = 364,
+    KeySwitchPending = 365,
     UnknownCalendar = 261,
 }
 impl ErrorReason {
@@ -1565,6 +1571,12 @@ impl ErrorReason {
             Self::PhoneUnverified => "ERROR_REASON_PHONE_UNVERIFIED",
             Self::AccountUnverified => "ERROR_REASON_ACCOUNT_UNVERIFIED",
             Self::TooManyPlaces => "ERROR_REASON_TOO_MANY_PLACES",
+            Self::SettingsRejected => "ERROR_REASON_SETTINGS_REJECTED",
+            Self::MemberNeeded => "ERROR_REASON_MEMBER_NEEDED",
+            Self::KeyFileReadOnly => "ERROR_REASON_KEY_FILE_READ_ONLY",
+            Self::KeyInUse => "ERROR_REASON_KEY_IN_USE",
+            Self::IdentityKeysOutdated => "ERROR_REASON_IDENTITY_KEYS_OUTDATED",
+            Self::KeySwitchPending => "ERROR_REASON_KEY_SWITCH_PENDING",
             Self::UnknownCalendar => "ERROR_REASON_UNKNOWN_CALENDAR",
         }
     }
@@ -1740,6 +1752,12 @@ impl ErrorReason {
             "ERROR_REASON_PHONE_UNVERIFIED" => Some(Self::PhoneUnverified),
             "ERROR_REASON_ACCOUNT_UNVERIFIED" => Some(Self::AccountUnverified),
             "ERROR_REASON_TOO_MANY_PLACES" => Some(Self::TooManyPlaces),
+            "ERROR_REASON_SETTINGS_REJECTED" => Some(Self::SettingsRejected),
+            "ERROR_REASON_MEMBER_NEEDED" => Some(Self::MemberNeeded),
+            "ERROR_REASON_KEY_FILE_READ_ONLY" => Some(Self::KeyFileReadOnly),
+            "ERROR_REASON_KEY_IN_USE" => Some(Self::KeyInUse),
+            "ERROR_REASON_IDENTITY_KEYS_OUTDATED" => Some(Self::IdentityKeysOutdated),
+            "ERROR_REASON_KEY_SWITCH_PENDING" => Some(Self::KeySwitchPending),
             "ERROR_REASON_UNKNOWN_CALENDAR" => Some(Self::UnknownCalendar),
             _ => None,
         }
@@ -22152,6 +22170,747 @@ pub mod referral_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.ReferralService";
     impl<T> tonic::server::NamedService for ReferralServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SharedSettings {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub incarnation: u64,
+    #[prost(uint32, tag = "3")]
+    pub peer_port_offset: u32,
+    #[prost(string, repeated, tag = "4")]
+    pub jurisdictions: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "5")]
+    pub heartbeat_milliseconds: u64,
+    #[prost(uint64, tag = "6")]
+    pub election_minimum_milliseconds: u64,
+    #[prost(uint64, tag = "7")]
+    pub election_maximum_milliseconds: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SharedSettingsChange {
+    #[prost(message, optional, tag = "1")]
+    pub before: ::core::option::Option<SharedSettings>,
+    #[prost(message, optional, tag = "2")]
+    pub after: ::core::option::Option<SharedSettings>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReloadOutcome {
+    #[prost(message, optional, tag = "1")]
+    pub reload_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "2")]
+    pub problem: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "3")]
+    pub applied: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "4")]
+    pub restart_needed: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct MemberSettings {
+    #[prost(uint64, tag = "1")]
+    pub node_id: u64,
+    #[prost(string, tag = "2")]
+    pub problem: ::prost::alloc::string::String,
+    #[prost(bool, tag = "3")]
+    pub ready: bool,
+    #[prost(bool, tag = "4")]
+    pub changing: bool,
+    #[prost(message, optional, tag = "5")]
+    pub shared: ::core::option::Option<SharedSettings>,
+    #[prost(message, optional, tag = "6")]
+    pub change: ::core::option::Option<SharedSettingsChange>,
+    #[prost(bool, tag = "7")]
+    pub file_outdated: bool,
+    #[prost(message, optional, tag = "8")]
+    pub last_reload: ::core::option::Option<ReloadOutcome>,
+    #[prost(uint32, repeated, tag = "9")]
+    pub key_versions: ::prost::alloc::vec::Vec<u32>,
+    #[prost(uint32, tag = "10")]
+    pub current_key_version: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetSettingsRequest {}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetSettingsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub members: ::prost::alloc::vec::Vec<MemberSettings>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReloadSettingsRequest {
+    #[prost(uint64, tag = "1")]
+    pub node_id: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReloadSettingsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub members: ::prost::alloc::vec::Vec<MemberSettings>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeSharedSettingsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub settings: ::core::option::Option<SharedSettings>,
+    #[prost(bool, tag = "2")]
+    pub validate_only: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeSharedSettingsResponse {
+    #[prost(bool, tag = "1")]
+    pub done: bool,
+    #[prost(uint64, tag = "2")]
+    pub restarted_node_id: u64,
+    #[prost(string, tag = "3")]
+    pub waiting_for: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct IdentityKeyUsage {
+    #[prost(uint32, tag = "1")]
+    pub version: u32,
+    #[prost(uint64, repeated, tag = "2")]
+    pub holder_node_ids: ::prost::alloc::vec::Vec<u64>,
+    #[prost(uint64, repeated, tag = "3")]
+    pub current_node_ids: ::prost::alloc::vec::Vec<u64>,
+    #[prost(uint64, tag = "4")]
+    pub people: u64,
+    #[prost(uint64, tag = "5")]
+    pub case_summaries: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetIdentityKeysRequest {}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetIdentityKeysResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub keys: ::prost::alloc::vec::Vec<IdentityKeyUsage>,
+    #[prost(message, repeated, tag = "2")]
+    pub members: ::prost::alloc::vec::Vec<MemberSettings>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutIdentityKeysRequest {
+    #[prost(string, tag = "1")]
+    pub key_file: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub retire_version: u32,
+    #[prost(bool, tag = "3")]
+    pub force: bool,
+    #[prost(bool, tag = "4")]
+    pub validate_only: bool,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutIdentityKeysResponse {}
+/// Generated client implementations.
+pub mod settings_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct SettingsServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl SettingsServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> SettingsServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> SettingsServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            SettingsServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn get_settings(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetSettingsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetSettingsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.SettingsService/GetSettings",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.SettingsService", "GetSettings"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn reload_settings(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReloadSettingsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReloadSettingsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.SettingsService/ReloadSettings",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.SettingsService", "ReloadSettings"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn change_shared_settings(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ChangeSharedSettingsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ChangeSharedSettingsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.SettingsService/ChangeSharedSettings",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.SettingsService", "ChangeSharedSettings"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_identity_keys(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetIdentityKeysRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetIdentityKeysResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.SettingsService/GetIdentityKeys",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.SettingsService", "GetIdentityKeys"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn put_identity_keys(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutIdentityKeysRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PutIdentityKeysResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.SettingsService/PutIdentityKeys",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.SettingsService", "PutIdentityKeys"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod settings_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with SettingsServiceServer.
+    pub trait SettingsService: std::marker::Send + std::marker::Sync + 'static {
+        fn get_settings(
+            &self,
+            request: tonic::Request<super::GetSettingsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetSettingsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn reload_settings(
+            &self,
+            request: tonic::Request<super::ReloadSettingsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReloadSettingsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn change_shared_settings(
+            &self,
+            request: tonic::Request<super::ChangeSharedSettingsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ChangeSharedSettingsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_identity_keys(
+            &self,
+            request: tonic::Request<super::GetIdentityKeysRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetIdentityKeysResponse>,
+            tonic::Status,
+        >> + Send;
+        fn put_identity_keys(
+            &self,
+            request: tonic::Request<super::PutIdentityKeysRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PutIdentityKeysResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct SettingsServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> SettingsServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for SettingsServiceServer<T>
+    where
+        T: SettingsService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.SettingsService/GetSettings" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetSettingsSvc<T: SettingsService>(pub Arc<T>);
+                    impl<
+                        T: SettingsService,
+                    > tonic::server::UnaryService<super::GetSettingsRequest>
+                    for GetSettingsSvc<T> {
+                        type Response = super::GetSettingsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetSettingsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as SettingsService>::get_settings(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetSettingsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.SettingsService/ReloadSettings" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReloadSettingsSvc<T: SettingsService>(pub Arc<T>);
+                    impl<
+                        T: SettingsService,
+                    > tonic::server::UnaryService<super::ReloadSettingsRequest>
+                    for ReloadSettingsSvc<T> {
+                        type Response = super::ReloadSettingsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReloadSettingsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as SettingsService>::reload_settings(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReloadSettingsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.SettingsService/ChangeSharedSettings" => {
+                    #[allow(non_camel_case_types)]
+                    struct ChangeSharedSettingsSvc<T: SettingsService>(pub Arc<T>);
+                    impl<
+                        T: SettingsService,
+                    > tonic::server::UnaryService<super::ChangeSharedSettingsRequest>
+                    for ChangeSharedSettingsSvc<T> {
+                        type Response = super::ChangeSharedSettingsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ChangeSharedSettingsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as SettingsService>::change_shared_settings(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ChangeSharedSettingsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.SettingsService/GetIdentityKeys" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetIdentityKeysSvc<T: SettingsService>(pub Arc<T>);
+                    impl<
+                        T: SettingsService,
+                    > tonic::server::UnaryService<super::GetIdentityKeysRequest>
+                    for GetIdentityKeysSvc<T> {
+                        type Response = super::GetIdentityKeysResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetIdentityKeysRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as SettingsService>::get_identity_keys(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetIdentityKeysSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.SettingsService/PutIdentityKeys" => {
+                    #[allow(non_camel_case_types)]
+                    struct PutIdentityKeysSvc<T: SettingsService>(pub Arc<T>);
+                    impl<
+                        T: SettingsService,
+                    > tonic::server::UnaryService<super::PutIdentityKeysRequest>
+                    for PutIdentityKeysSvc<T> {
+                        type Response = super::PutIdentityKeysResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PutIdentityKeysRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as SettingsService>::put_identity_keys(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = PutIdentityKeysSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for SettingsServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.SettingsService";
+    impl<T> tonic::server::NamedService for SettingsServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -1,0 +1,65 @@
+//! What the settings service needs from the server process, which owns the files.
+
+use futures::future::BoxFuture;
+use i18n::Language;
+use replica::Instant;
+use std::time::SystemTime;
+use wire::v1;
+
+/// Carries out the calls of the settings service, across all members.
+pub trait NodeControl: Send + Sync {
+    /// Returns the settings of every member.
+    fn members(&self, call: ControlCall) -> BoxFuture<'_, Vec<v1::MemberSettings>>;
+
+    /// Reloads one member, or all if `node_id` is 0.
+    fn reload(&self, call: ControlCall, node_id: u64)
+    -> ControlResult<'_, Vec<v1::MemberSettings>>;
+
+    /// Takes the next step of a change of the shared settings.
+    fn change_shared_settings(
+        &self,
+        call: ControlCall,
+        request: v1::ChangeSharedSettingsRequest,
+    ) -> ControlResult<'_, v1::ChangeSharedSettingsResponse>;
+
+    /// Gives every member a key file.
+    fn put_identity_keys(
+        &self,
+        call: ControlCall,
+        request: v1::PutIdentityKeysRequest,
+    ) -> ControlResult<'_, ()>;
+}
+
+/// The future result of a [`NodeControl`] call.
+pub type ControlResult<'a, T> = BoxFuture<'a, Result<T, ControlError>>;
+
+/// The context of a [`NodeControl`] call.
+#[derive(Clone, Copy, Debug)]
+pub struct ControlCall {
+    /// The caller's language.
+    pub language: Language,
+    /// When the response is due.
+    pub deadline: Instant,
+}
+
+/// The rejection of a [`NodeControl`] call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ControlError {
+    /// The published reason.
+    pub reason: v1::ErrorReason,
+    /// The cause, in the caller's language.
+    pub problem: String,
+}
+
+/// The state of a node's settings, for metrics and health checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReloadStatus {
+    /// Whether the last reload was rejected.
+    pub failed: bool,
+    /// When the node last loaded its files: at start, or in a reload that succeeded.
+    pub loaded_at: SystemTime,
+    /// The changed settings that take effect only when the node restarts.
+    pub restart_needed: Vec<String>,
+    /// Whether a change of the shared settings has started but not finished.
+    pub change_unfinished: bool,
+}

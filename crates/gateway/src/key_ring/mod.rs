@@ -1,0 +1,237 @@
+//! A node's identity keys, which change while it runs.
+//!
+//! The ledger recognises a person by one token. If two nodes registered the same new CURP under
+//! different keys, it would become two people. So the members switch keys together, by gossip:
+//!
+//! 1. A node switches when every member holds the key that its file names as current, or when a
+//!    peer has switched. The current version never decreases.
+//! 2. It holds back new registrations, and waits for the outcome of those in flight.
+//! 3. It reports the new version, and waits until no peer reports an older one.
+//! 4. It catches up with the leader, so that it sees every registration under the old key, and
+//!    resumes.
+//!
+//! Lookups try every key, and are never held back.
+
+mod peers;
+
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{KEY_SWITCH_POLL_INTERVAL, KEY_SWITCH_READ_TIMEOUT};
+use crate::state::GatewayState;
+use identity::Keys;
+use ledger::model::Moment;
+use peers::{Choice, Peers};
+use replica::{Consistency, Instant, Replica};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tokio::sync::{OwnedRwLockWriteGuard, RwLock};
+use wire::v1::ErrorReason;
+
+/// A node's identity keys. All clones share them. The default has none.
+#[derive(Clone, Debug, Default)]
+pub struct KeyRing {
+    state: Arc<Mutex<State>>,
+    /// Each registration holds a read lock, and a switch holds the write lock.
+    registrations: Arc<RwLock<()>>,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    /// The keys, with the version in force as current.
+    keys: Option<Arc<Keys>>,
+    /// The version that the key file names as current.
+    configured_version: u8,
+    /// Whether the cluster's current key is missing from `keys`.
+    is_outdated: bool,
+    /// The last time at which a registration with an unknown outcome can still be applied.
+    in_doubt_until: Option<Moment>,
+}
+
+impl KeyRing {
+    /// Creates a key ring with the keys that a node starts with.
+    #[must_use]
+    pub fn new(keys: Option<Arc<Keys>>) -> Self {
+        let configured_version = keys.as_ref().map_or(0, |keys| keys.current_version());
+        let state = Mutex::new(State { keys, configured_version, ..State::default() });
+        Self { state: Arc::new(state), registrations: Arc::default() }
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns the keys, with the version in force as current.
+    #[must_use]
+    pub fn get(&self) -> Option<Arc<Keys>> {
+        self.state().keys.clone()
+    }
+
+    /// Returns the keys for turning identifiers into tokens. Fails if the cluster's current key is
+    /// missing, because registered people would then seem unknown.
+    pub(crate) fn for_identifiers(&self) -> Result<Arc<Keys>, ErrorReason> {
+        let state = self.state();
+        if state.is_outdated {
+            return Err(ErrorReason::IdentityKeysOutdated);
+        }
+        state.keys.clone().ok_or(ErrorReason::IdentityKeysMissing)
+    }
+
+    /// Replaces the keys. Their current key takes effect later, when the members switch together.
+    /// Returns false if nothing changed.
+    pub fn replace(&self, keys: &Keys, replica: &Replica) -> bool {
+        let mut state = self.state();
+        let is_same =
+            state.keys.as_ref().is_some_and(|old| old.fingerprints() == keys.fingerprints());
+        if is_same && state.configured_version == keys.current_version() {
+            return false;
+        }
+        let in_force = state.keys.as_ref().and_then(|old| keys.with_current(old.current_version()));
+        state.keys = Some(Arc::new(in_force.unwrap_or_else(|| keys.clone())));
+        state.configured_version = keys.current_version();
+        replica.agreement().set_identity_keys(keys.fingerprints());
+        true
+    }
+
+    /// Returns the version with which this node registers people; `None` while it registers nobody.
+    #[must_use]
+    pub fn registering_version(&self) -> Option<u8> {
+        let _not_switching = self.registrations.try_read().ok()?;
+        self.for_identifiers().ok().map(|keys| keys.current_version())
+    }
+
+    /// Holds back registrations, and returns the task that resumes them and then switches keys
+    /// together with the peers. Call it before the node serves.
+    pub async fn follow_cluster(&self, replica: Replica) -> impl Future<Output = ()> + use<> {
+        let (ring, mut paused) = (self.clone(), None);
+        if ring.get().is_some() {
+            paused = Some(ring.pause().await);
+            replica.agreement().set_current_key(Some(0));
+        }
+        async move {
+            loop {
+                if let Some(choice) = ring.choose(&replica) {
+                    let _paused = match paused.take() {
+                        Some(paused) => paused,
+                        None => ring.pause().await,
+                    };
+                    ring.switch(&replica, choice).await;
+                }
+                tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
+            }
+        }
+    }
+
+    /// Waits for the registrations in flight, and holds back new ones until the guard is dropped.
+    async fn pause(&self) -> OwnedRwLockWriteGuard<()> {
+        Arc::clone(&self.registrations).write_owned().await
+    }
+
+    /// Returns the switch that is due, if any.
+    fn choose(&self, replica: &Replica) -> Option<Choice> {
+        self.get()?;
+        let peers = Peers::read(replica);
+        let in_force = replica.agreement().current_key().filter(|version| *version > 0);
+        let state = self.state();
+        let held = state.keys.as_ref()?.versions().into_iter().map(u32::from).collect();
+        let choice = peers.choose(&held, state.configured_version.into(), in_force)?;
+        let is_news = match choice {
+            Choice::Use(version) => in_force != Some(version),
+            Choice::Missing(_) => !state.is_outdated,
+        };
+        is_news.then_some(choice)
+    }
+
+    /// Steps 2 to 4 of a switch. The caller holds back new registrations.
+    async fn switch(&self, replica: &Replica, choice: Choice) {
+        let (clock, in_doubt_until) = (replica.clock(), self.state().in_doubt_until);
+        while in_doubt_until.is_some_and(|until| clock.now() <= until) {
+            tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
+        }
+        let (Choice::Use(version) | Choice::Missing(version)) = choice;
+        let Some(keys) = self.make_current(version) else {
+            replica.agreement().set_current_key(None);
+            tracing::error!(
+                version,
+                "identity keys: this node lacks the cluster's current key and rejects identifiers; \
+                 run `cupo keys rotate` again"
+            );
+            return;
+        };
+        replica.agreement().set_current_key(Some(version));
+        if keys.versions().len() == 1 {
+            return;
+        }
+        loop {
+            let peers = Peers::read(replica);
+            let deadline = Instant::now() + KEY_SWITCH_READ_TIMEOUT;
+            if !peers.may_register_below(version)
+                && replica.read(Consistency::Linearizable, deadline).await.is_ok()
+            {
+                return tracing::info!(version, "identity keys: registering with the current key");
+            }
+            tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
+        }
+    }
+
+    /// Makes a version current and returns the keys, or marks them as outdated if they lack it.
+    fn make_current(&self, version: u32) -> Option<Arc<Keys>> {
+        let mut state = self.state();
+        let keys = state.keys.as_ref().zip(u8::try_from(version).ok());
+        let keys = keys.and_then(|(keys, version)| keys.with_current(version)).map(Arc::new);
+        state.is_outdated = keys.is_none();
+        state.keys = keys.clone().or(state.keys.take());
+        keys
+    }
+
+    /// Returns whether the peers may have switched to a newer key unnoticed, because this node is
+    /// cut off from them.
+    fn may_have_missed_switch(&self, replica: &Replica) -> bool {
+        let Some(keys) = self.get() else { return false };
+        let current = keys.current_version();
+        keys.versions().iter().any(|version| *version > current)
+            && !Peers::read(replica).confirm_current(current.into())
+    }
+}
+
+/// Records a registration as in doubt, unless it is known to have ended.
+struct InFlight<'a> {
+    ring: &'a KeyRing,
+    not_after: Option<Moment>,
+}
+
+impl Drop for InFlight<'_> {
+    fn drop(&mut self) {
+        if self.not_after.is_some() {
+            let mut state = self.ring.state();
+            state.in_doubt_until = state.in_doubt_until.max(self.not_after);
+        }
+    }
+}
+
+impl GatewayState {
+    /// Runs `work` while the current key cannot change. All work that may link an identifier token
+    /// to a person must derive and propose its tokens in here.
+    pub(crate) async fn while_key_is_stable<T>(
+        &self,
+        call: &CallContext,
+        work: impl Future<Output = Result<T, ApiError>>,
+    ) -> Result<T, ApiError> {
+        let ring = &self.settings.identity_keys;
+        let admitted = tokio::time::timeout_at(call.deadline, async {
+            while ring.may_have_missed_switch(&self.replica) {
+                tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
+            }
+            ring.registrations.read().await
+        });
+        let _stable = admitted.await.map_err(|_| match self.replica.status().leader {
+            Some(_) => ErrorReason::KeySwitchPending,
+            None => ErrorReason::NoQuorum,
+        })?;
+        let mut in_flight = InFlight { ring, not_after: Some(call.not_after) };
+        let result = work.await;
+        if !result.as_ref().is_err_and(|error| error.reason() == ErrorReason::OutcomeUnknown) {
+            in_flight.not_after = None;
+        }
+        drop(in_flight);
+        result
+    }
+}

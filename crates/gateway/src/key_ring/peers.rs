@@ -1,0 +1,135 @@
+//! Decides from the peers' gossip which identity key a node uses.
+
+use crate::limits::{KEY_REPORT_AGE_MAX, KEY_SWITCH_SILENCE_MAX};
+use replica::{KeyReport, Replica};
+use std::collections::BTreeSet;
+
+/// The key that a node must use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Choice {
+    /// This version, which the node holds.
+    Use(u32),
+    /// This version, which the node lacks.
+    Missing(u32),
+}
+
+/// The other members, as this node knows them.
+pub(super) struct Peers {
+    /// The last report of each; `None` for one that has sent none.
+    reports: Vec<Option<KeyReport>>,
+    /// Whether a majority of the voters, this node included, has reported recently.
+    has_quorum: bool,
+}
+
+fn is_recent(report: &KeyReport) -> bool {
+    report.received_at.elapsed() < KEY_REPORT_AGE_MAX
+}
+
+impl Peers {
+    pub fn read(replica: &Replica) -> Self {
+        let status = replica.status();
+        let (mut reports, mut voters, mut present) = (Vec::new(), 0, 0);
+        for member in &status.members {
+            let is_self = member.member.id == status.node;
+            let report = replica.agreement().key_report(member.member.id);
+            if member.is_voter {
+                voters += 1;
+                present += usize::from(is_self || report.as_ref().is_some_and(is_recent));
+            }
+            if !is_self {
+                reports.push(report);
+            }
+        }
+        Self { reports, has_quorum: present > voters / 2 }
+    }
+
+    fn newest_current(&self) -> u32 {
+        self.reports.iter().flatten().filter_map(|report| report.current).max().unwrap_or(0)
+    }
+
+    /// Chooses the key of a node that holds the versions `held`, and whose file names `configured`.
+    /// `in_force` is `None` while it uses no key. Returns `None` if too few peers have reported.
+    pub fn choose(
+        &self,
+        held: &BTreeSet<u32>,
+        configured: u32,
+        in_force: Option<u32>,
+    ) -> Option<Choice> {
+        if in_force.is_none() && !self.has_quorum {
+            return None;
+        }
+        let in_use = self.newest_current().max(in_force.unwrap_or(0));
+        let holds = |report: &KeyReport| is_recent(report) && report.keys.contains_key(&configured);
+        let version = if self.reports.iter().all(|report| report.as_ref().is_some_and(holds)) {
+            in_use.max(configured)
+        } else if in_use > 0 {
+            in_use
+        } else {
+            // The whole cluster is starting. Go by the file, unless a peer lacks the key.
+            let with_keys = || self.reports.iter().flatten().filter(|peer| !peer.keys.is_empty());
+            let is_shared = |version: &u32| with_keys().all(|peer| peer.keys.contains_key(version));
+            held.range(..=configured).copied().rfind(is_shared).unwrap_or(configured)
+        };
+        Some(if held.contains(&version) { Choice::Use(version) } else { Choice::Missing(version) })
+    }
+
+    /// Returns whether a peer may still register people with a key older than `version`.
+    pub fn may_register_below(&self, version: u32) -> bool {
+        self.reports.iter().flatten().any(|report| {
+            report.current.is_some_and(|current| current < version)
+                && report.received_at.elapsed() < KEY_SWITCH_SILENCE_MAX
+        })
+    }
+
+    /// Returns whether a majority has recently reported no current key newer than `version`.
+    pub fn confirm_current(&self, version: u32) -> bool {
+        self.has_quorum && self.newest_current() <= version
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Choice::{Missing, Use};
+    use super::*;
+    use replica::Instant;
+
+    fn report(held: &[u32], current: Option<u32>) -> Option<KeyReport> {
+        let keys = held.iter().map(|version| (*version, 0)).collect();
+        Some(KeyReport { keys, current, received_at: Instant::now() })
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn new_key_is_chosen_only_when_all_hold_it_or_a_peer_uses_it() {
+        let (old, both): (&[u32], &[u32]) = (&[1], &[1, 2]);
+        let rows = [
+            ("a peer lacks it", both, 2, Some(1), [report(both, Some(1)), report(old, Some(1))], 1),
+            ("a peer is down", both, 2, Some(1), [report(both, Some(1)), None], 1),
+            ("all hold it", both, 2, Some(1), [report(both, Some(1)), report(both, Some(1))], 2),
+            ("not yet current", both, 1, Some(1), [report(both, Some(1)), report(both, None)], 1),
+            ("a peer uses it", both, 1, Some(1), [report(both, Some(2)), None], 2),
+            ("never back", both, 1, Some(2), [report(both, Some(1)), report(both, Some(1))], 2),
+            ("early file", both, 2, None, [report(old, Some(1)), report(old, Some(1))], 1),
+            ("cold start", both, 2, None, [report(both, Some(0)), None], 2),
+            ("cold start, early file", both, 2, None, [report(old, Some(0)), None], 1),
+        ];
+        for (name, held, configured, in_force, reports, expected) in rows {
+            let peers = Peers { reports: reports.into(), has_quorum: true };
+            let held = held.iter().copied().collect();
+            assert_eq!(peers.choose(&held, configured, in_force), Some(Use(expected)), "{name}");
+        }
+        let mut peers = Peers { reports: vec![report(both, Some(2))], has_quorum: true };
+        assert_eq!(peers.choose(&[1].into(), 1, None), Some(Missing(2)));
+        peers.has_quorum = false;
+        assert_eq!(peers.choose(&[1, 2].into(), 2, None), None);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn silent_peer_delays_a_switch_until_its_commands_have_expired() {
+        let peers = Peers { reports: vec![report(&[1, 2], Some(1))], has_quorum: true };
+        assert!(!peers.may_register_below(1));
+        tokio::time::advance(wire::DEADLINE_MAX).await;
+        assert!(peers.may_register_below(2));
+        tokio::time::advance(KEY_SWITCH_SILENCE_MAX).await;
+        assert!(!peers.may_register_below(2));
+    }
+}

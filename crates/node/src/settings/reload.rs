@@ -1,0 +1,174 @@
+//! Reloads a node's files. All are validated first, and nothing changes if any is invalid.
+
+use super::Controller;
+use super::step::Rejection;
+use crate::error::StartError;
+use crate::shared_record::SharedRecord;
+use crate::{check, keys, messages, rate_limits};
+use configuration::Configuration;
+use i18n::{Language, Texts, t};
+use identity::Keys;
+use notifications::Messenger;
+use std::sync::Arc;
+use std::time::SystemTime;
+use wire::v1;
+
+/// The outcome of a reload.
+pub(super) struct LastReload {
+    time: SystemTime,
+    /// The settings that took effect, or the reason why none did.
+    applied: Result<Vec<String>, Texts<String>>,
+    restart_needed: Vec<String>,
+}
+
+impl LastReload {
+    pub fn to_message(&self, language: Language) -> v1::ReloadOutcome {
+        let problem = self.applied.as_ref().err().map(|problem| problem.get(language).clone());
+        v1::ReloadOutcome {
+            reload_time: Some(self.time.into()),
+            problem: problem.unwrap_or_default(),
+            applied: self.applied.clone().unwrap_or_default(),
+            restart_needed: self.restart_needed.clone(),
+        }
+    }
+}
+
+/// The validated contents of a node's files.
+struct Loaded {
+    config: Configuration,
+    identity_keys: Option<Keys>,
+    messenger: Option<Arc<Messenger>>,
+}
+
+/// When a changed setting takes effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Effect {
+    OnReload,
+    OnRestart,
+    /// The cluster, not the file, decides: `cupo settings apply` changes the shared settings, and
+    /// `cupo cluster` the members.
+    ByCommand,
+}
+
+/// Returns when a setting takes effect. A setting that is not listed here needs a restart.
+fn effect(key: &str) -> Effect {
+    match key.split_once('.').map_or(key, |(table, _)| table) {
+        "log" | "messages" => Effect::OnReload,
+        "admission" if key.ends_with("commands_per_second") => Effect::OnReload,
+        "peer_port_offset" | "jurisdictions" | "consensus" | "members" => Effect::ByCommand,
+        _ => Effect::OnRestart,
+    }
+}
+
+/// Returns the keys of the settings with this effect whose values differ.
+fn changed_keys(old: &Configuration, new: &Configuration, wanted: Effect) -> Vec<String> {
+    let pairs = old.values.iter().zip(&new.values);
+    let changed = pairs.filter(|(old, new)| old.value != new.value && effect(&new.key) == wanted);
+    changed.map(|(_, new)| new.key.clone()).collect()
+}
+
+impl Controller {
+    /// Reloads this node's files, as on SIGHUP. The outcome is logged and kept.
+    pub(crate) async fn reload_on_signal(&self) {
+        let _exclusive = self.step_lock.lock().await;
+        drop(self.reload_files(false).await);
+    }
+
+    pub(super) async fn reload_files(&self, validate_only: bool) -> Result<(), Rejection> {
+        let result = match self.load_files().await {
+            Ok(_) if validate_only => return Ok(()),
+            loaded => loaded.and_then(|loaded| self.apply(loaded)),
+        };
+        let (time, mut state) = (SystemTime::now(), self.state());
+        let restart_needed = changed_keys(&self.parts.config, &state.loaded, Effect::OnRestart);
+        match &result {
+            Ok(applied) => tracing::info!(applied = applied.join(","), "settings: reloaded"),
+            Err(Rejection { problem, .. }) => {
+                tracing::error!(problem = problem.en, "settings: reload rejected; nothing changed");
+            }
+        }
+        if result.is_ok() && !restart_needed.is_empty() {
+            let settings = restart_needed.join(",");
+            tracing::warn!(settings, "settings: some changes take effect only after a restart");
+        }
+        self.parts.reload_status.send_modify(|status| {
+            status.failed = result.is_err();
+            status.loaded_at = if status.failed { status.loaded_at } else { time };
+            status.restart_needed.clone_from(&restart_needed);
+        });
+        let applied = result.clone().map_err(|rejection| rejection.problem);
+        state.last_reload = Some(LastReload { time, applied, restart_needed });
+        result.map(drop)
+    }
+
+    /// Reads the configuration again, and checks it and its files as `cupo config check` does.
+    pub(super) fn read_files(&self, record: &SharedRecord) -> Result<Configuration, Rejection> {
+        // Other tasks move to another thread, because a large table takes seconds to read.
+        tokio::task::block_in_place(|| {
+            let config = self.parts.config.read_again().map_err(Rejection::from_error)?;
+            if !record.knows(&config.cluster.fingerprint()) {
+                return Err(Rejection::invalid(t!("settings-shared-differ")));
+            }
+            check::check(&config).map_err(Rejection::from_error)?;
+            Ok(config)
+        })
+    }
+
+    async fn load_files(&self) -> Result<Loaded, Rejection> {
+        let record = self.state().record.clone();
+        let mut config = self.read_files(&record)?;
+        let key_file = keys::read(&self.parts.config.node.identity_keys);
+        let identity_keys = key_file.map_err(Rejection::from_error)?.map(Arc::unwrap_or_clone);
+        if let Some(keys) = &identity_keys {
+            self.check_keys(keys, None).await?;
+        }
+        // Messages need the keys that this process has, not those that a restart would load.
+        let key_path = self.parts.config.node.identity_keys.clone();
+        let key_path = std::mem::replace(&mut config.node.identity_keys, key_path);
+        let messenger = messages::load(&config).map_err(Rejection::from_error)?;
+        config.node.identity_keys = key_path;
+        Ok(Loaded { config, identity_keys, messenger })
+    }
+
+    /// Applies validated files, and returns the settings that changed.
+    fn apply(&self, loaded: Loaded) -> Result<Vec<String>, Rejection> {
+        let Loaded { config, identity_keys, messenger } = loaded;
+        self.reload_credentials()?;
+        let mut applied = changed_keys(&self.state().loaded, &config, Effect::OnReload);
+        let has_changed = |table| applied.iter().any(|key| key.starts_with(table));
+        if has_changed("log") {
+            crate::logging::set_configured_filter(&config.node.log);
+        }
+        if self.state().loaded.node.admission != config.node.admission {
+            self.parts.rate_limiters.replace(&rate_limits::settings(&config.node.admission));
+        }
+        let secrets = messages::hash_secrets(&config);
+        if has_changed("messages.") {
+            self.parts.messenger.send_replace(messenger);
+        } else if secrets != self.state().message_secrets {
+            self.parts.messenger.send_replace(messenger);
+            applied.push("messages".to_owned());
+        }
+        if identity_keys.is_some_and(|keys| self.load_keys(&keys)) {
+            applied.push("identity_keys".to_owned());
+        }
+        let mut state = self.state();
+        (state.loaded, state.message_secrets) = (config, secrets);
+        Ok(applied)
+    }
+
+    /// Loads the certificates and the callers file from the paths that the node started with. Both
+    /// are also polled, so this only spares the operator the wait.
+    fn reload_credentials(&self) -> Result<(), Rejection> {
+        let config = &self.parts.config;
+        if let Some((tls, (files, node))) =
+            self.parts.tls.as_ref().zip(keys::tls_files_and_subject(config))
+        {
+            tls.reload(&files, &node)
+                .map_err(|error| Rejection::from_error(StartError::from(error)))?;
+        }
+        let Some(authenticator) = &self.parts.authenticator else { return Ok(()) };
+        let reloaded = authenticator.reload(&config.node.callers, &config.cluster.name);
+        reloaded.map_err(|problem| Rejection::from_error(keys::callers_error(config, problem)))
+    }
+}

@@ -1,0 +1,145 @@
+//! The record of the shared settings that a node has accepted from `cupo settings apply`.
+//!
+//! A node does not write its cluster.toml, which is often read-only. It keeps the new values in its
+//! data directory, and uses them instead of any version of the file that it accepted earlier. Any
+//! other file is still rejected.
+
+use crate::limits::{PAST_FINGERPRINTS_MAX, SHARED_RECORD_BYTES_MAX};
+use configuration::Cluster;
+use prost::Message;
+use store::StoreError;
+use store::disk::{Disk, read_whole, write_atomically};
+use wire::v1::{SharedSettings, SharedSettingsChange};
+
+const FILE_NAME: &str = "shared-settings";
+
+/// The shared settings that a node has accepted.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct SharedRecord {
+    /// The settings with which the node starts.
+    #[prost(message, required, tag = "1")]
+    pub settings: SharedSettings,
+    /// The unfinished change, if any.
+    #[prost(message, optional, tag = "2")]
+    pub change: Option<SharedSettingsChange>,
+    /// The fingerprints of the settings that the node has accepted, oldest first.
+    #[prost(bytes = "vec", repeated, tag = "3")]
+    fingerprints: Vec<Vec<u8>>,
+}
+
+impl SharedRecord {
+    /// Returns the record of a node whose settings have never changed.
+    pub fn new(cluster: &Cluster) -> Self {
+        let fingerprints = vec![cluster.fingerprint().to_vec()];
+        Self { settings: shared_settings(cluster), change: None, fingerprints }
+    }
+
+    /// Reads the record in `directory`, if there is one.
+    pub fn read(disk: &dyn Disk, directory: &str) -> Result<Option<Self>, StoreError> {
+        let file = format!("{directory}/{FILE_NAME}");
+        let bytes = match read_whole(disk, &file, SHARED_RECORD_BYTES_MAX) {
+            Err(StoreError::FileNotFound { .. }) => return Ok(None),
+            bytes => bytes?,
+        };
+        // The fingerprint serves as a checksum of the settings.
+        let record = Self::decode(&*bytes).ok();
+        let record = record.filter(|record| record.knows(&fingerprint(&record.settings)));
+        let reason = "the record is invalid; `cupo config adopt` discards it";
+        record.map(Some).ok_or(StoreError::Corrupt { file, offset: 0, reason })
+    }
+
+    /// Replaces the record in `directory` atomically.
+    pub fn write(&self, disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
+        write_atomically(disk, directory, FILE_NAME, &self.encode_to_vec())
+    }
+
+    /// Deletes the record in `directory`, if there is one.
+    pub fn remove(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
+        match disk.remove(&format!("{directory}/{FILE_NAME}")) {
+            Err(StoreError::FileNotFound { .. }) => Ok(()),
+            removed => removed.and_then(|()| disk.sync_directory(directory)),
+        }
+    }
+
+    /// Returns whether the node has accepted settings with this fingerprint.
+    pub fn knows(&self, fingerprint: &[u8; 32]) -> bool {
+        self.fingerprints.iter().any(|known| known == fingerprint)
+    }
+
+    /// Returns the record with a change begun.
+    pub fn with_change(mut self, change: SharedSettingsChange) -> Self {
+        for settings in [&change.before, &change.after].into_iter().flatten() {
+            let fingerprint = fingerprint(settings);
+            self.fingerprints.retain(|known| *known != fingerprint);
+            self.fingerprints.push(fingerprint.to_vec());
+        }
+        self.fingerprints.drain(..self.fingerprints.len().saturating_sub(PAST_FINGERPRINTS_MAX));
+        Self { change: Some(change), ..self }
+    }
+
+    /// Returns the side of the unfinished change that the node does not start with.
+    pub fn other_side(&self) -> Option<&SharedSettings> {
+        let SharedSettingsChange { before, after } = self.change.as_ref()?;
+        [before, after].into_iter().flatten().find(|settings| **settings != self.settings)
+    }
+}
+
+/// Returns the settings of a cluster.toml on which all members must agree.
+#[must_use]
+pub fn shared_settings(cluster: &Cluster) -> SharedSettings {
+    SharedSettings {
+        name: cluster.name.clone(),
+        incarnation: cluster.incarnation,
+        peer_port_offset: cluster.peer_port_offset.into(),
+        jurisdictions: cluster.jurisdictions.clone(),
+        heartbeat_milliseconds: cluster.consensus.heartbeat_milliseconds,
+        election_minimum_milliseconds: cluster.consensus.election_minimum_milliseconds,
+        election_maximum_milliseconds: cluster.consensus.election_maximum_milliseconds,
+    }
+}
+
+/// Returns `cluster` with these shared settings, without validating them.
+pub(crate) fn with_shared_settings(cluster: &Cluster, settings: &SharedSettings) -> Cluster {
+    let mut cluster = cluster.clone();
+    cluster.name.clone_from(&settings.name);
+    cluster.incarnation = settings.incarnation;
+    cluster.peer_port_offset = u16::try_from(settings.peer_port_offset).unwrap_or(u16::MAX);
+    cluster.jurisdictions.clone_from(&settings.jurisdictions);
+    cluster.consensus.heartbeat_milliseconds = settings.heartbeat_milliseconds;
+    cluster.consensus.election_minimum_milliseconds = settings.election_minimum_milliseconds;
+    cluster.consensus.election_maximum_milliseconds = settings.election_maximum_milliseconds;
+    cluster
+}
+
+/// Returns the fingerprint of a cluster.toml with these shared settings.
+pub(crate) fn fingerprint(settings: &SharedSettings) -> [u8; 32] {
+    with_shared_settings(&Cluster::default(), settings).fingerprint()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use store::disk::MemoryDisk;
+
+    #[test]
+    fn record_knows_both_sides_of_a_change_and_detects_corruption() {
+        let cluster = Cluster { name: "three".into(), ..Cluster::default() };
+        let before = shared_settings(&cluster);
+        assert_eq!(fingerprint(&before), cluster.fingerprint());
+        let after = SharedSettings { peer_port_offset: 101, ..before.clone() };
+        let change = SharedSettingsChange { before: Some(before), after: Some(after.clone()) };
+        let mut record = SharedRecord::new(&cluster).with_change(change);
+        assert!(record.knows(&cluster.fingerprint()) && record.knows(&fingerprint(&after)));
+        assert_eq!(record.other_side(), Some(&after));
+
+        let disk = MemoryDisk::new(1);
+        disk.create_directory("node").unwrap();
+        record.write(&disk, "node").unwrap();
+        assert_eq!(SharedRecord::read(&disk, "node").unwrap().as_ref(), Some(&record));
+        record.settings.heartbeat_milliseconds += 1;
+        record.write(&disk, "node").unwrap();
+        assert!(matches!(SharedRecord::read(&disk, "node"), Err(StoreError::Corrupt { .. })));
+        SharedRecord::remove(&disk, "node").unwrap();
+        assert_eq!(SharedRecord::read(&disk, "node").unwrap(), None);
+    }
+}
