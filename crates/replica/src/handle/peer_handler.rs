@@ -42,8 +42,7 @@ impl Inner {
             // Answer even another cluster's handshake, so the caller can report the mismatch.
             return Ok(encode(&self.handshake()));
         }
-        let is_accepted = |other: &[u8]| self.core.agreement.accepts_fingerprint(other);
-        let (header, body) = split_header(&self.settings.cluster_identity, is_accepted, body)?;
+        let (header, body) = self.split_header(body)?;
         self.check_store_id(call, header)?;
         if call.is_consensus() && !self.core.gate.is_startup_checked() {
             let reason = "this node is still checking its previous state with its peers";
@@ -99,6 +98,11 @@ impl Inner {
                 Ok(encode(&ChangeResponseMessage::from(result)))
             }
         }
+    }
+
+    fn split_header(&self, body: Bytes) -> Result<(PeerHeader, Bytes), PeerError> {
+        let is_accepted = |other: &[u8]| self.core.agreement.accepts_fingerprint(other);
+        split_header(&self.settings.cluster_identity, is_accepted, body)
     }
 
     /// Returns the encoded page of the journal that follows a revision.
