@@ -48,7 +48,7 @@ impl Values {
         let encrypt = |(field, text): &(DetailField, String)| {
             let stored = view.details(person).and_then(|details| details.get(*field));
             let is_same =
-                |_: &&Encrypted| decrypt_field(&keys, view, person, *field).as_ref() == Some(text);
+                |_: &&Encrypted| decrypt_field(keys, view, person, *field).as_ref() == Some(text);
             let value = stored.filter(is_same).cloned();
             let value =
                 value.or_else(|| keys.encrypt(Binding::Detail(person, *field), text.as_bytes()));
@@ -119,7 +119,7 @@ pub(crate) fn stored_details(
     let (stored, keys) = (view.details(person)?, gateway.details_keys().ok()?);
     let mut message = v1::PersonDetails::default();
     for Detail { field, .. } in &stored.fields {
-        let text = decrypt_field(keys, view, person, *field);
+        let text = decrypt_field(&keys, view, person, *field);
         details::set_text(&mut message, *field, text.unwrap_or_default());
     }
     message.phone_verified = stored.phone_verified && !message.phone.is_empty();
