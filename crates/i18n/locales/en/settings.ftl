@@ -5,15 +5,15 @@
 settings-reason-rejected = the settings were rejected: { $problem }
 settings-reason-rejected-hint = correct that and repeat the command
 settings-reason-member-needed = the change needs every member: { $problem }
-settings-reason-member-needed-hint = start or upgrade that node, or remove it from the cluster if it is lost, and repeat the command
+settings-reason-member-needed-hint = start or upgrade that node, or remove it from the cluster if it is lost, and try again; to see every member
 settings-reason-key-file-read-only = a node cannot store the keys: { $problem }
 settings-reason-key-file-read-only-hint = copy your updated key file to every node, or into their secret, and repeat the command once they see it
 settings-reason-key-in-use = the key is still in use: { $problem }
-settings-reason-key-in-use-hint = keep it until feeds and registrations have moved them to the current key, or give them up with cupo keys retire --force
+settings-reason-key-in-use-hint = keep it until feeds and registrations have moved them to the current key, or give them up with --force; to follow the progress
 settings-reason-keys-outdated = this node lacks the cluster's current identity key
-settings-reason-keys-outdated-hint = try another node; an operator can update this one by repeating cupo keys rotate
+settings-reason-keys-outdated-hint = try another node; an operator can update this one by repeating cupo keys rotate; to see each node's keys
 settings-reason-key-switch-pending = the nodes are switching to a new identity key
-settings-reason-key-switch-pending-hint = try again in a few seconds
+settings-reason-key-switch-pending-hint = try again in a few seconds; to see each node's keys
 
 ## Causes of errors.
 

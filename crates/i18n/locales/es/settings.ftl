@@ -5,15 +5,15 @@
 settings-reason-rejected = se rechazó la configuración: { $problem }
 settings-reason-rejected-hint = corrígelo y repite el comando
 settings-reason-member-needed = el cambio necesita a todos los miembros: { $problem }
-settings-reason-member-needed-hint = inicia o actualiza ese nodo, o quítalo del clúster si se perdió, y repite el comando
+settings-reason-member-needed-hint = inicia o actualiza ese nodo, o quítalo del clúster si se perdió, e intenta de nuevo; para ver a todos los miembros
 settings-reason-key-file-read-only = un nodo no puede guardar las llaves: { $problem }
 settings-reason-key-file-read-only-hint = copia tu archivo de llaves actualizado a cada nodo, o a su secreto, y repite el comando cuando ya lo vean
 settings-reason-key-in-use = la llave sigue en uso: { $problem }
-settings-reason-key-in-use-hint = consérvala hasta que los padrones y los registros los pasen a la llave vigente, o renuncia a ellos con cupo keys retire --force
+settings-reason-key-in-use-hint = consérvala hasta que los padrones y los registros los pasen a la llave vigente, o renuncia a ellos con --force; para seguir el avance
 settings-reason-keys-outdated = a este nodo le falta la llave de identidad vigente del clúster
-settings-reason-keys-outdated-hint = intenta con otro nodo; un operador puede actualizar este si repite cupo keys rotate
+settings-reason-keys-outdated-hint = intenta con otro nodo; un operador puede actualizar este si repite cupo keys rotate; para ver las llaves de cada nodo
 settings-reason-key-switch-pending = los nodos están cambiando a una llave de identidad nueva
-settings-reason-key-switch-pending-hint = intenta de nuevo en unos segundos
+settings-reason-key-switch-pending-hint = intenta de nuevo en unos segundos; para ver las llaves de cada nodo
 
 ## Causes of errors.
 

@@ -63,9 +63,9 @@ impl<'a> Coordinator<'a> {
         let response = response
             .map_err(|error| error.to_string())
             .and_then(|body| StepResponse::decode(body).map_err(|error| error.to_string()));
-        let silent = |cause| t!("settings-no-response", node = member.id, cause);
+        let silent = |cause: String| t!("settings-no-response", node = member.id, cause);
         response
-            .map_err(|cause: String| self.reject(Rejection::member_needed(silent(cause))))?
+            .map_err(|cause| self.reject(Rejection::member_needed(silent(cause))))?
             .into_result()
     }
 

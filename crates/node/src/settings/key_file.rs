@@ -69,7 +69,7 @@ impl Controller {
         for (held, current) in reports.chain([(agreement.identity_keys(), agreement.current_key())])
         {
             let differs = |(version, key): &(&u32, &u64)| {
-                wanted.get(version).is_some_and(|wanted| wanted != *key)
+                wanted.get(*version).is_some_and(|wanted| wanted != *key)
             };
             if let Some((version, _)) = held.iter().find(differs) {
                 return Err(Rejection::invalid(t!("settings-key-differs", version)));
@@ -88,7 +88,8 @@ impl Controller {
             Rejection::member_needed(t!("settings-member-not-ready", node = self.node_id()))
         })?;
         let dependents = tokio::task::block_in_place(|| count_dependents(&view));
-        match dependents.into_iter().find(|(version, _)| removed.contains_key(&(*version).into())) {
+        match dependents.into_iter().find(|(version, _)| removed.contains_key(&u32::from(*version)))
+        {
             Some((version, KeyDependents { people, case_summaries })) => Err(Rejection {
                 reason: ErrorReason::KeyInUse,
                 problem: t!("settings-key-dependents", version, people, case_summaries),

@@ -109,7 +109,7 @@ impl Controller {
             if !record.knows(&config.cluster.fingerprint()) {
                 return Err(Rejection::invalid(t!("settings-shared-differ")));
             }
-            check::check(&config).map_err(Rejection::from_error)?;
+            check(&config).map_err(Rejection::from_error)?;
             Ok(config)
         })
     }
@@ -135,7 +135,7 @@ impl Controller {
         let Loaded { config, identity_keys, messenger } = loaded;
         self.reload_credentials()?;
         let mut applied = changed_keys(&self.state().loaded, &config, Effect::OnReload);
-        let has_changed = |table| applied.iter().any(|key| key.starts_with(table));
+        let has_changed = |table: &str| applied.iter().any(|key| key.starts_with(table));
         if has_changed("log") {
             crate::logging::set_configured_filter(&config.node.log);
         }

@@ -28,7 +28,8 @@ impl Coordinator<'_> {
             Step::InstallKeys(PutIdentityKeysRequest { key_file, ..request.clone() })
         };
         let in_force = self.controller.parts.identity_keys.get().map(|keys| keys.current_version());
-        let in_use = reports.iter().filter_map(|report| report.current_key_version.try_into().ok());
+        let in_use =
+            reports.iter().filter_map(|report| u8::try_from(report.current_key_version).ok());
         let in_use = in_use.chain(in_force).max().unwrap_or(0);
         let wanted = Keys::from(&file).current_version().max(in_use);
         let with_current = |version: u8| {
@@ -79,7 +80,8 @@ impl Coordinator<'_> {
     async fn wait_for_switch(&self, version: u8) -> Result<(), ControlError> {
         loop {
             let reports = self.reports().await;
-            let behind = reports.iter().find(|report| report.current_key_version < version.into());
+            let behind =
+                reports.iter().find(|report| report.current_key_version < u32::from(version));
             let Some(MemberSettings { node_id: node, .. }) = behind else { return Ok(()) };
             if Instant::now() + 2 * KEY_SWITCH_POLL_INTERVAL >= self.call.deadline {
                 let problem = t!("settings-key-not-switched", node, version);

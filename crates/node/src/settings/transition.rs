@@ -180,7 +180,7 @@ impl Controller {
         is_expected: impl Fn(&MemberSettings) -> bool,
         change: impl FnOnce() -> Result<(), Rejection>,
     ) -> Result<(), Rejection> {
-        let busy = |node| Rejection::member_needed(t!("settings-member-changing", node));
+        let busy = |node: u64| Rejection::member_needed(t!("settings-member-changing", node));
         if std::mem::replace(&mut self.state().is_changing, true) {
             return Err(busy(self.node_id()));
         }
