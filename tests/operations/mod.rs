@@ -3,7 +3,9 @@
 mod bootstrap;
 mod helm;
 mod maintenance;
+mod keys;
 mod members;
+mod reload;
 mod rolling;
 mod services;
 mod settings;

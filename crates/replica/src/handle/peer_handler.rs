@@ -42,7 +42,7 @@ impl Inner {
             // Answer even another cluster's handshake, so the caller can report the mismatch.
             return Ok(encode(&self.handshake()));
         }
-        let (header, body) = split_header(&self.settings.cluster_identity, body)?;
+        let (header, body) = self.split_header(body)?;
         self.check_store_id(call, header)?;
         if call.is_consensus() && !self.core.gate.is_startup_checked() {
             let reason = "this node is still checking its previous state with its peers";
@@ -100,6 +100,11 @@ impl Inner {
         }
     }
 
+    fn split_header(&self, body: Bytes) -> Result<(PeerHeader, Bytes), PeerError> {
+        let is_accepted = |other: &[u8]| self.core.agreement.accepts_fingerprint(other);
+        split_header(&self.settings.cluster_identity, is_accepted, body)
+    }
+
     /// Returns the encoded page of the journal that follows a revision.
     fn journal_page(&self, after: u64) -> Result<Bytes, PeerError> {
         let page = self.checkpoint_receiver.read_journal_page(after);
@@ -112,7 +117,7 @@ impl Inner {
     }
 
     fn handshake(&self) -> HandshakeMessage {
-        HandshakeMessage::new(&self.settings, self.is_initialised())
+        HandshakeMessage::new(&self.settings, &self.core.agreement, self.is_initialised())
     }
 
     fn is_initialised(&self) -> bool {

@@ -8,6 +8,7 @@ use ledger::model::{self, Case, Detail, DetailField, Encrypted, Moment, PersonId
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
 use prost::Message;
+use std::sync::Arc;
 use wire::convert::details;
 use wire::v1::ErrorReason;
 use wire::{AGE_YEARS_MAX, FieldError, Problem, v1};
@@ -84,8 +85,8 @@ pub(super) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
 
 impl GatewayState {
     /// Returns the keys that encrypt details.
-    pub(super) fn details_keys(&self) -> Result<&Keys, ApiError> {
-        Ok(self.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?)
+    pub(super) fn details_keys(&self) -> Result<Arc<Keys>, ApiError> {
+        Ok(self.settings.identity_keys.get().ok_or(ErrorReason::IdentityKeysMissing)?)
     }
 }
 
@@ -118,7 +119,7 @@ pub(crate) fn stored_details(
     let (stored, keys) = (view.details(person)?, gateway.details_keys().ok()?);
     let mut message = v1::PersonDetails::default();
     for Detail { field, .. } in &stored.fields {
-        let text = decrypt_field(keys, view, person, *field);
+        let text = decrypt_field(&keys, view, person, *field);
         details::set_text(&mut message, *field, text.unwrap_or_default());
     }
     message.phone_verified = stored.phone_verified && !message.phone.is_empty();
