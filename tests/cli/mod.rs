@@ -3,6 +3,7 @@
 mod audit;
 mod catalogue;
 mod commands;
+mod interruption;
 mod messages;
 mod people;
 mod referral;

@@ -3,6 +3,7 @@
 //!
 //! Start at [`Cluster::start`].
 
+pub mod bundle;
 pub mod client;
 pub mod cluster;
 pub mod country;

@@ -16,7 +16,10 @@ pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
-pub use variables::{UnknownVariable, known_variables, reject_unknown, unknown_in_environment};
+pub use variables::{
+    EXIT_WITH_STDIN_VARIABLE, UnknownVariable, known_variables, reject_unknown,
+    unknown_in_environment,
+};
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};

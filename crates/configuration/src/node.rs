@@ -48,6 +48,8 @@ pub struct Node {
     pub stop_seconds: u64,
     /// The log filter, in `tracing` syntax (`info`, `replica=debug,warn`).
     pub log: String,
+    /// The format of log lines: `text` or `json`.
+    pub log_format: String,
     /// The comma-separated origins allowed to call from a browser (CORS), such as
     /// `https://citas.example.mx`. Other clients do not need this.
     pub origins: String,
@@ -177,7 +179,8 @@ impl Default for Node {
             signing_key: PathBuf::new(),
             worker_threads: default_worker_threads(),
             stop_seconds: 10,
-            log: "info,openraft=error".to_owned(),
+            log: "info".to_owned(),
+            log_format: "text".to_owned(),
             origins: String::new(),
             pages: PathBuf::new(),
             tls: Tls::default(),
@@ -334,6 +337,13 @@ impl Node {
                 key: "log",
                 value: format!("{:?}", self.log),
                 range: Texts::untranslated("info, replica=debug,warn …"),
+            });
+        }
+        if !["text", "json"].contains(&self.log_format.as_str()) {
+            return Err(ConfigurationError::OutOfRange {
+                key: "log_format",
+                value: format!("{:?}", self.log_format),
+                range: Texts::untranslated("text, json"),
             });
         }
         // A browser never sends an origin with a path or trailing slash.

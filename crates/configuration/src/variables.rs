@@ -20,6 +20,9 @@ const COMMON_VARIABLES: [&str; 9] = [
     "CUPO_PERSON",
 ];
 
+/// The internal variable with which the demo tells a child process to exit when stdin is closed.
+pub const EXIT_WITH_STDIN_VARIABLE: &str = "CUPO_EXIT_WITH_STDIN";
+
 /// A variable that has cupo's prefix but is not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownVariable {
@@ -65,6 +68,7 @@ pub fn reject_unknown() -> Result<(), ConfigurationError> {
 /// Returns the names that have cupo's prefix but are not known.
 pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVariable> {
     let known = known_variables();
+    let names = names.filter(|name| name != EXIT_WITH_STDIN_VARIABLE);
     let unknown = names.filter(|name| name.starts_with(PREFIX) && !known.contains(name));
     let mut unknown: Vec<UnknownVariable> = unknown
         .map(|name| {

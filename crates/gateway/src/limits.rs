@@ -2,6 +2,12 @@
 
 use std::time::Duration;
 
+/// The maximum size of a log filter that is set at run time: enough to name dozens of modules.
+pub(crate) const LOG_FILTER_BYTES_MAX: usize = 1_024;
+
+/// The longest timed override of the log level. A longer one belongs in the `log` setting.
+pub(crate) const LOG_OVERRIDE_DURATION_MAX: Duration = Duration::from_secs(24 * 60 * 60);
+
 /// The maximum number of rows in one facility import request. That many rows take a few hundred
 /// kilobytes, and each is applied in well under a millisecond.
 pub(crate) const IMPORT_ROWS_MAX: usize = 500;

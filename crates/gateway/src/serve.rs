@@ -14,8 +14,8 @@ use crate::limits::{
 };
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
-    People, Policies, Referrals, Staff,
+    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Debugging, Details, Messages,
+    Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -41,6 +41,7 @@ use wire::v1::capacity_service_server::CapacityServiceServer;
 use wire::v1::catalogue_service_server::CatalogueServiceServer;
 use wire::v1::cluster_service_server::ClusterServiceServer;
 use wire::v1::consent_service_server::ConsentServiceServer;
+use wire::v1::debug_service_server::DebugServiceServer;
 use wire::v1::details_service_server::DetailsServiceServer;
 use wire::v1::message_service_server::MessageServiceServer;
 use wire::v1::occupancy_service_server::OccupancyServiceServer;
@@ -148,6 +149,7 @@ impl Gateway {
             .add_service(admitted!(CatalogueServiceServer(Catalogue), CATALOGUE_BYTES_MAX))
             .add_service(admitted!(ClusterServiceServer(Cluster), CLUSTER_BYTES_MAX))
             .add_service(admitted!(ConsentServiceServer(Consents), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(DebugServiceServer(Debugging), CLUSTER_BYTES_MAX))
             .add_service(admitted!(DetailsServiceServer(Details), PEOPLE_BYTES_MAX))
             .add_service(admitted!(MessageServiceServer(Messages), PERMISSION_BYTES_MAX))
             .add_service(admitted!(OccupancyServiceServer(Occupancy), CLUSTER_BYTES_MAX))

@@ -1,6 +1,7 @@
 //! The gateway's settings; plain data.
 
 use crate::backup_progress::BackupProgress;
+use crate::diagnostics::Diagnostics;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
@@ -64,6 +65,8 @@ pub struct Settings {
     pub credential_verifier: Option<Arc<identity::Verifier>>,
     /// The SMS and e-mail channels for messages to patients. Without them, the cluster sends none.
     pub messenger: Option<Arc<notifications::Messenger>>,
+    /// The server process's log and files. Without them, the debug service rejects all calls.
+    pub diagnostics: Option<Arc<dyn Diagnostics>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
@@ -168,6 +171,7 @@ impl Default for Settings {
             identity_keys: None,
             credential_verifier: None,
             messenger: None,
+            diagnostics: None,
             attestation: None,
             backup: None,
             acceptor: None,

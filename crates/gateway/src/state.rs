@@ -201,6 +201,7 @@ impl GatewayState {
         build: &(dyn Fn(&View) -> Result<Operation, InputError> + Sync),
     ) -> Result<AppliedChange, ApiError> {
         let request = RequestId::Unique(request::parse_uuid("request_id", message.request_id())?);
+        tracing::debug!(request_id = message.request_id(), "proposing a change");
         let (author, caller) =
             (call.caller.resolve_author(message.author())?, self.caller_context(call)?);
         let operation = match self.replica.with_latest_view(build) {

@@ -57,6 +57,36 @@ const _: () = {
     assert!(PEER_CONNECTIONS_MAX < DESCRIPTORS_RESERVED);
 };
 
+/// How often a node looks for cluster events to log. An election takes longer than this.
+pub const CLUSTER_EVENT_POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+/// How long a node must lack a working leader before it logs that the quorum is lost. A normal
+/// failover takes less than a second.
+pub const QUORUM_LOST_AFTER: Duration = Duration::from_secs(2);
+
+/// How many lines one log statement may write in each `LOG_RATE_WINDOW`: enough to follow a few
+/// failovers in a row.
+pub const LOG_BURST_LINES: u64 = 10;
+
+/// The period after which the number of suppressed log lines is reported.
+pub const LOG_RATE_WINDOW: Duration = Duration::from_secs(60);
+
+/// How often the log's timers are checked, and so how late a level override can end.
+pub const LOG_TIMER_INTERVAL: Duration = Duration::from_millis(500);
+
+/// The size of each of the two buffers of recent log lines: about 6,000 lines. Both fit in one gRPC
+/// message of 4 MiB, together with the rest of a support bundle.
+pub const RECENT_LOG_BYTES_MAX: usize = 1 << 20;
+
+/// The length at which a buffered log line is cut, so that one line cannot evict the others.
+pub const RECENT_LOG_LINE_BYTES_MAX: usize = 4_096;
+
+/// The maximum files of one folder that a support bundle lists. The journal's folder has no limit.
+pub const BUNDLE_FOLDER_FILES_LISTED_MAX: usize = 100;
+
+/// The maximum files that a support bundle lists in all: about 100 KB of text.
+pub const BUNDLE_FILES_LISTED_MAX: usize = 2_000;
+
 /// How often a starting server checks for a leader.
 pub const READY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 

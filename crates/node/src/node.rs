@@ -6,6 +6,7 @@ use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::shutdown::{self, ShutdownSignal};
 use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
+use crate::diagnostics::ProcessDiagnostics;
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
@@ -56,6 +57,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     key_record.check(&replica, &config.node.data)?;
 
     let (stop_peers, stop_clients) = (CancellationToken::new(), CancellationToken::new());
+    tokio::spawn(crate::cluster_events::log_changes(replica.clone(), stop_clients.clone()));
     // A cluster on several machines never accepts plaintext peers. A cluster on one machine does,
     // because it may be in the middle of migrating to TLS.
     let on_one_machine = address.ip().is_loopback();
@@ -177,6 +179,7 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         allowed_origins: config.node.allowed_origins().map(str::to_owned).collect(),
         occupancy_directory: Some(config.node.data.clone()),
         occupancy_thresholds: config.node.occupancy.thresholds(),
+        diagnostics: Some(Arc::new(ProcessDiagnostics)),
         attestation: Some(SigningIdentity {
             cluster: config.cluster.name.clone(),
             node: config.node.node,

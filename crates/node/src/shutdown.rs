@@ -36,8 +36,7 @@ impl ShutdownSignal {
 /// Prints the fatal error and exits the process immediately, because a node that keeps running
 /// without taking part in consensus is useless. The process supervisor restarts the node.
 pub(super) fn exit_with_fatal_error(reason: &Fatal) {
-    // If stderr is closed, there is nowhere to report the error.
-    let _ = explain(reason).print(io::stderr(), process::current());
+    crate::logging::report_fatal(&explain(reason), process::current());
     std::process::exit(Exit::Other.number().into());
 }
 

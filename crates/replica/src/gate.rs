@@ -79,12 +79,7 @@ impl AdmissionGate {
 
     /// Records whether this node's clock is too skewed for it to lead.
     pub fn set_clock_skewed(&self, skewed: bool) {
-        if self.clock_skewed.swap(skewed, Ordering::AcqRel) != skewed {
-            tracing::warn!(
-                skewed,
-                "clock skew status changed; a node with a skewed clock does not lead"
-            );
-        }
+        self.clock_skewed.store(skewed, Ordering::Release);
     }
 
     /// Returns whether this node's clock is too skewed for it to lead.

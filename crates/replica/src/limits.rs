@@ -132,6 +132,10 @@ pub const OVERLOAD_RETRY_DELAY: Duration = Duration::from_millis(500);
 /// segments of the log and the journal at startup.
 pub const FREE_BYTES_MIN: u64 = 128 << 20;
 
+/// How long gossip calls to a peer must fail before it is logged as unreachable, so that one slow
+/// response is not.
+pub const PEER_UNREACHABLE_AFTER: Duration = Duration::from_secs(2);
+
 /// The interval between checks of the free disk space.
 pub const DISK_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 

@@ -3,6 +3,7 @@
 pub(crate) mod authority;
 pub(crate) mod certificate;
 pub(crate) mod connecting;
+pub(crate) mod expiry;
 pub(crate) mod files;
 pub(crate) mod public_certificate;
 pub(crate) mod stream;

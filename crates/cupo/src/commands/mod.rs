@@ -22,6 +22,7 @@ mod config;
 mod consent;
 mod context;
 mod credential;
+mod debug;
 mod envelope;
 mod explain;
 mod facility;
@@ -195,6 +196,8 @@ pub enum OnlineCommand {
     #[command(subcommand,
         about = localize(t!("help-audit-about")))]
     Audit(AuditCommand),
+    #[command(subcommand, about = localize(t!("debug-help-about")))]
+    Debug(debug::DebugCommand),
 }
 
 /// Runs the command.
@@ -223,7 +226,9 @@ pub fn run(
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
             Ok(runtime.block_on(bench::run(&args, now()))?)
         }
-        Command::Server(ServerCommand::Run(files)) => Ok(node::run(&config::read(&files)?)?),
+        Command::Server(ServerCommand::Run(files)) => {
+            Ok(node::run(&config::read(&files)?, version::COMMIT)?)
+        }
         Command::Config(Config::Check(files)) => config::run(common, &files),
         Command::Config(Config::Adopt(files)) => config::adopt_cluster_file(&files),
         Command::Login(args) => login::login(common, &args),
@@ -276,5 +281,6 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Watch(args) => watch::run(context, &args).await,
         OnlineCommand::Snapshot(args) => snapshot::run(context, args).await,
         OnlineCommand::Audit(args) => audit::run(context, args).await,
+        OnlineCommand::Debug(subcommand) => debug::run(context, subcommand).await,
     }
 }

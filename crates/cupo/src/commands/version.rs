@@ -10,7 +10,7 @@ use std::io;
 
 /// The git commit that this binary was built from, set by `build.rs`; `None` if the sources were
 /// not in a git checkout.
-const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
+pub(super) const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
 
 sheet! {
     /// This program's version, time zone data, API, source commit and newest feature level.

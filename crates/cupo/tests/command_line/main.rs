@@ -180,7 +180,7 @@ fn config_check_shows_the_origin_of_each_value() {
         "key,value,origin".to_owned(),
         "data,elsewhere,--data".to_owned(),
         "stop_seconds,7,$CUPO_NODE_STOP_SECONDS".to_owned(),
-        "log,\"info,openraft=error\",default".to_owned(),
+        "log,info,default".to_owned(),
         format!("node,1,{folder}node-1.toml"),
         format!("name,three,{folder}cluster.toml"),
     ] {

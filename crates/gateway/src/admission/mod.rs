@@ -16,6 +16,7 @@ mod queue;
 mod quotas;
 mod rate_limiter;
 pub(crate) mod roles;
+mod span;
 
 pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
 pub(crate) use caller_identity::CallerIdentity;

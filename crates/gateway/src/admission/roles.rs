@@ -161,6 +161,9 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (BULK_EXPORT, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
+    ("DebugService", &[
+        (cluster_admin([N, N, N, N, A, N]), &["GetLogLevel", "SetLogLevel", "GetDiagnostics"]),
+    ]),
     ("DetailsService", &[
         (VERIFIED_ACTIONS, &["PutPersonDetails"]),
         (STAFF_ACTIONS, &["PutCaseSummary"]),

@@ -123,7 +123,7 @@ async fn handshake(
     match tokio::time::timeout_at(acceptance.deadline(), acceptor.accept(stream)).await {
         Ok(Ok(stream)) => Some(Connection::new(stream, address, permit, acceptance)),
         Ok(Err(error)) => {
-            tracing::debug!(%error, ?address, "TLS handshake failed");
+            tracing::debug!(%error, "TLS handshake failed");
             None
         }
         Err(_) => None,

@@ -246,6 +246,14 @@ fn to_json_text(value: &impl Serialize) -> String {
     })
 }
 
+/// Returns a message as indented JSON. `name` is its name in the package `cupo.v1`.
+pub(crate) fn message_to_json(name: &str, message: &impl prost::Message) -> String {
+    let kind = DESCRIPTOR_POOL.get_message_by_name(&format!("cupo.v1.{name}"));
+    let mut dynamic = prost_reflect::DynamicMessage::new(kind.expect("the message is published"));
+    dynamic.transcode_from(message).expect("the name is that of the message");
+    serde_json::to_string_pretty(&write::JsonMessage(&dynamic)).unwrap_or_default()
+}
+
 /// Returns whether a bytes field holds a person id, which JSON represents as a UUID.
 fn is_person_id(field: &FieldDescriptor) -> bool {
     field.kind() == Kind::Bytes

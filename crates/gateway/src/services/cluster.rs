@@ -274,7 +274,7 @@ fn list_members(
     })
 }
 
-fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
+pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
     let (status, view) = (gateway.replica.status(), gateway.replica.view());
     let leader = status.leader.as_ref();
     let age =

@@ -3,6 +3,7 @@
 pub(crate) mod clocks;
 pub(crate) mod digests;
 pub(crate) mod header;
+mod reachability;
 
 use crate::member::{ClusterIdentity, Member, NodeId};
 use crate::runtime::Instant;
@@ -23,6 +24,8 @@ pub(crate) struct Peers {
     target_store_id: u128,
     /// Runs the calls that continue in the background.
     pub tasks: Supervisor,
+    /// Which peers respond to gossip.
+    pub reachability: Arc<reachability::Reachability>,
 }
 
 impl Peers {
@@ -32,7 +35,8 @@ impl Peers {
         node: NodeId,
         tasks: Supervisor,
     ) -> Self {
-        Self { network, cluster_identity, node, target_store_id: 0, tasks }
+        let reachability = Arc::default();
+        Self { network, cluster_identity, node, target_store_id: 0, tasks, reachability }
     }
 
     /// Returns a client whose calls are accepted only by a node with this store ID.
@@ -58,8 +62,11 @@ impl Peers {
             message,
         );
         let deadline = Instant::now() + timeout;
-        let response = self.send(to, call, body, deadline).await?;
-        A::decode(response)
+        let response = self.send(to, call, body, deadline).await;
+        if call == PeerCall::Gossip {
+            self.reachability.record(to, response.as_ref().err());
+        }
+        A::decode(response?)
             .map_err(|error| Unreachable::OutcomeUnknown { reason: error.to_string() })
     }
 

@@ -271,6 +271,7 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         self.context.pending.on_checkpoint_install(index);
         // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
         self.context.checkpointed_index.send_replace(index);
+        tracing::info!(index, revision = revision.0, "checkpoint installed from the leader");
         Ok(())
     }
 

@@ -42,10 +42,10 @@ fn is_pure(method: &MethodDescriptor) -> bool {
     method.name().starts_with("Suggest") || ["GetCaller", "GetSignInPage"].contains(&method.name())
 }
 
-/// Returns whether the method belongs to the cluster service. Its methods need no request ID,
-/// because membership changes are naturally idempotent.
+/// Returns whether the method belongs to a service that administers nodes. Its methods need no
+/// request ID, because their changes are naturally idempotent.
 fn is_cluster_method(method: &MethodDescriptor) -> bool {
-    method.parent_service().name() == "ClusterService"
+    ["ClusterService", "DebugService"].contains(&method.parent_service().name())
 }
 
 #[test]
