@@ -9,7 +9,9 @@ use super::unary::{self, CallOptions};
 use super::{disk, echo, login, permission, reports};
 use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
 use demo::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
-use demo::{Connections, DemoError, Layout, Logins, Servers};
+use demo::{
+    Connections, DemoError, Layout, Logins, ServerEvent, Servers, StopSignals, spawn_child,
+};
 use errors::Exit;
 use ledger::model::Moment;
 use serde_json::{Value, json};
@@ -42,75 +44,102 @@ const RESTART_PAUSE: Duration = Duration::from_secs(3);
 /// systems, and this is the largest batch size that those systems use.
 const LARGE_MESSAGE_OPERATIONS: u32 = 8_189;
 
-/// Runs the benchmark selected on the command line.
+/// What all test beds of one run share.
+struct Workspace {
+    /// The folder that contains their files.
+    directory: PathBuf,
+    server_events: mpsc::UnboundedSender<ServerEvent>,
+    now: Moment,
+}
+
+/// Runs the benchmark selected on the command line, until it ends or receives Ctrl-C, SIGTERM or
+/// SIGHUP. Either way, it leaves no process and no file behind.
 ///
 /// # Errors
-/// Fails if the servers cannot be started or a measurement is interrupted.
+/// Fails if the servers cannot be started or a measurement fails.
 pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
+    if let Bench::EchoServer { listen } = args {
+        echo::serve(*listen).await?;
+        return Ok(Exit::Success);
+    }
+    let mut signals = StopSignals::install()?;
+    let directory = tempfile::Builder::new().prefix("cupo-bench-").tempdir()?;
+    let (server_events, mut events) = mpsc::unbounded_channel();
+    let workspace = Workspace { directory: directory.path().to_owned(), server_events, now };
+    let exit = tokio::select! {
+        exit = run_benchmark(args, &workspace) => exit,
+        // This drops the test beds, which kills their servers.
+        () = signals.wait() => Ok(Exit::Other),
+    };
+    // The channel closes once every server has exited, and so can no longer create files.
+    drop(workspace);
+    while events.recv().await.is_some() {}
+    directory.close()?;
+    exit
+}
+
+async fn run_benchmark(args: &Bench, workspace: &Workspace) -> Result<Exit, DemoError> {
     match args {
-        Bench::EchoServer { listen } => {
-            echo::serve(*listen).await?;
-            Ok(Exit::Success)
-        }
+        Bench::EchoServer { .. } => unreachable!("the echo server needs no workspace"),
         Bench::All(scale) => {
-            with_test_bed(scale.facilities, now, async |bed: &TestBed| {
+            with_test_bed(scale.facilities, workspace, async |bed: &TestBed| {
                 bed.run_main_benchmarks(*scale).await
             })
             .await
         }
         Bench::Unary(args) => {
             let measure = async |bed: &TestBed| bed.measure_unary(args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|_| Exit::Success)
         }
         Bench::Bulk(args) => {
             let measure = async |bed: &TestBed| bed.measure_bulk(*args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|_| Exit::Success)
         }
         Bench::Reports(args) => {
             let measure = async |bed: &TestBed| bed.measure_reports(*args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|_| Exit::Success)
         }
         Bench::Search(args) => {
             let measure = async |bed: &TestBed| bed.search(args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Appointments(args) => {
-            let measure = async |bed: &TestBed| bed.appointments(*args, now).await;
-            with_test_bed(args.facilities, now, measure).await.map(|()| Exit::Success)
+            let measure = async |bed: &TestBed| bed.appointments(*args, workspace.now).await;
+            with_test_bed(args.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Refer(args) => {
             let measure = async |bed: &TestBed| bed.refer(args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Verify(args) => {
             let measure = async |bed: &TestBed| bed.measure_verifications(args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Permission(args) => {
             let measure = async |bed: &TestBed| {
-                let with_policy = TestBed::open(args.scale.facilities, now).await?;
+                let with_policy = TestBed::open(args.scale.facilities, workspace).await?;
                 let measured = permission::measure(bed, &with_policy, args).await;
                 with_policy.close().await?;
                 measured
             };
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Login(args) => {
             let measure = async |bed: &TestBed| {
-                let secured = TestBed::start(args.scale.facilities, now, true).await?;
+                let secured = TestBed::start(args.scale.facilities, workspace, true).await?;
                 let measured = login::measure(bed, &secured, args).await;
                 secured.close().await?;
                 measured
             };
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Checkpoint(args) => {
             let measure = async |bed: &TestBed| bed.measure_checkpoints(args).await;
-            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
+            with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Failover(args) => {
             let measure = async |bed: &TestBed| bed.failover(*args).await;
-            with_test_bed(args.facilities, now, measure).await
+            with_test_bed(args.facilities, workspace, measure).await
         }
     }
 }
@@ -118,10 +147,10 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
 /// Starts a test bed (three servers and an echo server), runs `measure` on it, and shuts it down.
 async fn with_test_bed<T>(
     facilities: u32,
-    now: Moment,
+    workspace: &Workspace,
     measure: impl AsyncFnOnce(&TestBed) -> Result<T, DemoError>,
 ) -> Result<T, DemoError> {
-    let bed = TestBed::open(facilities, now).await?;
+    let bed = TestBed::open(facilities, workspace).await?;
     let measured = measure(&bed).await;
     bed.close().await?;
     measured
@@ -142,28 +171,32 @@ pub(super) struct TestBed {
 }
 
 impl TestBed {
-    async fn open(facilities: u32, now: Moment) -> Result<Self, DemoError> {
-        Self::start(facilities, now, false).await
+    async fn open(facilities: u32, workspace: &Workspace) -> Result<Self, DemoError> {
+        Self::start(facilities, workspace, false).await
     }
 
     /// Starts three servers with a synthetic country, and an echo server. The three use TLS and
     /// authentication if `secured` is set.
-    async fn start(facilities: u32, now: Moment, secured: bool) -> Result<Self, DemoError> {
-        let directory = tempfile::Builder::new().prefix("cupo-bench-").tempdir()?;
+    async fn start(
+        facilities: u32,
+        workspace: &Workspace,
+        secured: bool,
+    ) -> Result<Self, DemoError> {
+        let directory = tempfile::tempdir_in(&workspace.directory)?;
         let layout = Layout::create(directory.path())?;
         let logins = secured.then(|| Logins::create(&layout)).transpose()?;
         logins.iter().try_for_each(|logins| logins.issue_tokens(None, None))?;
         if secured {
             login::lift_rate_limits(&layout)?;
         }
-        let (event_sender, _) = mpsc::unbounded_channel();
-        let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
+        let servers = Servers::start(&layout, RESTART_PAUSE, &workspace.server_events)?;
         let addresses = servers.addresses();
         let disks = layout.nodes().iter().map(|node| node.data.clone()).collect();
         let connections = Connections::new(&addresses, 1)?;
         bootstrap_cluster(&connections, &addresses).await?;
         let synthetic = SyntheticCountry { seed: SEED, facilities };
-        let country = load_country(&new_session(&addresses)?, &connections, synthetic, now).await?;
+        let session = new_session(&addresses)?;
+        let country = load_country(&session, &connections, synthetic, workspace.now).await?;
         let pool = Arc::new(PlacePool::from_agendas(&country.agendas));
         let (echo, address) = start_echo().await?;
         let echo_connections = Connections::new(&[address], CONNECTIONS_PER_SERVER)?;
@@ -406,12 +439,8 @@ pub(super) fn print_line(line: &Value) {
 
 /// Starts the echo server in its own process, like the real servers.
 async fn start_echo() -> Result<(Child, String), DemoError> {
-    let mut child = Command::new(std::env::current_exe()?)
-        .args(["bench", "echo-server"])
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .kill_on_drop(true)
-        .spawn()?;
+    let mut command = Command::new(std::env::current_exe()?);
+    let mut child = spawn_child(command.args(["bench", "echo-server"]).stdout(Stdio::piped()))?;
     let no_address = || std::io::Error::other("the echo server did not print its address");
     let stdout = child.stdout.take().ok_or_else(no_address)?;
     let address = BufReader::new(stdout).lines().next_line().await?.ok_or_else(no_address)?;

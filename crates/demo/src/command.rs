@@ -15,6 +15,7 @@ use super::people::{install_immediate_policy, register_citizen, register_with_co
 use super::samples;
 use super::screen::{Dashboard, Screen};
 use super::servers::{ServerEvent, Servers};
+use super::signals::StopSignals;
 use super::wards::Hospital;
 use crate::arguments::Demo;
 use client::Session;
@@ -27,7 +28,6 @@ use std::num::NonZeroU128;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::{SyntheticCountry, WardRates};
-use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc::{self, UnboundedReceiver};
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
@@ -78,16 +78,17 @@ const CHECK_WARD_RATES: WardRates = WardRates {
 /// # Errors
 /// Fails if the servers cannot be started or do not elect a leader.
 pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, DemoError> {
+    let mut signals = StopSignals::install()?;
+    // This guard also removes the directory if the demo fails to start.
     let temporary;
     let directory = match &demo.data {
         Some(directory) => directory.clone(),
         None => {
-            temporary = tempfile::Builder::new().prefix("cupo-demo-").tempdir()?.keep();
-            temporary
+            let mut builder = tempfile::Builder::new();
+            temporary = builder.prefix("cupo-demo-").disable_cleanup(demo.keep).tempdir()?;
+            temporary.path().to_owned()
         }
     };
-    let mut terminate = signal(SignalKind::terminate())?;
-    let mut hang_up = signal(SignalKind::hangup())?;
     let layout = Layout::create(&directory)?;
     let logins = Logins::create(&layout)?;
     let phone = super::phone::start(&layout, language).await?;
@@ -108,16 +109,13 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
         result = demo_run.run(events, now) => result,
         // A signal only ends the wait here. The code after `select!` then stops the servers and
         // cleans up.
-        _ = tokio::signal::ctrl_c() => Ok(Exit::Success),
-        _ = terminate.recv() => Ok(Exit::Success),
-        // The terminal was closed.
-        _ = hang_up.recv() => Ok(Exit::Success),
+        () = signals.wait() => Ok(Exit::Success),
     };
     servers.stop().await;
     if demo.keep {
         let cluster_file = layout.cluster_file().display().to_string();
         let texts = t!("demo-data-kept-directory", kept = cluster_file);
-        eprintln!("{}", texts.into_language(language));
+        output::print_stderr(&texts.into_language(language));
     } else {
         layout.remove()?;
     }

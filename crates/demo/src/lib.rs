@@ -10,6 +10,7 @@
 mod arguments;
 pub mod bootstrap;
 pub mod check;
+mod child;
 mod command;
 mod connections;
 mod counters;
@@ -27,12 +28,15 @@ mod samples;
 pub mod schedules;
 mod screen;
 mod servers;
+mod signals;
 mod wards;
 
 pub use arguments::Demo;
+pub use child::{exit_with_parent, spawn_child};
 pub use command::run;
 pub use connections::Connections;
 pub use error::DemoError;
 pub use layout::Layout;
 pub use logins::Logins;
-pub use servers::Servers;
+pub use servers::{ServerEvent, Servers};
+pub use signals::StopSignals;

@@ -3,12 +3,13 @@
 //! A server that exits without being asked to is restarted after a pause, whether it exited after a
 //! fatal error or was killed with `kill -9` from another terminal.
 
+use super::child::spawn_child;
 use super::layout::Layout;
 use i18n::process;
+use rustix::process::{Pid, Signal, kill_process};
 use std::fs::{File, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use std::time::Duration;
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, watch};
@@ -17,7 +18,7 @@ use tokio::task::JoinHandle;
 /// How long a server may take to stop gracefully before it is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The servers of one demo.
+/// The servers of one demo. Dropping them kills their processes.
 #[derive(Debug)]
 pub struct Servers {
     servers: Vec<Server>,
@@ -77,7 +78,8 @@ enum SupervisorCommand {
 }
 
 impl Servers {
-    /// Starts the servers of a layout. Later exits and restarts are sent to `events`.
+    /// Starts the servers of a layout. Later exits and restarts are sent to `events`. Each
+    /// server holds a clone of that sender until its process has exited for the last time.
     ///
     /// # Errors
     /// Fails if a process cannot be spawned.
@@ -160,15 +162,7 @@ struct ProcessSpec {
 impl ProcessSpec {
     fn start(&self) -> io::Result<Child> {
         let log = open_log_for_append(&self.log)?;
-        self.command()
-            .stdin(Stdio::null())
-            .stdout(Stdio::from(log.try_clone()?))
-            .stderr(Stdio::from(log))
-            // Use a separate process group, so that Ctrl-C reaches only the demo, which then stops
-            // its servers gracefully.
-            .process_group(0)
-            .kill_on_drop(true)
-            .spawn()
+        spawn_child(self.command().stdout(log.try_clone()?).stderr(log))
     }
 
     /// Builds the server's command line, with the demo's language.
@@ -218,7 +212,8 @@ impl Supervisor {
                         // The process may have just exited on its own.
                         let _ = child.start_kill();
                     }
-                    Some(SupervisorCommand::Stop) | None => return stop(&mut child).await,
+                    Some(SupervisorCommand::Stop) => return stop(&mut child).await,
+                    None => return drop(child.kill().await),
                 },
             }
         }
@@ -260,17 +255,13 @@ impl Supervisor {
     }
 }
 
-/// Sends `SIGTERM`, and kills the server if it does not exit in time. Uses the `kill` command,
-/// because sending the signal directly would need unsafe code.
+/// Sends `SIGTERM`, and kills the server if it does not exit in time.
 async fn stop(child: &mut Child) {
-    if let Some(process) = child.id() {
-        let signalled = Command::new("kill").arg("-TERM").arg(process.to_string()).status().await;
-        if signalled.is_ok_and(|status| status.success()) {
-            let exit = tokio::time::timeout(STOP_TIMEOUT, child.wait()).await;
-            if exit.is_ok() {
-                return;
-            }
-        }
+    let process = child.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
+    if process.is_some_and(|process| kill_process(process, Signal::TERM).is_ok())
+        && tokio::time::timeout(STOP_TIMEOUT, child.wait()).await.is_ok()
+    {
+        return;
     }
     let _ = child.kill().await;
 }

@@ -1,0 +1,38 @@
+//! Ties child processes to the demo or benchmark that starts them, so that they exit even if it is
+//! killed.
+//!
+//! A child's stdin is a pipe to which the parent never writes. The operating system closes the pipe
+//! when the parent exits for any reason.
+
+use configuration::EXIT_WITH_STDIN_VARIABLE;
+use std::io::{self, PipeReader, PipeWriter};
+use std::sync::OnceLock;
+use tokio::process::{Child, Command};
+
+/// The pipe that all children read. It stays open for the life of this process.
+static LIFELINE: OnceLock<(PipeReader, PipeWriter)> = OnceLock::new();
+
+/// Starts a `cupo` process that is killed when its handle is dropped, and that exits when this
+/// process does.
+///
+/// # Errors
+/// Fails if the process cannot be spawned.
+pub fn spawn_child(command: &mut Command) -> io::Result<Child> {
+    let pipe = io::pipe()?;
+    let (reader, _) = LIFELINE.get_or_init(|| pipe);
+    // In its own process group, the child gets neither Ctrl-C nor the terminal's SIGHUP. Only the
+    // parent does, and then stops its children in order.
+    command.process_group(0).kill_on_drop(true);
+    command.env(EXIT_WITH_STDIN_VARIABLE, "1").stdin(reader.try_clone()?).spawn()
+}
+
+/// If this process was started by [`spawn_child`], makes it exit when its parent does.
+pub fn exit_with_parent() {
+    if std::env::var_os(EXIT_WITH_STDIN_VARIABLE).is_some() {
+        std::thread::spawn(|| {
+            // A read error also means that the parent is gone.
+            let _ = io::copy(&mut io::stdin(), &mut io::sink());
+            std::process::exit(errors::Exit::Other.number().into());
+        });
+    }
+}
