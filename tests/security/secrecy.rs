@@ -2,14 +2,19 @@
 //! verifies and erases people by CURP (the Mexican personal ID code), and sends mistyped CURPs. It
 //! also sends names, social security numbers and fingerprints, in invalid requests and in sealed
 //! envelopes, and stores names, contact details and case summaries. Afterwards, no file of the
-//! cluster may contain any of these, and no response except those of the authorised reads.
+//! cluster may contain any of these, and no response except those of the authorised reads. The
+//! nodes log at the trace level, and a support bundle must be free of them too.
 
+use crate::support::bundle::collect_bundle;
 use crate::support::client::request_id;
+use crate::support::node::Node;
 use crate::support::program::{cupo, run};
 use crate::support::secrets::{Secrets, TestPerson};
 use crate::support::{Cluster, SyntheticCountry};
 use std::fs;
+use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
 use tempfile::TempDir;
 use tonic::transport::Channel;
 use tonic::{Request, Status};
@@ -33,6 +38,12 @@ const PEOPLE_WITH_NOTES: usize = 4;
 /// medical reason in a case summary.
 const DETAILS: [&str; 4] = ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
 
+/// Enables the trace level, and the debug level of the libraries that are otherwise quiet.
+const LOG_FILTER: &str = "trace,openraft=debug,h2=debug,hyper=debug,tonic=debug,tower=debug";
+
+/// Enables the trace level of the libraries that handle a request's headers, too.
+const LOG_FILTER_WITH_HEADERS: &str = "trace,h2=trace,hyper=trace,tonic=trace,tower=trace";
+
 fn by_curp(text: &str) -> Option<v1::PersonReference> {
     person_reference(Named::Curp(text.to_owned()))
 }
@@ -44,7 +55,7 @@ fn person_reference(person: Named) -> Option<v1::PersonReference> {
 #[tokio::test(flavor = "multi_thread")]
 async fn no_file_or_response_contains_a_personal_identifier() {
     let mut cluster = Cluster::configure().await;
-    configure_identity_keys(&cluster);
+    configure_identity_keys(&cluster, LOG_FILTER);
     cluster.bootstrap().await;
     let client = cluster.client();
     let country = SyntheticCountry::create(&client, 0, 1).await;
@@ -65,6 +76,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     transcript += &exchange_notes(&cluster, &country, &subjects[1..=PEOPLE_WITH_NOTES]).await;
     transcript += &exchange_details(&cluster, &country, &subjects[1]).await;
     transcript += &erase_people(&channel, &subjects).await;
+    transcript += &bundle_text(&cluster).await;
     // A graceful stop flushes everything that is still in memory.
     for node in &mut cluster.nodes {
         node.stop().await;
@@ -80,9 +92,10 @@ async fn no_file_or_response_contains_a_personal_identifier() {
 }
 
 /// Tokens must never be logged, because anyone who reads one could impersonate its subject. The
-/// test sends a valid token, another cluster's token, a modified token and a malformed token.
+/// test sends a valid token, another cluster's token, a modified token and a malformed token. Nor
+/// may a log or a support bundle contain a secret of the nodes' configuration.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_log_contains_a_bearer_token() {
+async fn no_log_or_bundle_contains_a_token_or_a_key() {
     let key_dir = TempDir::new().expect("a temporary directory");
     let file = |name: &str| key_dir.path().join(name).display().to_string();
     let token = |cluster: &str| {
@@ -93,13 +106,16 @@ async fn no_log_contains_a_bearer_token() {
         issued.trim().to_owned()
     };
     let (good, foreign) = (token("three"), token("four"));
-    let (keys, callers) = (file("keys.json"), file("callers.toml"));
+    let (public_keys, callers) = (file("keys.json"), file("callers.toml"));
     let published = run(cupo(&["token", "keys", "publish", &file("three")])).expect_success();
-    fs::write(&keys, published).expect("the file is writable");
-    let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
+    fs::write(&public_keys, published).expect("the file is writable");
+    let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {public_keys:?}\n");
     fs::write(&callers, format!("trust_loopback = true\n{issuer}")).expect("the file is writable");
     let mut cluster = Cluster::configure().await;
-    configure_identity_keys(&cluster);
+    let identity_key = configure_identity_keys(&cluster, LOG_FILTER_WITH_HEADERS);
+    let sms_gateway = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let mut keys = configure_secrets(&cluster, key_dir.path(), &sms_gateway);
+    keys.push(identity_key);
     for node in &cluster.nodes {
         let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
         fs::write(&node.config, format!("callers = {callers:?}\n{text}"))
@@ -122,9 +138,17 @@ async fn no_log_contains_a_bearer_token() {
             transcript += &format!("{response:?}");
         }
     }
+    let bundle = bundle_text(&cluster).await;
+    for expected in ["tls.certificate: expires 2", "tls.authorities: expires 2", "/[redacted]"] {
+        assert!(bundle.contains(expected), "the bundle lacks {expected:?}");
+    }
+    transcript += &bundle;
     for node in &mut cluster.nodes {
         node.stop().await;
+        transcript += &node.read_log();
     }
+    let leaked_key = Secrets::for_strings("a key", &keys).find(transcript.as_bytes());
+    assert_eq!(leaked_key, None, "a log or the bundle leaked a key");
     // Search for each part of a token separately, because a partial leak matters too.
     let parts: Vec<String> =
         tokens.iter().flat_map(|token| token.split('.')).map(str::to_owned).collect();
@@ -133,8 +157,63 @@ async fn no_log_contains_a_bearer_token() {
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked a token");
 }
 
-/// Gives all nodes the same identity key, readable only by its owner, and turns on debug logging.
-fn configure_identity_keys(cluster: &Cluster) {
+/// Returns the text of all files in a support bundle.
+async fn bundle_text(cluster: &Cluster) -> String {
+    let files = collect_bundle(cluster).await;
+    for node in &cluster.nodes {
+        let details = &files[&format!("node-{}/debug-log.txt", node.id)];
+        assert!(details.contains("request finished"), "the bundle has no detailed log");
+    }
+    files.into_values().collect()
+}
+
+/// Gives the nodes TLS keys, a signing key, and an SMS gateway with a secret and a token in its URL.
+/// Writes the files to `folder`, and returns a part of each secret.
+fn configure_secrets(cluster: &Cluster, folder: &Path, sms_gateway: &TcpListener) -> Vec<String> {
+    let (url_token, gateway_secret) =
+        ("t0ken-in-the-url", "Z2F0ZXdheS1zZWNyZXQtZm9yLXRoaXMtdGVzdCEh");
+    let signing_key = "5ec2e7".repeat(11)[..64].to_owned();
+    let path = |name: &str| folder.join(name).display().to_string();
+    let private_file = |name: &str, text: &str| {
+        fs::write(path(name), text).expect("the directory is writable");
+        fs::set_permissions(path(name), fs::Permissions::from_mode(0o600)).expect("it exists");
+        path(name)
+    };
+    let append = |file: &Path, lines: String| {
+        let text = fs::read_to_string(file).expect("the file exists");
+        fs::write(file, text + &lines).expect("the file is writable");
+    };
+    let address = sms_gateway.local_addr().expect("the listener has an address");
+    let messages = format!(
+        "[messages]\npublic_url = \"http://{}\"\ngateway = \"http://{address}/send?key={url_token}\"\n\
+         gateway_secret = {:?}\n",
+        cluster.nodes[0].address,
+        private_file("gateway", gateway_secret)
+    );
+    append(&cluster.config_file(), messages);
+    let certificate = |args: &[&str]| {
+        run(cupo(&[&["certificate"], args, &["--in", &path("tls")]].concat())).expect_success()
+    };
+    certificate(&["authority", "three"]);
+    let mut secrets = vec![url_token.to_owned(), gateway_secret.to_owned(), signing_key.clone()];
+    for Node { id, config, .. } in &cluster.nodes {
+        certificate(&["node", &id.to_string(), "--address", "127.0.0.1"]);
+        let [own, key] = ["pem", "key"].map(|kind| path(&format!("tls/node-{id}.{kind}")));
+        let lines = format!(
+            "signing_key = {:?}\n[tls]\ncertificate = {own:?}\nkey = {key:?}\nauthorities = {:?}\n",
+            private_file("signing", &signing_key),
+            path("tls/authority.pem")
+        );
+        append(config, lines);
+        let key = fs::read_to_string(key).expect("the key was written");
+        secrets.push(key.lines().nth(1).expect("the key has a body").to_owned());
+    }
+    secrets
+}
+
+/// Gives all nodes the same identity key, readable only by its owner, and sets their log filter.
+/// Returns the key.
+fn configure_identity_keys(cluster: &Cluster, log: &str) -> String {
     let keys = cluster.directory().join("identity-keys.toml");
     let secret: String =
         (0..32_u8).map(|byte| format!("{:02x}", byte.wrapping_mul(37) ^ 0x5a)).collect();
@@ -143,9 +222,10 @@ fn configure_identity_keys(cluster: &Cluster) {
     fs::set_permissions(&keys, fs::Permissions::from_mode(0o600)).expect("permissions can be set");
     for node in &cluster.nodes {
         let mut text = fs::read_to_string(&node.config).expect("the node's configuration exists");
-        text = format!("identity_keys = \"{}\"\nlog = \"debug\"\n{text}", keys.display());
+        text = format!("identity_keys = \"{}\"\nlog = {log:?}\n{text}", keys.display());
         fs::write(&node.config, text).expect("the file is writable");
     }
+    secret
 }
 
 async fn register(

@@ -3,8 +3,10 @@
 //! Start at [`run`]; for disaster recovery, at [`restore::plan`].
 
 mod check;
+mod cluster_events;
 mod data;
 mod descriptors;
+mod diagnostics;
 mod error;
 mod key_check;
 mod key_mismatch;
@@ -30,12 +32,14 @@ pub use error::StartError;
 use configuration::Configuration;
 use errors::Exit;
 
-/// Runs the server until it receives a stop signal.
+/// Runs the server until it receives a stop signal. `commit` is the commit that the binary was
+/// built from, if it is known.
 ///
 /// # Errors
 /// If the server cannot start.
-pub fn run(config: &Configuration) -> Result<Exit, StartError> {
-    logging::init(&config.node.log);
+pub fn run(config: &Configuration, commit: Option<&str>) -> Result<Exit, StartError> {
+    logging::init(&config.node).map_err(StartError::ThreadSpawnFailed)?;
+    diagnostics::init(config, commit);
     let threads = usize::try_from(config.node.worker_threads).unwrap_or(1);
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(threads)
@@ -43,7 +47,8 @@ pub fn run(config: &Configuration) -> Result<Exit, StartError> {
         .enable_all()
         .build()
         .map_err(StartError::ThreadSpawnFailed)?;
-    let exit = runtime.block_on(node::serve(config))?;
+    let exit = runtime.block_on(node::serve(config)).inspect_err(logging::report_start_failure)?;
+    logging::flush();
     // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();
     Ok(exit)

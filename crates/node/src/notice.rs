@@ -1,7 +1,8 @@
 //! Lifecycle messages that the server prints to stderr.
 
+use crate::logging;
 use i18n::{Language, t};
-use output::print_stderr;
+use tracing::Level;
 
 /// A lifecycle message for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,8 +40,9 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// Prints the notice to stderr in the given language.
+    /// Prints the notice to stderr in the given language, or in English in a JSON log.
     pub fn print(self, language: Language) {
+        let level = if self == Self::UnauthenticatedLoopback { Level::WARN } else { Level::INFO };
         let texts = match self {
             Self::Listening { node, address, peers } => {
                 t!("node-listening", node, address, peers)
@@ -52,6 +54,6 @@ impl Notice {
                 t!("node-has-stopped", node)
             }
         };
-        print_stderr(&texts.into_language(language));
+        logging::announce(level, texts, language);
     }
 }

@@ -3,6 +3,7 @@
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
 use super::rate_limiter::{RateLimitKey, RateLimiters};
+use super::span::{request_span, run_in_span};
 use super::{AdmissionDelay, Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
 use crate::admission::roles::AccessRule;
 use crate::connections::ConnectionInfo;
@@ -164,7 +165,8 @@ where
         let next = self.inner.clone();
         let mut inner = std::mem::replace(&mut self.inner, next);
         let AdmissionLayer { admission, bytes_max } = self.layer.clone();
-        Box::pin(async move {
+        let span = request_span(&request);
+        let call: Self::Future = Box::pin(async move {
             let header = request.headers().get("accept-language");
             let language = language::negotiate(header.and_then(|value| value.to_str().ok()));
             let permit = match admission.admit(&mut request).await {
@@ -178,7 +180,8 @@ where
             } else {
                 response
             })
-        })
+        });
+        if span.is_disabled() { call } else { Box::pin(run_in_span(span, call)) }
     }
 }
 

@@ -151,7 +151,10 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         request: AppendEntriesRequest<RaftTypes>,
         _option: RPCOption,
     ) -> Result<AppendEntriesResponse<u64>, CallError> {
-        self.appends.lock().await.send(request).await.map_err(|error| unreachable(&error))
+        self.appends.lock().await.send(request).await.map_err(|error| {
+            tracing::debug!(peer = self.to.id.0, %error, "raft: append failed");
+            unreachable(&error)
+        })
     }
 
     async fn vote(
@@ -178,7 +181,10 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         };
         let unsent = |error| StreamingError::Unreachable(RaftUnreachable::new(&error));
         tokio::select! {
-            sent = self.send_checkpoint(vote, &snapshot.meta, &checkpoint) => sent.map_err(unsent),
+            sent = self.send_checkpoint(vote, &snapshot.meta, &checkpoint) => {
+                self.log_transfer(sent.as_ref().err());
+                sent.map_err(unsent)
+            }
             error = self.send_heartbeats(vote) => Err(unsent(error)),
             closed = cancel => Err(StreamingError::Closed(closed)),
         }
@@ -210,6 +216,19 @@ impl RaftClient {
                 let reason = String::from("the peer knows a newer leader");
                 return Unreachable::NotSent { reason };
             }
+        }
+    }
+
+    /// Logs the result of a checkpoint transfer. The retries to a peer that is down are not logged,
+    /// because `peer unreachable` already explains them.
+    fn log_transfer(&self, error: Option<&Unreachable>) {
+        let peer = self.to.id.0;
+        match error {
+            None => tracing::info!(peer, "checkpoint sent to a peer that had fallen behind"),
+            Some(error) if self.peers.reachability.is_responding(self.to.id) => {
+                tracing::warn!(peer, %error, "checkpoint transfer failed; will retry");
+            }
+            Some(_) => {}
         }
     }
 

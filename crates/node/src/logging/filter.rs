@@ -1,0 +1,149 @@
+//! Decides which log filter is in force, and adds the implicit directives to it.
+
+use gateway::LogLevel;
+use std::time::Instant;
+use tracing::level_filters::LevelFilter;
+
+/// Log targets that released versions used, each paired with the target that now logs those events.
+const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
+    [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
+
+/// The directives for each library that a filter does not name.
+///
+/// openraft logs every failed call to a peer as an error, in the same module as its fatal errors.
+/// The replica reports both itself, as `peer unreachable` and `raft stopped unexpectedly`. The
+/// others log every network frame at the debug level.
+const LIBRARY_DIRECTIVES: [(&str, &str); 5] = [
+    ("openraft", "openraft=off,openraft::storage=error,openraft::core::sm=error"),
+    ("h2", "h2=error"),
+    ("hyper", "hyper=error"),
+    ("tonic", "tonic=error"),
+    ("tower", "tower=error"),
+];
+
+/// Lifecycle messages, level changes and counts of suppressed lines are logged at any level.
+const OWN_DIRECTIVE: &str = "node::logging=info";
+
+/// The `log` setting, and an operator's override of it.
+pub(super) struct FilterState {
+    configured: String,
+    /// The override; empty if there is none.
+    requested: String,
+    /// When the override ends.
+    until: Option<Instant>,
+}
+
+impl FilterState {
+    pub fn new(configured: &str) -> Self {
+        Self { configured: configured.to_owned(), requested: String::new(), until: None }
+    }
+
+    /// Returns the filter in force. An override that only names targets is added to the setting, so
+    /// that it does not silence all other targets.
+    pub fn current(&self) -> String {
+        let is_level = |directive: &str| directive.parse::<LevelFilter>().is_ok();
+        if self.requested.is_empty() {
+            self.configured.clone()
+        } else if self.requested.split(',').any(is_level) {
+            self.requested.clone()
+        } else {
+            format!("{},{}", self.configured, self.requested)
+        }
+    }
+
+    pub fn level(&self, now: Instant) -> LogLevel {
+        LogLevel {
+            filter: self.current(),
+            configured_filter: self.configured.clone(),
+            reverts_in: self.until.map(|until| until.saturating_duration_since(now)),
+        }
+    }
+
+    /// Records the setting. A changed setting is the operator's latest instruction, so it ends the
+    /// override.
+    pub fn set_configured(&mut self, filter: &str) {
+        if filter != self.configured {
+            *self = Self::new(filter);
+        }
+    }
+
+    pub fn set_override(&mut self, filter: &str, until: Option<Instant>) {
+        (self.requested, self.until) = (filter.to_owned(), until.filter(|_| !filter.is_empty()));
+    }
+
+    /// Ends the override if its time is up.
+    pub fn expire(&mut self, now: Instant) {
+        if self.until.is_some_and(|until| until <= now) {
+            self.set_override("", None);
+        }
+    }
+}
+
+/// Returns the filter with its implicit directives. They come first, so that an explicit directive
+/// for the same target overrides them.
+pub(super) fn expand(filter: &str) -> String {
+    let directives = || filter.split(',').map(split_directive);
+    let is_named = |library: &str| directives().any(|(target, _)| target == library);
+    let libraries = LIBRARY_DIRECTIVES.iter().filter(|(library, _)| !is_named(library));
+    let renamed = directives().filter_map(|(target, level)| {
+        let (_, current) = RENAMED_LOG_TARGETS.iter().find(|(released, _)| *released == target)?;
+        Some(format!("{current}{level}"))
+    });
+    let implicit = libraries.map(|(_, directives)| *directives).chain([OWN_DIRECTIVE]);
+    let all: Vec<_> = implicit.map(str::to_owned).chain(renamed).chain([filter.into()]).collect();
+    all.join(",")
+}
+
+/// Splits `target=level` into `target` and `=level`.
+fn split_directive(directive: &str) -> (&str, &str) {
+    directive.split_at(directive.find('=').unwrap_or(directive.len()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::time::Duration;
+    use tracing::Level;
+    use tracing_subscriber::filter::Targets;
+
+    #[test]
+    fn implicit_directives_apply_unless_overridden() {
+        for (filter, target, level, expected) in [
+            ("info", "replica::peers", Level::INFO, true),
+            ("trace", "openraft::replication", Level::ERROR, false),
+            ("info", "openraft::storage::callback", Level::ERROR, true),
+            ("info,openraft=debug", "openraft::storage::helper", Level::DEBUG, true),
+            ("info,openraft::engine=debug", "openraft::engine", Level::DEBUG, true),
+            ("info,openraft::engine=debug", "openraft::replication", Level::ERROR, false),
+            ("debug", "h2::codec", Level::DEBUG, false),
+            ("error", "node::logging", Level::INFO, true),
+            ("warn,access=debug", "auth::tls", Level::DEBUG, true),
+            ("warn,pages", "web", Level::TRACE, true),
+            ("info,gateway=off", "workers", Level::ERROR, false),
+            ("gateway=off,workers=info", "workers", Level::INFO, true),
+        ] {
+            let targets: Targets = expand(filter).parse().unwrap();
+            assert_eq!(targets.would_enable(target, &level), expected, "{filter}: {target}");
+        }
+    }
+
+    #[test]
+    fn override_ends_on_time_or_when_the_setting_changes() {
+        let (now, minute) = (Instant::now(), Duration::from_secs(60));
+        let mut state = FilterState::new("info");
+        state.set_override("replica=debug", Some(now + minute));
+        state.set_configured("info");
+        state.expire(now);
+        assert_eq!(state.current(), "info,replica=debug");
+        assert_eq!(state.level(now).reverts_in, Some(minute));
+        state.expire(now + minute);
+        assert_eq!((&*state.current(), state.level(now).reverts_in), ("info", None));
+
+        state.set_override("trace", Some(now));
+        state.set_override("debug", None);
+        state.expire(now + minute);
+        assert_eq!(state.current(), "debug", "a new override cancels the earlier one's timer");
+        state.set_configured("warn");
+        assert_eq!(state.current(), "warn");
+    }
+}
