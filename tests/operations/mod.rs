@@ -4,6 +4,7 @@ mod bootstrap;
 mod helm;
 mod maintenance;
 mod keys;
+mod logs;
 mod members;
 mod reload;
 mod rolling;

@@ -20,7 +20,10 @@ pub use error::ConfigurationError;
 pub use load::{CLUSTER_FILE, Configuration, read};
 pub use node::{Admission, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
-pub use variables::{UnknownVariable, known_variables, reject_unknown, unknown_in_environment};
+pub use variables::{
+    EXIT_WITH_STDIN_VARIABLE, UnknownVariable, known_variables, reject_unknown,
+    unknown_in_environment,
+};
 
 #[cfg(test)]
 mod tests;

@@ -1,11 +1,11 @@
 //! Reads both files, and checks them against each other.
 
+use crate::address::Address;
 use crate::cluster::{self, Cluster};
 use crate::error::ConfigurationError;
 use crate::node::{self, Node, NodeFlags};
 use crate::origin::SourcedValue;
 use crate::variables;
-use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 /// A node's complete configuration, with the origin of each value.
@@ -46,15 +46,16 @@ pub fn read(
     let (cluster, mut values) = cluster::read(&cluster_file)?;
     values.extend(node_values);
     for member in &cluster.members {
-        node.check_exposure(member.address)?;
+        node.check_exposure(&member.address)?;
     }
     let own_member = cluster.members.iter().find(|member| member.node == node.node);
-    // A wildcard listen address matches the member address if the ports are equal.
+    // For a wildcard listen address or a host name, only the ports can be compared.
     let is_wildcard = node.listen.ip().is_unspecified();
-    let listens_on = |member: SocketAddr| {
-        member == node.listen || is_wildcard && member.port() == node.listen.port()
+    let listens_on = |member: &Address| {
+        member.port() == node.listen.port()
+            && (is_wildcard || member.ip().is_none_or(|ip| ip == node.listen.ip()))
     };
-    if let Some(member) = own_member.filter(|member| !listens_on(member.address)) {
+    if let Some(member) = own_member.filter(|member| !listens_on(&member.address)) {
         return Err(ConfigurationError::ListenMismatch {
             node: node.node,
             listen: node.listen.to_string(),

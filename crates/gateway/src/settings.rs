@@ -3,6 +3,7 @@
 use crate::backup_progress::BackupProgress;
 use crate::control::ReloadStatus;
 use crate::key_ring::KeyRing;
+use crate::diagnostics::Diagnostics;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
@@ -68,6 +69,8 @@ pub struct Settings {
     pub messenger: watch::Receiver<Option<Arc<notifications::Messenger>>>,
     /// The outcome of the last reload; `None` if the gateway runs without configuration files.
     pub reload: Option<watch::Receiver<ReloadStatus>>,
+    /// The server process's log and files. Without them, the debug service rejects all calls.
+    pub diagnostics: Option<Arc<dyn Diagnostics>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
@@ -173,6 +176,7 @@ impl Default for Settings {
             credential_verifier: None,
             messenger: watch::channel(None).1,
             reload: None,
+            diagnostics: None,
             attestation: None,
             backup: None,
             acceptor: None,

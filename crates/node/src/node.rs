@@ -8,6 +8,7 @@ use super::settings::{self, Controller};
 use super::shared_record::{self, SharedRecord};
 use super::shutdown::{self, ShutdownSignal};
 use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
+use crate::diagnostics::ProcessDiagnostics;
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
@@ -59,6 +60,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let key_switching = identity_keys.follow_cluster(replica.clone()).await;
 
     let (stop_peers, stop_clients) = (CancellationToken::new(), CancellationToken::new());
+    tokio::spawn(crate::cluster_events::log_changes(replica.clone(), stop_clients.clone()));
     let peer_server = peer_server(config, &replica, tls.as_ref(), stop_peers.clone());
     let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public_certificate(public));
     let reload_status = settings::initial_status();
@@ -252,6 +254,7 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         allowed_origins: config.node.allowed_origins().map(str::to_owned).collect(),
         occupancy_directory: Some(config.node.data.clone()),
         occupancy_thresholds: config.node.occupancy.thresholds(),
+        diagnostics: Some(Arc::new(ProcessDiagnostics)),
         attestation: Some(SigningIdentity {
             cluster: config.cluster.name.clone(),
             node: config.node.node,

@@ -17,6 +17,7 @@ mod quotas;
 mod rate_limiter;
 mod reloadable_limiters;
 pub(crate) mod roles;
+mod span;
 
 pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
 pub(crate) use caller_identity::CallerIdentity;

@@ -45,7 +45,7 @@ fn is_pure(method: &MethodDescriptor) -> bool {
 /// Returns whether the method belongs to a service that administers the nodes. Its methods need no
 /// request ID, because they are naturally idempotent.
 fn is_cluster_method(method: &MethodDescriptor) -> bool {
-    ["ClusterService", "SettingsService"].contains(&method.parent_service().name())
+    ["ClusterService", "DebugService", "SettingsService"].contains(&method.parent_service().name())
 }
 
 #[test]
