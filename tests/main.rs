@@ -8,5 +8,6 @@ mod compatibility;
 mod faults;
 mod lint;
 mod manuals;
+mod monitoring;
 mod operations;
 mod security;

@@ -21,6 +21,9 @@ pub struct Node {
     pub node: u64,
     /// The client address. Peers connect to this port plus the cluster's offset.
     pub listen: SocketAddr,
+    /// An address, such as `10.0.0.1:7601`, that serves only `/metrics`, `/livez` and `/readyz`, in
+    /// plain HTTP and without credentials. If empty, only the client address serves them.
+    pub metrics_listen: String,
     /// The data directory, relative to the working directory.
     pub data: PathBuf,
     /// The file with the keys that pseudonymize personal identifiers, relative to the working
@@ -169,6 +172,7 @@ impl Default for Node {
         Self {
             node: 0,
             listen: SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), 7401),
+            metrics_listen: String::new(),
             data: PathBuf::new(),
             identity_keys: PathBuf::new(),
             callers: PathBuf::new(),
@@ -267,6 +271,12 @@ impl Node {
         self.origins.split(',').map(str::trim).filter(|origin| !origin.is_empty())
     }
 
+    /// Returns the address of the metrics listener, if there is one.
+    #[must_use]
+    pub fn metrics_address(&self) -> Option<SocketAddr> {
+        self.metrics_listen.parse().ok()
+    }
+
     /// Returns whether TLS is configured.
     #[must_use]
     pub fn has_tls(&self) -> bool {
@@ -283,6 +293,18 @@ impl Node {
             }
             _ => Ok(()),
         }
+    }
+
+    fn check_metrics_address(&self) -> Result<(), ConfigurationError> {
+        let is_usable = |address: SocketAddr| address.port() != 0 && address != self.listen;
+        if self.metrics_listen.is_empty() || self.metrics_address().is_some_and(is_usable) {
+            return Ok(());
+        }
+        Err(ConfigurationError::OutOfRange {
+            key: "metrics_listen",
+            value: format!("{:?}", self.metrics_listen),
+            range: t!("health-metrics-address").into(),
+        })
     }
 
     fn check_tls(&self) -> Result<(), ConfigurationError> {
@@ -326,6 +348,7 @@ impl Node {
             });
         }
         self.check_tls()?;
+        self.check_metrics_address()?;
         self.check_exposure(self.listen)?;
         check_range("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
         check_range("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;

@@ -263,6 +263,33 @@ pub const FINDINGS_MAX: usize = 1_000;
 /// The maximum reviews returned per finding of unusual access, so that the response stays small.
 pub const REVIEWS_PER_FINDING_MAX: usize = 10;
 
+/// How often a node checks its own health for its peers, and looks for a new leader.
+pub const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(2);
+
+/// The period over which health checks and alerts count events. It spans several scrapes at
+/// Prometheus's default interval of a minute.
+pub const HEALTH_WINDOW: Duration = Duration::from_secs(5 * 60);
+
+/// The maximum characters of a problem's detail, which gossip carries twice a second.
+pub const HEALTH_DETAIL_CHARS_MAX: usize = 240;
+
+/// The maximum facilities that a health check names for the stale wards of one state.
+pub const STALE_FACILITIES_NAMED_MAX: usize = 5;
+
+/// Costly metrics are reused for this many times as long as they took, so that they use at most
+/// 0.2 % of a core.
+pub const SAMPLE_CACHE_COST_FACTOR: u32 = 500;
+
+/// The shortest time for which costly metrics are reused. The operations wall asks twice a second.
+pub const SAMPLE_CACHE_AGE_MIN: Duration = Duration::from_secs(1);
+
+/// The longest time for which costly metrics are reused, so that alerts are not delayed further.
+pub const SAMPLE_CACHE_AGE_MAX: Duration = Duration::from_secs(30);
+
+/// The maximum connections to the metrics listener: a few scrapers and probes. Their descriptors
+/// come from the node's reserve.
+pub const METRICS_CONNECTIONS_MAX: usize = 32;
+
 /// How long bed totals are reused. Anyone may ask for them, and computing them scans every ward.
 pub const OCCUPANCY_CACHE_AGE: Duration = Duration::from_secs(1);
 

@@ -5,17 +5,19 @@ use crate::background;
 use crate::changes::Changes;
 use crate::connections::accept_connections;
 use crate::integrity_scan::IntegrityScan;
-use crate::json::ProtocolRouter;
+use crate::json::{ProtocolRouter, serve_metrics};
 use crate::limits::{
     BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
     HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT, LOCAL_RESETS_MAX,
     PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
     REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
+use crate::monitoring::Monitor;
+use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
-    People, Policies, Referrals, Staff,
+    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Health, Messages,
+    Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -42,6 +44,7 @@ use wire::v1::catalogue_service_server::CatalogueServiceServer;
 use wire::v1::cluster_service_server::ClusterServiceServer;
 use wire::v1::consent_service_server::ConsentServiceServer;
 use wire::v1::details_service_server::DetailsServiceServer;
+use wire::v1::health_service_server::HealthServiceServer;
 use wire::v1::message_service_server::MessageServiceServer;
 use wire::v1::occupancy_service_server::OccupancyServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
@@ -84,6 +87,7 @@ pub struct Gateway {
     gateway: Arc<GatewayState>,
     closing: watch::Sender<bool>,
     site: Option<Arc<dyn Site>>,
+    metrics_listener: Option<TcpListener>,
 }
 
 impl Gateway {
@@ -102,12 +106,19 @@ impl Gateway {
             clock,
             service_index,
             bed_monitor: crate::bed_monitor::BedMonitor::default(),
+            monitor: Monitor::new(),
             integrity_scan: IntegrityScan::default(),
             read_audit: ReadAudit::default(),
             closing: closing.subscribe(),
             settings,
         };
-        Self { gateway: Arc::new(gateway), closing, site: None }
+        Self { gateway: Arc::new(gateway), closing, site: None, metrics_listener: None }
+    }
+
+    /// Also serves `/metrics`, `/livez` and `/readyz` on this listener, without credentials.
+    #[must_use]
+    pub fn with_metrics_listener(self, metrics_listener: Option<TcpListener>) -> Self {
+        Self { metrics_listener, ..self }
     }
 
     /// Also serves a web UI, built from the gateway's change notifications.
@@ -130,6 +141,7 @@ impl Gateway {
                 let server = $server::new($service(Arc::clone(&self.gateway)));
                 let admission = Arc::clone(&self.gateway.admission);
                 ServiceBuilder::new()
+                    .layer(MetricsLayer(Arc::clone(&self.gateway.monitor.requests)))
                     .layer(AdmissionLayer { admission, bytes_max: $bytes_max })
                     .named_layer(server.max_decoding_message_size($bytes_max))
             }};
@@ -149,6 +161,7 @@ impl Gateway {
             .add_service(admitted!(ClusterServiceServer(Cluster), CLUSTER_BYTES_MAX))
             .add_service(admitted!(ConsentServiceServer(Consents), PERMISSION_BYTES_MAX))
             .add_service(admitted!(DetailsServiceServer(Details), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(HealthServiceServer(Health), CLUSTER_BYTES_MAX))
             .add_service(admitted!(MessageServiceServer(Messages), PERMISSION_BYTES_MAX))
             .add_service(admitted!(OccupancyServiceServer(Occupancy), CLUSTER_BYTES_MAX))
             .add_service(admitted!(PeopleServiceServer(People), PEOPLE_BYTES_MAX))
@@ -181,6 +194,9 @@ impl Gateway {
         let mut workers = background::start(&self.gateway);
         let health = move |gateway| report_health(gateway, reporter.clone());
         workers.spawn(background::run_supervised(&self.gateway, "health", health));
+        if let Some(listener) = self.metrics_listener {
+            workers.spawn(serve_metrics(Arc::clone(&self.gateway), listener));
+        }
         let Settings { connections_max, acceptor, .. } = &self.gateway.settings;
         let incoming = accept_connections(listener, *connections_max, acceptor.clone());
         let mut closing = self.closing.subscribe();

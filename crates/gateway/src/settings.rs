@@ -2,6 +2,7 @@
 
 use crate::backup_progress::BackupProgress;
 use crate::limits::BATCH_MAX;
+use crate::reload_status::ReloadStatus;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
 use router::MeasuredTravelTimes;
@@ -68,6 +69,8 @@ pub struct Settings {
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
     pub backup: Option<watch::Receiver<BackupProgress>>,
+    /// The result of the last reload of the settings; `None` if nothing reloads them.
+    pub reload: Option<watch::Receiver<ReloadStatus>>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
@@ -170,6 +173,7 @@ impl Default for Settings {
             messenger: None,
             attestation: None,
             backup: None,
+            reload: None,
             acceptor: None,
         }
     }

@@ -4,6 +4,7 @@ use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Q
 use crate::bed_monitor::BedMonitor;
 use crate::errors::ApiError;
 use crate::integrity_scan::IntegrityScan;
+use crate::monitoring::Monitor;
 use crate::ownership::check::Resource;
 use crate::ownership::resources;
 use crate::read_audit::ReadAudit;
@@ -37,6 +38,8 @@ pub(crate) struct GatewayState {
     pub service_index: Arc<SearchIndex>,
     /// The bed totals and their history.
     pub bed_monitor: BedMonitor,
+    /// The metrics and the state of the health checks.
+    pub monitor: Monitor,
     /// The integrity check of this node's data.
     pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.

@@ -43,6 +43,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let address = config.node.listen;
     let peers = SocketAddr::new(address.ip(), address.port() + config.cluster.peer_port_offset);
     let (client_listener, peer_listener) = (listen(address).await?, listen(peers).await?);
+    let metrics_listener = listen_if_configured(config.node.metrics_address()).await?;
 
     let node = config.node.node;
     let peer_identity = PeerIdentity::new(&config.cluster, node);
@@ -78,6 +79,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
         ..gateway_settings(config, signer)
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
+    let gateway = gateway.with_metrics_listener(metrics_listener);
     let gateway = gateway.with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
     let mut gateway = Server::spawn("gateway", serving, stop_clients);
@@ -148,6 +150,15 @@ fn peer_client(config: &Configuration, peer_identity: PeerIdentity) -> PeerClien
 async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
     let bind = |error| StartError::BindFailed { address: address.to_string(), error };
     TcpListener::bind(address).await.map_err(bind)
+}
+
+async fn listen_if_configured(
+    address: Option<SocketAddr>,
+) -> Result<Option<TcpListener>, StartError> {
+    match address {
+        Some(address) => listen(address).await.map(Some),
+        None => Ok(None),
+    }
 }
 
 fn replica_settings(config: &Configuration, store: u128) -> replica::Settings {

@@ -1,6 +1,6 @@
 //! The flags that decide whether this node accepts commands, and its shutdown state.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use tokio::sync::watch;
 
 /// The conditions under which this node rejects work, and its shutdown state.
@@ -10,6 +10,8 @@ pub(crate) struct AdmissionGate {
     diverged: AtomicBool,
     disk_full: AtomicBool,
     out_of_space: AtomicBool,
+    /// `u64::MAX` until the disk is first measured.
+    free_bytes: AtomicU64,
     clock_skewed: AtomicBool,
     startup_checked: AtomicBool,
     idle: watch::Sender<bool>,
@@ -23,6 +25,7 @@ impl AdmissionGate {
             diverged: AtomicBool::new(false),
             disk_full: AtomicBool::new(false),
             out_of_space: AtomicBool::new(false),
+            free_bytes: AtomicU64::new(u64::MAX),
             clock_skewed: AtomicBool::new(false),
             startup_checked: AtomicBool::new(false),
             idle: watch::Sender::new(true),
@@ -65,6 +68,12 @@ impl AdmissionGate {
     pub fn set_free_space(&self, free_bytes: u64, free_bytes_min: u64) {
         self.disk_full.store(free_bytes < free_bytes_min, Ordering::Release);
         self.out_of_space.store(free_bytes < free_bytes_min / 4, Ordering::Release);
+        self.free_bytes.store(free_bytes, Ordering::Release);
+    }
+
+    /// Returns the free disk space, once it has been measured.
+    pub fn free_bytes(&self) -> Option<u64> {
+        Some(self.free_bytes.load(Ordering::Acquire)).filter(|bytes| *bytes != u64::MAX)
     }
 
     /// Returns whether the disk is too full even to accept entries replicated from the leader.

@@ -29,6 +29,7 @@ mod error;
 mod fixture;
 mod gate;
 mod handle;
+mod histogram;
 mod journal;
 mod maintenance;
 mod member;
@@ -48,6 +49,7 @@ pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,
     StartError, WatchError,
 };
+pub use histogram::{DurationCounts, DurationHistogram};
 pub use journal::leaves::{LeafBatch, LeafBatches};
 pub use maintenance::integrity::IntegrityReport;
 pub use member::{ClusterIdentity, Member, MemberLevel, NodeId, Residency};
@@ -60,6 +62,6 @@ pub use runtime::dependencies::{Dependencies, Network, PeerCall, Unreachable};
 pub use runtime::fatal::Fatal;
 pub use runtime::{Instant, TaskGroup};
 pub use settings::{CheckpointPolicy, ElectionTiming, RingLimits, Settings};
-pub use status::{LogStatus, MemberStatus, Role, Status};
+pub use status::{LogStatus, Measurements, MemberStatus, Role, Status};
 pub use views::ring::EventBatch;
 pub use views::watch::Watch;

@@ -10,6 +10,7 @@
 
 pub mod convert;
 pub mod free_text;
+pub mod health;
 mod input;
 mod limits;
 mod mutating;

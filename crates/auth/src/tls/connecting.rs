@@ -110,6 +110,19 @@ impl Acceptor {
         Self { public_certificate, ..self }
     }
 
+    /// Returns when each loaded certificate expires, in Unix seconds: `node`, `public`, and the
+    /// first `authority` to expire.
+    #[must_use]
+    pub fn expiries(&self) -> Vec<(&'static str, u64)> {
+        let loaded = self.tls.current();
+        let expiries = [
+            ("node", Some(loaded.own_certificate.expires_at)),
+            ("public", self.public_certificate.as_ref().map(PublicCertificate::expires_at)),
+            ("authority", loaded.authority_expires_at),
+        ];
+        expiries.into_iter().filter_map(|(name, expiry)| Some((name, expiry?))).collect()
+    }
+
     /// Accepts a connection and completes its handshake.
     ///
     /// # Errors

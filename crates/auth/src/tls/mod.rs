@@ -29,7 +29,7 @@ use zeroize::Zeroizing;
 pub(crate) const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How many days before its certificate expires a node starts to warn, once a day.
-pub(crate) const EXPIRY_WARNING_DAYS: u64 = 14;
+pub const EXPIRY_WARNING_DAYS: u64 = 14;
 pub(crate) const DAY_SECONDS: u64 = 86_400;
 
 /// The ALPN protocol ids.
@@ -44,6 +44,8 @@ pub struct Tls(Arc<watch::Sender<Arc<LoadedTls>>>);
 pub(crate) struct LoadedTls {
     /// The node's own certificate.
     pub own_certificate: Certificate,
+    /// When the first of the trusted CAs expires, in Unix seconds.
+    pub authority_expires_at: Option<u64>,
     /// The trusted CAs and revocation lists.
     pub trust: Arc<TrustStore>,
     /// The server configuration for clients, whose certificates are optional.
@@ -205,8 +207,12 @@ impl LoadedTls {
         // The certificates were already verified, so any failure to build the TLS configurations is
         // caused by the private key.
         let key_mismatch = |_: rustls::Error| FileProblem::KeyMismatch.in_file(&files.key);
+        let authorities: Vec<CertificateDer<'_>> =
+            files::pem_items(&files.authorities, authorities)?;
+        let expiry = |der| certificate::expires_at(&EndEntityCert::try_from(der).ok()?).ok();
         Ok(Self {
             own_certificate,
+            authority_expires_at: authorities.iter().filter_map(expiry).min(),
             caller_server_config: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1])
                 .map_err(key_mismatch)?,
             peer_server_config: server(&[&TLS13], true, &[HTTP_2]).map_err(key_mismatch)?,

@@ -50,6 +50,11 @@ impl PublicCertificate {
         Ok(Self(receiver))
     }
 
+    /// Returns when the loaded certificate expires, in Unix seconds.
+    pub(crate) fn expires_at(&self) -> u64 {
+        self.0.borrow().expires_at
+    }
+
     /// Returns `config` with this certificate added.
     pub(crate) fn add_to_config(&self, config: &ServerConfig) -> Arc<ServerConfig> {
         let mut config = config.clone();

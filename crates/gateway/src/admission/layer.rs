@@ -34,6 +34,16 @@ pub(crate) struct Admission {
     clock: Arc<dyn Clock>,
 }
 
+/// How busy a node is.
+pub(crate) struct Load {
+    /// The calls being served.
+    pub running: usize,
+    /// The calls waiting in the queue.
+    pub queued: usize,
+    /// The open streams.
+    pub streams: usize,
+}
+
 impl Admission {
     /// Creates the admission state from the settings.
     pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
@@ -47,6 +57,13 @@ impl Admission {
             settings: settings.clone(),
             clock,
         }
+    }
+
+    /// Returns how busy the node is now.
+    pub fn load(&self) -> Load {
+        let streams_max = self.settings.streams_max.min(Semaphore::MAX_PERMITS);
+        let streams = streams_max - self.stream_permits.available_permits();
+        Load { running: self.queue.running(), queued: self.queue.waiting(), streams }
     }
 
     /// Returns a permit for one more open stream.

@@ -168,6 +168,7 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) }, &["GetPersonDetails"]),
         (row([N, O, O, N, N, N]), &["GetPatients", "SearchPatients"]),
     ]),
+    ("HealthService", &[(cluster_admin([N, N, N, N, A, A]), &["GetHealth", "GetMetrics"])]),
     ("MessageService", &[
         (STAFF_READS, &["ListDeliveries"]),
         (STAFF_ACTIONS, &["RecordCall"]),
@@ -259,7 +260,7 @@ impl AccessRule {
 }
 
 /// Returns all served methods, in the form `PeopleService/Verify`.
-fn served_methods() -> Vec<String> {
+pub(crate) fn served_methods() -> Vec<String> {
     let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET)
         .expect("the generated descriptors are valid");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");

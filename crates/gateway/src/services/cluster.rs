@@ -233,7 +233,7 @@ fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> 
     Ok(Member { id: NodeId(member_input.id), address: member_input.address.clone() })
 }
 
-fn member_message(entry: &MemberStatus) -> v1::Member {
+pub(super) fn member_message(entry: &MemberStatus) -> v1::Member {
     let Member { id, address } = &entry.member;
     v1::Member { id: id.0, address: address.clone(), voter: entry.is_voter }
 }

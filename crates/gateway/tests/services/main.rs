@@ -10,6 +10,7 @@ mod dispatch;
 mod errors;
 mod facility;
 mod json;
+mod monitoring;
 mod occupancy;
 mod outsider;
 mod people;

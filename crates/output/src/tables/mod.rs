@@ -9,6 +9,7 @@ mod consents;
 mod events;
 mod explanations;
 mod facilities;
+pub mod health;
 pub mod labels;
 pub mod occupancy;
 mod people;

@@ -2,6 +2,7 @@
 
 use crate::core::Core;
 use crate::error::ProposeError;
+use crate::histogram::DurationHistogram;
 use crate::history::History;
 use crate::journal;
 use crate::limits::{NO_QUORUM_RETRY_DELAY, OVERLOAD_RETRY_DELAY};
@@ -41,6 +42,7 @@ pub(crate) struct Inner {
     pub readers: StoreReaders,
     pub checkpointed_index: watch::Receiver<u64>,
     pub log_writer: mpsc::Sender<writer::Request>,
+    pub log_syncs: Arc<DurationHistogram>,
     pub journal: mpsc::Sender<journal::Request>,
     pub stopping: watch::Sender<bool>,
 }

@@ -1,6 +1,7 @@
 //! The replica handle: the public API of this crate.
 
 pub(crate) mod inner;
+mod measurements;
 pub(crate) mod open;
 pub(crate) mod peer_handler;
 pub(crate) mod start;

@@ -4,6 +4,7 @@
 use crate::checkpoint;
 use crate::codec::DecodeError;
 use crate::error::StartError;
+use crate::histogram::DurationHistogram;
 use crate::journal::{self, JournalWriter};
 use crate::limits::{JOURNAL_QUEUE_MAX, LOG_QUEUE_MAX};
 use crate::raft::checkpoint_worker::{self, CheckpointWorker};
@@ -15,6 +16,7 @@ use crate::runtime::background::worker_job;
 use crate::runtime::dependencies::Dependencies;
 use crate::settings::Settings;
 use ledger::Ledger;
+use std::sync::Arc;
 use store::StoreError;
 use store::checkpoint::{CheckpointReader, Checkpoints};
 use store::journal::{Journal, JournalEnd, JournalOptions, JournalReader, JournalStart};
@@ -26,6 +28,7 @@ pub(crate) struct OpenedStores {
     pub meta: Meta,
     pub log: mpsc::Sender<writer::Request>,
     pub log_reader: LogReader,
+    pub log_syncs: Arc<DurationHistogram>,
     pub journal: mpsc::Sender<journal::Request>,
     pub journal_reader: JournalReader,
     pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
@@ -55,7 +58,10 @@ pub(crate) fn open(
 
     let (log_reader, journal_reader) = (log.reader(), journal.reader());
     let checkpoint_reader = checkpoints.reader();
-    let (log, job) = worker_job(LogWriter::new(log, dependencies.on_fatal.clone()), LOG_QUEUE_MAX);
+    let log_syncs = Arc::new(DurationHistogram::default());
+    let writer = LogWriter::new(log, dependencies.on_fatal.clone())
+        .with_sync_timer(dependencies.clock.clone(), log_syncs.clone());
+    let (log, job) = worker_job(writer, LOG_QUEUE_MAX);
     tasks.start(&*dependencies.background, "log", job, OnPanic::StopNode);
     let writer = JournalWriter::new(journal, dependencies.on_fatal.clone());
     let (journal, job) = worker_job(writer, JOURNAL_QUEUE_MAX);
@@ -70,6 +76,7 @@ pub(crate) fn open(
         meta,
         log,
         log_reader,
+        log_syncs,
         journal,
         journal_reader,
         checkpoint_worker,

@@ -18,6 +18,7 @@ use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::peers::digests::Digests;
+use crate::peers::health_reports::HealthReports;
 use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
 use crate::raft::early_send::EarlyAppendStreams;
@@ -77,6 +78,7 @@ pub(crate) async fn start(
         interval: settings.gossip_interval,
         run,
         peers: Arc::new(Mutex::default()),
+        health_reports: HealthReports::default(),
     };
     tasks.spawn("pulse", gossip.clone().run());
     start_housekeeper(&settings, &dependencies, &opened, &core, context.log_growth, &stopping);
@@ -111,6 +113,7 @@ pub(crate) async fn start(
         readers,
         checkpointed_index,
         log_writer: opened.log,
+        log_syncs: opened.log_syncs,
         journal: opened.journal,
         stopping,
     })

@@ -66,13 +66,17 @@ impl Clocks {
     /// their clocks is wrong, and whichever node leads, its timestamps cannot run far ahead of a
     /// majority of the clocks.
     pub fn is_skewed(&self, voters: &[NodeId]) -> bool {
+        self.skew(voters).is_some_and(|skew| skew > CLOCK_SKEW_MAX)
+    }
+
+    /// Returns how far this node's clock is from the median of at least three voters' clocks.
+    pub fn skew(&self, voters: &[NodeId]) -> Option<Duration> {
         let estimates = self.estimate_voter_times(voters);
         if estimates.len() < 3 {
-            return false;
+            return None;
         }
         let median = estimates[estimates.len() / 2];
-        let skew = self.local_time().micros().abs_diff(median.micros());
-        Duration::from_micros(skew) > CLOCK_SKEW_MAX
+        Some(Duration::from_micros(self.local_time().micros().abs_diff(median.micros())))
     }
 
     /// Estimates each voter's current time, in ascending order.

@@ -3,6 +3,7 @@
 pub(crate) mod clocks;
 pub(crate) mod digests;
 pub(crate) mod header;
+pub(crate) mod health_reports;
 
 use crate::member::{ClusterIdentity, Member, NodeId};
 use crate::runtime::Instant;

@@ -76,6 +76,8 @@ struct Freshness {
     /// A newer confirmation of leadership that cannot be used yet: its time, and the commit index
     /// that this node must apply before `fresh_at` can advance to that time.
     pending: Option<(Instant, u64)>,
+    /// The highest commit index that a leader has confirmed.
+    committed: u64,
 }
 
 impl PublishedState {
@@ -135,6 +137,7 @@ impl PublishedState {
     pub fn record_confirmation(&self, began: Instant, committed: u64) {
         let applied = self.position().index;
         let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
+        freshness.committed = freshness.committed.max(committed);
         // If an earlier confirmation is still waiting for its commit index to be applied, keep it.
         // If each new confirmation replaced it, a node that always lags would never reach the
         // pending index, and its view would never count as fresh.
@@ -143,6 +146,12 @@ impl PublishedState {
         if applied >= committed {
             freshness.fresh_at = freshness.fresh_at.max(Some(began));
         }
+    }
+
+    /// Returns the last entry that this node knows to be committed.
+    pub fn committed_index(&self) -> u64 {
+        let confirmed = self.freshness.lock().unwrap_or_else(PoisonError::into_inner).committed;
+        confirmed.max(self.position().index)
     }
 
     /// Returns an upper bound on how out of date this node's state is, or `None` if a leader has

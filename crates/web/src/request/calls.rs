@@ -17,6 +17,7 @@ pub use wire::v1::cluster_service_client::ClusterServiceClient as Cluster;
 pub use wire::v1::consent_service_client::ConsentServiceClient as Consents;
 use wire::v1::consistency::Want;
 pub use wire::v1::details_service_client::DetailsServiceClient as Details;
+pub use wire::v1::health_service_client::HealthServiceClient as Health;
 pub use wire::v1::message_service_client::MessageServiceClient as Messages;
 pub use wire::v1::occupancy_service_client::OccupancyServiceClient as Occupancy;
 pub use wire::v1::people_service_client::PeopleServiceClient as People;

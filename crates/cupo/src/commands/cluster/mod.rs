@@ -1,5 +1,6 @@
 //! `cupo cluster`.
 
+pub(crate) mod health;
 pub(crate) mod init;
 pub(crate) mod members;
 pub(crate) mod status;
@@ -18,6 +19,8 @@ use input::values::MemberArgument;
 pub enum ClusterCommand {
     #[command(about = localize(t!("help-cluster-status")))]
     Status,
+    #[command(about = localize(t!("health-help-about")))]
+    Health(health::HealthArgs),
     #[command(about = localize(t!("help-cluster-init")))]
     Init {
         #[arg(long = "member", value_parser = values::parse_member, value_name = "N=HOST:PORT",
@@ -41,6 +44,7 @@ pub enum ClusterCommand {
 pub async fn run(context: &Context, command: ClusterCommand) -> Result<Exit, CommandError> {
     match command {
         ClusterCommand::Status => status::run(context).await,
+        ClusterCommand::Health(args) => health::run(context, args).await,
         ClusterCommand::Init { members } => init::run(context, members).await,
         ClusterCommand::Upgrade { dry_run } => upgrade::run(context, dry_run).await,
         ClusterCommand::Change(change) => members::run(context, change).await,

@@ -5,6 +5,7 @@
 //! result. All of this is derived from the replicated state, so a new leader continues where the
 //! old one stopped.
 
+mod backlog;
 pub(super) mod codes;
 mod deliveries;
 mod links;

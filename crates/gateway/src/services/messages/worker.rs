@@ -2,6 +2,7 @@
 //! mentions. It also sweeps (scans) all bookings periodically, to find due reminders, closed slots
 //! and work that an earlier leader left unfinished.
 
+use super::backlog::Backlog;
 use super::recipient::Recipient;
 use super::sender::Sender;
 use super::visit::Visit;
@@ -40,6 +41,7 @@ async fn queue_messages(
         {
             candidates = Candidates::default();
             senders.iter().for_each(Sender::clear);
+            Backlog::default().publish(&gateway.monitor);
             tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
             continue;
         }
@@ -50,9 +52,13 @@ async fn queue_messages(
         }
         let (state, messenger) = (Arc::clone(gateway), Arc::clone(messenger));
         let scan = move || scan(&state, &messenger, changed, sweeps_from);
-        let ScanResult { due, unsent, sweep_end } = Executor::BlockingPool.run(scan).await;
+        let ScanResult { due, unsent, sweep_end, backlog } = Executor::BlockingPool.run(scan).await;
         if sweeps_from.is_some() {
             candidates.advance_sweep(sweep_end);
+            candidates.backlog += backlog;
+            if sweep_end.is_none() {
+                std::mem::take(&mut candidates.backlog).publish(&gateway.monitor);
+            }
         }
         for batch in due.chunks(MESSAGE_BATCH) {
             let operations = batch.iter().cloned().map(Operation::QueueMessage);
@@ -73,6 +79,8 @@ struct Candidates {
     sweep_from: u64,
     /// The start of the next sweep, once one has finished.
     paused_until: Option<Instant>,
+    /// The unsent messages that the current sweep has found so far.
+    backlog: Backlog,
 }
 
 impl Candidates {
@@ -117,6 +125,8 @@ struct ScanResult {
     unsent: Vec<(CommitmentId, u8)>,
     /// The booking at which the sweep of all bookings continues; `None` if it reached the end.
     sweep_end: Option<CommitmentId>,
+    /// The unsent messages of the bookings that were swept.
+    backlog: Backlog,
 }
 
 fn scan(
@@ -130,7 +140,10 @@ fn scan(
     let mut swept = sweeps_from.into_iter().flat_map(|from| view.commitments_from(from));
     ids.extend(swept.by_ref().take(MESSAGE_SWEEP_BATCH).map(|(id, _)| id));
     let sweep_end = swept.next().map(|(id, _)| id);
-    let (mut due, mut unsent) = (Vec::new(), Vec::new());
+    let is_swept = |id| {
+        sweeps_from.is_some_and(|from| from <= id) && sweep_end.is_none_or(|end| id < end)
+    };
+    let (mut due, mut unsent, mut backlog) = (Vec::new(), Vec::new(), Backlog::default());
     for id in &ids {
         // A visit is handled once, through its first booking if that is among the candidates.
         let visit =
@@ -140,9 +153,12 @@ fn scan(
             due.push(QueueMessage { commitment: visit.id, message });
         } else if let Some(delivery) = plan::sendable_message(&view, &visit, messenger, now) {
             unsent.push((visit.id, delivery.pending));
+            if is_swept(visit.id) && visit.id == *id {
+                backlog.count(&delivery, now);
+            }
         }
     }
-    ScanResult { due, unsent, sweep_end }
+    ScanResult { due, unsent, sweep_end, backlog }
 }
 
 /// Returns the message that is due, with the media (phone, e-mail) that can reach the patient. If

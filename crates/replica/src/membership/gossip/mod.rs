@@ -11,11 +11,13 @@ use crate::member::{Member, NodeId};
 use crate::membership::handshake::{self, reported_level};
 use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::peers::digests::{DigestComparison, Digests};
+use crate::peers::health_reports::HealthReports;
 use crate::raft::members;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailure;
 use crate::runtime::dependencies::PeerCall;
 use crate::runtime::fatal::Fatal;
+use bytes::Bytes;
 use futures::future::join_all;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment, Revision};
@@ -60,6 +62,9 @@ pub(crate) struct GossipMessage {
     /// The recent failures of the sender's background tasks.
     #[prost(message, repeated, tag = "10")]
     pub failures: Vec<TaskFailure>,
+    /// The problems that the sender's health checks found, in the gateway's encoding.
+    #[prost(bytes = "bytes", tag = "15")]
+    pub health_report: Bytes,
 }
 
 /// The digest of the state at one revision.
@@ -83,6 +88,7 @@ pub(crate) struct Gossip {
     pub run: ProcessRun,
     /// The latest status of each member.
     pub peers: Arc<Mutex<BTreeMap<NodeId, PeerStatus>>>,
+    pub health_reports: HealthReports,
 }
 
 /// The latest status that a member reported.
@@ -171,6 +177,7 @@ impl Gossip {
             held_before_start: None,
             identity_keys: (*self.core.identity_keys).clone(),
             failures: self.core.tasks.failures().local(),
+            health_report: self.health_reports.get(self.core.node),
         }
     }
 
@@ -219,6 +226,8 @@ impl Gossip {
     fn record_status(&self, from: NodeId, message: &GossipMessage) -> u64 {
         self.core.clocks.record_sample(from, Moment::from_micros(message.clock));
         self.core.tasks.failures().set_remote(from, &message.failures);
+        // Copy the report, so that it does not keep the whole receive buffer alive.
+        self.health_reports.set(from, Bytes::copy_from_slice(&message.health_report));
         let (revision, unfit_to_lead) = (Revision(message.revision), message.unfit);
         let level = reported_level(message.level);
         // Count the peer's acknowledgements only while it is still starting up. Entries that it
