@@ -20,6 +20,7 @@ available() {
     'Python and Node.js') command -v python3 && command -v node ;;
     'released programs') command -v xz && compgen -G "${TEST_RELEASES:-/nonexistent}/*/cupo.xz" ;;
     'the published data') test -f "${TEST_SHARED_DATA:-/nonexistent}/clues_imss_bienestar.csv.gz" ;;
+    'Prometheus and permission to mount') available Prometheus && available 'permission to mount' ;;
     *) return 1 ;;
   esac >/dev/null
 }

@@ -43,6 +43,9 @@ mod tree_head;
 pub use backup_progress::BackupProgress;
 pub use changes::Changes;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
+// Public only for the benchmark.
+#[doc(hidden)]
+pub use monitoring::requests::MetricsLayer;
 pub use reload_status::ReloadStatus;
 pub use serve::{Gateway, ServeError};
 pub use settings::{RateLimit, RateLimits, Settings, SigningIdentity};
