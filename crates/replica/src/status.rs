@@ -1,5 +1,6 @@
 //! This node's view of itself and its cluster.
 
+use crate::histogram::DurationCounts;
 use crate::member::{Member, NodeId};
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment, Revision};
@@ -44,6 +45,20 @@ pub struct Status {
     pub clock_skewed: bool,
     /// Whether nodes disagree about the state and no majority is known.
     pub diverged: bool,
+}
+
+/// A node's measurements of its log, disk and clock.
+#[derive(Clone, Debug)]
+pub struct Measurements {
+    /// The last log entry that this node knows to be committed.
+    pub committed_index: u64,
+    /// How long the syncs of the raft log took, since the node started.
+    pub log_syncs: DurationCounts,
+    /// The free disk space; `None` before it is first measured.
+    pub free_bytes: Option<u64>,
+    /// How far this node's clock is from the median of the voters' clocks; `None` with fewer than
+    /// three clocks to compare.
+    pub clock_skew: Option<Duration>,
 }
 
 /// A node's raft role.

@@ -65,6 +65,16 @@ impl CallQueue {
         Ok(permit)
     }
 
+    /// Returns the number of calls that are running.
+    pub fn running(&self) -> usize {
+        self.calls_max - self.running.available_permits()
+    }
+
+    /// Returns the number of calls that are waiting.
+    pub fn waiting(&self) -> usize {
+        self.calls_max * CALLER_SHARE_DIVISOR - self.waiting.available_permits()
+    }
+
     fn enter(&self, caller: CallerKey) -> Result<Arc<Semaphore>, ApiError> {
         let width = match caller {
             CallerKey::Caller(Author { role: Role::Citizen, .. }) => CITIZEN_CALLS_MAX,

@@ -65,6 +65,8 @@ pub(crate) struct WardRow {
     pub area: u8,
     /// The ward's bed counts.
     pub totals: Totals,
+    /// Whether the ward has stopped reporting, so that its beds are not offered.
+    pub is_silent: bool,
 }
 
 /// The bed counts of all open wards in the country, at one ledger revision.
@@ -95,12 +97,14 @@ impl Snapshot {
             for service in services.filter(|service| service.status == ServiceStatus::Open) {
                 has_slots |= !service.agendas.is_empty();
                 if let (ServiceKind::Bed(bed), Some(ward)) = (service.profile.kind, &service.ward) {
+                    let freshness = freshness(ward, now);
                     wards.push(WardRow {
                         facility: id,
                         clues: facility.clues,
                         institution: facility.profile.institution,
                         area: bed.area as u8,
-                        totals: Totals::from_ward(ward, freshness(ward, now), bed.ventilator),
+                        totals: Totals::from_ward(ward, freshness, bed.ventilator),
+                        is_silent: freshness == Freshness::Silent,
                     });
                 }
             }

@@ -15,12 +15,15 @@ mod drain;
 mod error;
 mod events;
 mod idempotency;
+mod monitoring;
 mod openapi;
 mod paths;
 mod read;
 #[cfg(test)]
 mod tests;
 mod write;
+
+pub(crate) use monitoring::serve_metrics;
 
 use crate::errors::ApiError;
 use crate::language;
@@ -148,6 +151,9 @@ impl HttpServer {
             method => method,
         };
         let path = request.uri().path();
+        if path == monitoring::METRICS_PATH && method == Method::GET {
+            return monitoring::authorized_metrics(self.routes.clone(), request).await;
+        }
         let allowed_methods =
             match (self.server_endpoint(path, &request), self.bindings.find(method, path)) {
                 (Some(endpoint_response), _) if method == Method::GET => return endpoint_response,
@@ -175,21 +181,11 @@ impl HttpServer {
         path: &str,
         request: &Request<Body>,
     ) -> Option<Response<axum::body::Body>> {
-        let text = |status: StatusCode, text: &'static str| {
-            let mut response = Response::new(axum::body::Body::from(text));
-            *response.status_mut() = status;
-            let kind = HeaderValue::from_static("text/plain; charset=utf-8");
-            response.headers_mut().insert(header::CONTENT_TYPE, kind);
-            response
-        };
-        Some(match path {
-            "/" => text(StatusCode::OK, index_text(request_language(request))),
-            "/livez" => text(StatusCode::OK, "ok\n"),
-            "/readyz" if self.gateway.is_ready() => text(StatusCode::OK, "ok\n"),
-            "/readyz" => text(StatusCode::SERVICE_UNAVAILABLE, "not ready\n"),
-            "/openapi.json" => raw_json_response(openapi::document_bytes()),
-            _ => return None,
-        })
+        match path {
+            "/" => Some(text_response(StatusCode::OK, index_text(request_language(request)))),
+            "/openapi.json" => Some(raw_json_response(openapi::document_bytes())),
+            _ => monitoring::probe(&self.gateway, path),
+        }
     }
 }
 
@@ -224,6 +220,14 @@ fn request_language(request: &Request<Body>) -> Language {
 
 fn error_response(request: &Request<Body>, error: &ApiError) -> Response<axum::body::Body> {
     error::response_for(&error.status(request_language(request)))
+}
+
+fn text_response(status: StatusCode, text: &'static str) -> Response<axum::body::Body> {
+    let mut response = Response::new(axum::body::Body::from(text));
+    *response.status_mut() = status;
+    let kind = HeaderValue::from_static("text/plain; charset=utf-8");
+    response.headers_mut().insert(header::CONTENT_TYPE, kind);
+    response
 }
 
 /// Returns a JSON response.

@@ -1,1 +1,88 @@
 ### Health checks.
+
+## Conditions: what is wrong, and what to do. The English texts are also the alerts' annotations.
+
+health-quorum-lost = No node has a leader, so the cluster takes no bookings
+health-quorum-lost-remedy = Start or reconnect nodes until a majority is running. A new cluster needs `cupo cluster init`.
+health-node-down = The node does not respond
+health-node-down-remedy = Check its machine and its log, and restart it. If its disk is lost, use `cupo cluster replace`.
+health-no-leader = The node knows no leader, so it takes no bookings
+health-no-leader-remedy = Check that it is a member, and that it can reach the peer ports of the other nodes.
+health-peer-unreachable = The node has no contact with node { $peer }
+health-peer-unreachable-remedy = If that node is running, check the network, the firewall and both certificates.
+health-frequent-elections = The leader changed { $count } times in { $minutes } minutes
+health-frequent-elections-remedy = Look for a slow disk, a saturated CPU or packet loss, or raise the election timeouts.
+health-node-lagging = The node is { $lag } behind the leader
+health-node-lagging-remedy = Wait if it has just started. Otherwise check its disk, its CPU and its link to the leader.
+health-state-diverged = The nodes differ in state or identity keys, so this node rejects changes
+health-state-diverged-remedy = Start every node so that a majority decides, and give all of them the same identity keys.
+health-clock-skew = The clock is off by { $skew }, so the node does not lead
+health-clock-skew-remedy = Repair the time synchronisation (NTP) of its machine.
+health-disk-full = Only { $free } of disk space is left, so the node rejects changes
+health-disk-low = Only { $free } of disk space is left
+health-disk-remedy = Enlarge the disk or delete other files. Delete nothing in the data directory.
+health-disk-slow = A sync of the log takes { $mean } on average
+health-disk-slow-remedy = Stop other work on that disk, or move the data directory to a faster one.
+health-backup-stale = The backup is { $age } behind
+health-backup-failing = The last upload to the backup failed
+health-backup-remedy = Check that this node can reach the backup destination and write to it.
+health-certificate-expiring = The { $certificate } certificate expires in { $left }
+health-certificate-expiring-remedy = Issue a new certificate and replace the files. The node loads them without a restart.
+health-reload-failed = The last reload failed, so the node still uses its previous settings
+health-reload-failed-remedy = Correct the files, run `cupo config check`, and reload again.
+health-change-unfinished = A change of the shared settings has not finished
+health-change-unfinished-remedy = Start any node that is down, and repeat the command that began the change.
+health-restart-needed = Some changed settings take effect only after a restart
+health-restart-needed-remedy = Restart the node while the others are healthy.
+health-task-stalled = The background task { $task } is stalled
+health-task-stalled-remedy = Save the log, restart the node, and report the failure.
+health-task-failing = The background task { $task } failed recently
+health-task-failing-remedy = Find the error in the log of the node. The task retries by itself.
+health-load-shed = Calls rejected with { $reason } in { $minutes } minutes: { $count }
+health-load-shed-remedy = Spread the callers over all nodes, add CPU, or raise the limit that was reached.
+health-rate-limiting = Calls rejected by rate limits in { $minutes } minutes: { $count }
+health-rate-limiting-remedy = Slow the caller down, or raise its limit in the admission settings.
+health-internal-errors = Calls that failed with an internal error in { $minutes } minutes: { $count }
+health-internal-errors-remedy = Find the error in the log of the node, and report it.
+health-descriptors-low = The node uses { $share } of its file descriptors
+health-descriptors-low-remedy = Raise its limit on open files, or find the client that leaves connections open.
+health-wards-stale = Wards in state { $state } that stopped reporting, so that their beds are not offered: { $count }
+health-wards-stale-remedy = Ask those hospitals to report their beds, or close the services that no longer exist.
+health-referrals-overdue = Overdue referrals with triage level { $urgency }: { $count }
+health-referrals-overdue-remedy = Call the facilities that the operations wall lists under overdue referrals.
+health-messages-undelivered = Messages to patients that are overdue and still unsent: { $count }
+health-messages-undelivered-remedy = Check the mail server and the SMS gateway. Meanwhile, clinics must telephone those patients.
+health-backup-not-configured = Continuous backups are not configured
+health-backup-not-configured-remedy = Add a backup section to cluster.toml before the cluster holds real data.
+health-upgrade-unfinished = The cluster is still at feature level { $level }
+health-upgrade-unfinished-remedy = Run `cupo cluster upgrade` once every node has the new release.
+health-node-not-checked = The node responds, but its release has no health checks
+health-node-not-checked-remedy = Use `cupo cluster status` until it is upgraded.
+health-other-node-responds = another node is at its address
+
+## The command.
+
+health-help-about = Check every node, and show the cause and the remedy of each problem
+health-help-fail-on = The lowest severity that makes the command fail; by default, warning
+health-cluster-healthy = The cluster is healthy. Nodes: { $nodes }.
+health-column-severity = severity
+health-column-node = node
+health-column-condition = condition
+health-column-subject = subject
+health-column-cause = cause
+health-column-remedy = what to do
+health-severity-unspecified = unspecified
+health-severity-notice = notice
+health-severity-warning = warning
+health-severity-critical = critical
+
+## The operator's page.
+
+health-link = Alerts: { $count }
+health-page-title = System health
+health-page-healthy = Nothing needs attention.
+health-page-node = Server { $id }
+
+## Settings.
+
+health-metrics-address = an IP address with a free port, such as 10.0.0.1:7601

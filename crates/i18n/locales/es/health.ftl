@@ -1,1 +1,88 @@
 ### Health checks.
+
+## Conditions: what is wrong, and what to do. The English texts are also the alerts' annotations.
+
+health-quorum-lost = Ningún nodo tiene líder, así que el clúster no acepta reservas
+health-quorum-lost-remedy = Inicia o reconecta nodos hasta tener una mayoría. Un clúster nuevo necesita `cupo cluster init`.
+health-node-down = El nodo no responde
+health-node-down-remedy = Revisa su máquina y su registro, y reinícialo. Si perdió su disco, usa `cupo cluster replace`.
+health-no-leader = El nodo no conoce a ningún líder, así que no acepta reservas
+health-no-leader-remedy = Verifica que sea miembro y que alcance el puerto entre nodos de los demás.
+health-peer-unreachable = El nodo no tiene contacto con el nodo { $peer }
+health-peer-unreachable-remedy = Si ese nodo está en ejecución, revisa la red, el firewall y ambos certificados.
+health-frequent-elections = El líder cambió { $count } veces en { $minutes } minutos
+health-frequent-elections-remedy = Busca un disco lento, una CPU saturada o pérdida de paquetes, o aumenta los tiempos de espera de las elecciones.
+health-node-lagging = El nodo lleva { $lag } de atraso respecto al líder
+health-node-lagging-remedy = Si acaba de iniciar, espera. Si no, revisa su disco, su CPU y su enlace con el líder.
+health-state-diverged = Los nodos difieren en su estado o en sus llaves de identidad, así que este nodo rechaza los cambios
+health-state-diverged-remedy = Inicia todos los nodos para que decida una mayoría, y dales a todos las mismas llaves de identidad.
+health-clock-skew = El reloj tiene un desfase de { $skew }, así que el nodo no puede ser líder
+health-clock-skew-remedy = Repara la sincronización de hora (NTP) de su máquina.
+health-disk-full = Solo quedan { $free } en el disco, así que el nodo rechaza los cambios
+health-disk-low = Solo quedan { $free } en el disco
+health-disk-remedy = Amplía el disco o borra otros archivos. No borres nada del directorio de datos.
+health-disk-slow = Cada escritura del log en el disco tarda { $mean } en promedio
+health-disk-slow-remedy = Detén otros trabajos en ese disco, o mueve el directorio de datos a uno más rápido.
+health-backup-stale = El respaldo lleva { $age } de atraso
+health-backup-failing = Falló el último envío al respaldo
+health-backup-remedy = Verifica que este nodo alcance el destino del respaldo y pueda escribir en él.
+health-certificate-expiring = El certificado «{ $certificate }» vence en { $left }
+health-certificate-expiring-remedy = Emite un certificado nuevo y reemplaza los archivos. El nodo los carga sin reiniciar.
+health-reload-failed = Falló la última recarga, así que el nodo conserva su configuración anterior
+health-reload-failed-remedy = Corrige los archivos, ejecuta `cupo config check` y vuelve a recargar.
+health-change-unfinished = Hay un cambio de la configuración compartida sin terminar
+health-change-unfinished-remedy = Inicia los nodos que estén detenidos y repite el comando con el que empezó el cambio.
+health-restart-needed = Algunos cambios de configuración solo se aplican al reiniciar
+health-restart-needed-remedy = Reinicia el nodo mientras los demás funcionen bien.
+health-task-stalled = La tarea en segundo plano { $task } está detenida
+health-task-stalled-remedy = Guarda el registro, reinicia el nodo y reporta la falla.
+health-task-failing = La tarea en segundo plano { $task } falló hace poco
+health-task-failing-remedy = Busca el error en el registro del nodo. La tarea se reintenta sola.
+health-load-shed = Llamadas rechazadas con { $reason } en { $minutes } minutos: { $count }
+health-load-shed-remedy = Reparte los clientes entre todos los nodos, agrega CPU o aumenta el límite que se alcanzó.
+health-rate-limiting = Llamadas rechazadas por los límites de frecuencia en { $minutes } minutos: { $count }
+health-rate-limiting-remedy = Reduce el ritmo de ese cliente, o aumenta su límite en la sección admission.
+health-internal-errors = Llamadas que fallaron por un error interno en { $minutes } minutos: { $count }
+health-internal-errors-remedy = Busca el error en el registro del nodo y repórtalo.
+health-descriptors-low = El nodo usa el { $share } de sus descriptores de archivo
+health-descriptors-low-remedy = Aumenta su límite de archivos abiertos, o busca al cliente que deja conexiones abiertas.
+health-wards-stale = Salas del estado { $state } que dejaron de reportar y cuyas camas no se ofrecen: { $count }
+health-wards-stale-remedy = Pide a esos hospitales que reporten sus camas, o cierra los servicios que ya no existen.
+health-referrals-overdue = Referencias con plazo vencido y triage «{ $urgency }»: { $count }
+health-referrals-overdue-remedy = Llama a las unidades médicas que el centro de operaciones muestra en las referencias con plazo vencido.
+health-messages-undelivered = Mensajes a pacientes atrasados y todavía sin enviar: { $count }
+health-messages-undelivered-remedy = Revisa el servidor de correo y la pasarela de SMS. Mientras tanto, las clínicas deben llamar a esos pacientes.
+health-backup-not-configured = No hay respaldos continuos configurados
+health-backup-not-configured-remedy = Agrega la sección backup a cluster.toml antes de guardar datos reales en el clúster.
+health-upgrade-unfinished = El clúster sigue en el nivel de funciones { $level }
+health-upgrade-unfinished-remedy = Ejecuta `cupo cluster upgrade` cuando todos los nodos tengan la versión nueva.
+health-node-not-checked = El nodo responde, pero su versión no tiene verificaciones de salud
+health-node-not-checked-remedy = Usa `cupo cluster status` hasta que se actualice.
+health-other-node-responds = hay otro nodo en su dirección
+
+## The command.
+
+health-help-about = Revisa cada nodo y muestra la causa y la solución de cada problema
+health-help-fail-on = La gravedad mínima con la que falla el comando; si se omite, warning
+health-cluster-healthy = El clúster funciona bien. Nodos: { $nodes }.
+health-column-severity = gravedad
+health-column-node = nodo
+health-column-condition = condición
+health-column-subject = elemento
+health-column-cause = causa
+health-column-remedy = qué hacer
+health-severity-unspecified = sin especificar
+health-severity-notice = aviso
+health-severity-warning = advertencia
+health-severity-critical = crítico
+
+## The operator's page.
+
+health-link = Alertas: { $count }
+health-page-title = Estado del sistema
+health-page-healthy = Nada requiere atención.
+health-page-node = Servidor { $id }
+
+## Settings.
+
+health-metrics-address = una dirección IP con un puerto libre, como 10.0.0.1:7601

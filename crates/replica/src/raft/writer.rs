@@ -2,8 +2,10 @@
 //! then completes them in order. Votes take the same path. No request is completed before the sync
 //! that covers it has returned.
 
+use crate::histogram::DurationHistogram;
 use crate::raft::config::RaftTypes;
 use crate::runtime::background::{Completions, Worker};
+use crate::runtime::clock::Clock;
 use crate::runtime::fatal::Fatal;
 use openraft::storage::LogFlushed;
 use std::io;
@@ -43,6 +45,8 @@ pub(crate) struct LogWriter {
     on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     /// The first failure. Every later request fails too, because the disk's content is unknown.
     first_failure: Option<String>,
+    /// The clock that times each sync, and the histogram that counts them.
+    sync_timer: Option<(Arc<dyn Clock>, Arc<DurationHistogram>)>,
 }
 
 /// The work to do once a batch of requests is written.
@@ -59,7 +63,20 @@ enum Callback {
 
 impl LogWriter {
     pub fn new(log: Log, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { log, on_fatal, first_failure: None }
+        Self { log, on_fatal, first_failure: None, sync_timer: None }
+    }
+
+    /// Makes the writer record how long each sync takes.
+    pub fn with_sync_timer(self, clock: Arc<dyn Clock>, syncs: Arc<DurationHistogram>) -> Self {
+        Self { sync_timer: Some((clock, syncs)), ..self }
+    }
+
+    fn sync(&mut self) -> Result<(), StoreError> {
+        let Some((clock, syncs)) = &self.sync_timer else { return self.log.sync() };
+        let start = clock.monotonic();
+        self.log.sync()?;
+        syncs.record(clock.monotonic().saturating_sub(start));
+        Ok(())
     }
 
     fn handle(&mut self, request: Request, batch: &mut BatchState) -> Result<(), StoreError> {
@@ -100,7 +117,7 @@ impl LogWriter {
             }
         }
         result?;
-        self.log.sync()?;
+        self.sync()?;
         if batch.needs_reclaim {
             // The record of the purge is now durable, so the purged entries may be deleted from
             // disk.

@@ -19,6 +19,7 @@ routes! {
     GET "live" => stream;
     GET "occupancy.csv" => region::export_current;
     GET "history.csv" => region::export_history;
+    GET "health" => health::page;
     GET "holidays" => holidays::page;
     POST "holidays" => holidays::change;
     GET "services" => services::page;

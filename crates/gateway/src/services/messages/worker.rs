@@ -140,9 +140,8 @@ fn scan(
     let mut swept = sweeps_from.into_iter().flat_map(|from| view.commitments_from(from));
     ids.extend(swept.by_ref().take(MESSAGE_SWEEP_BATCH).map(|(id, _)| id));
     let sweep_end = swept.next().map(|(id, _)| id);
-    let is_swept = |id| {
-        sweeps_from.is_some_and(|from| from <= id) && sweep_end.is_none_or(|end| id < end)
-    };
+    let is_swept =
+        |id| sweeps_from.is_some_and(|from| from <= id) && sweep_end.is_none_or(|end| id < end);
     let (mut due, mut unsent, mut backlog) = (Vec::new(), Vec::new(), Backlog::default());
     for id in &ids {
         // A visit is handled once, through its first booking if that is among the candidates.

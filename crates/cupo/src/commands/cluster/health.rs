@@ -1,0 +1,240 @@
+//! `cupo cluster health`: asks every member for its problems, and adds those that no member can
+//! report: a node that does not respond, and a lost quorum.
+
+use crate::commands::{CommandError, Context};
+use clap::{Args, ValueEnum};
+use client::{Attempt, ClientError, Session};
+use errors::Exit;
+use i18n::{Language, localize, t};
+use output::tables::health::{PROBLEM, problem};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use tonic::Code;
+use wire::health::{NODE_DOWN, QUORUM_LOST};
+use wire::v1::health_service_client::HealthServiceClient;
+use wire::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
+
+/// The condition of a node whose release has no health checks. It is a notice, and has no alert.
+const NODE_NOT_CHECKED: &str = "CupoNodeNotChecked";
+
+/// The options of `cupo cluster health`.
+#[derive(Debug, Args)]
+pub struct HealthArgs {
+    #[arg(long, value_enum, default_value = "warning", hide_default_value = true,
+        hide_possible_values = true, value_name = "warning|critical",
+        help = localize(t!("health-help-fail-on")))]
+    fail_on: FailOn,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum FailOn {
+    Warning,
+    Critical,
+}
+
+/// A server's address and its response.
+type Reply = (String, Result<GetHealthResponse, ClientError>);
+
+/// Prints the cluster's problems. The exit code shows whether there are any.
+///
+/// # Errors
+/// Fails if no server responds and one of them rejects the caller.
+pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandError> {
+    let mut replies = query_all(&context.session).await;
+    // If the caller's credentials are the problem, the nodes are not down.
+    let is_rejection = |(_, reply): &Reply| {
+        matches!(reply, Err(ClientError::Rejected { .. } | ClientError::TlsFailed { .. }))
+    };
+    if replies.iter().all(|(_, reply)| reply.is_err())
+        && let Some(position) = replies.iter().position(is_rejection)
+        && let (_, Err(rejection)) = replies.swap_remove(position)
+    {
+        return Err(rejection.into());
+    }
+    let members = membership(&replies);
+    let unqueried = members.iter().filter(|member| reply_of(member, &replies).is_none());
+    let unqueried: Vec<_> = unqueried.map(|member| member.address.clone()).collect();
+    if !unqueried.is_empty() {
+        replies.extend(query_all(&context.session.with_servers(unqueried)?).await);
+    }
+    let problems = merge_problems(&members, &replies, context.language);
+    if !problems.is_empty() || context.format != output::Format::Table {
+        context.print_table(&PROBLEM, &problems.iter().map(problem).collect::<Vec<_>>())?;
+    }
+    if problems.iter().all(|problem| problem.severity() == HealthSeverity::Notice) {
+        context.print_notice(t!("health-cluster-healthy", nodes = members.len()));
+    }
+    Ok(exit_code(&problems, args.fail_on))
+}
+
+async fn query_all(session: &Session) -> Vec<Reply> {
+    let get_health = |attempt: Attempt| async move {
+        let request = attempt.request(GetHealthRequest {});
+        HealthServiceClient::new(attempt.channel).get_health(request).await
+    };
+    session.probe_all(get_health).await
+}
+
+/// Returns the members according to the most current server. A removed node may still list itself.
+fn membership(replies: &[Reply]) -> Vec<Member> {
+    let responses = replies.iter().filter_map(|(_, reply)| reply.as_ref().ok());
+    let newest = responses.max_by_key(|health| (health.has_leader, health.revision));
+    newest.map(|health| health.members.clone()).unwrap_or_default()
+}
+
+/// Returns a member's response, or else the error from its address.
+fn reply_of<'a>(member: &Member, replies: &'a [Reply]) -> Option<&'a Reply> {
+    let is_response = |(_, reply): &&Reply| reply.as_ref().is_ok_and(|it| it.node_id == member.id);
+    let is_error = |(address, reply): &&Reply| reply.is_err() && *address == member.address;
+    replies.iter().find(is_response).or_else(|| replies.iter().find(is_error))
+}
+
+/// Returns the members' problems, most severe first. If no members are known, every queried server
+/// counts as one.
+fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> Vec<HealthProblem> {
+    let nodes: Vec<(Option<u64>, &str, _)> = if members.is_empty() {
+        replies.iter().map(|(address, reply)| (None, address.as_str(), Some(reply))).collect()
+    } else {
+        let reply = |member| reply_of(member, replies).map(|(_, reply)| reply);
+        members.iter().map(|it| (Some(it.id), it.address.as_str(), reply(it))).collect()
+    };
+    let (mut problems, mut may_have_leader) = (Vec::new(), false);
+    for (node_id, address, reply) in nodes {
+        match reply {
+            Some(Ok(health)) => {
+                may_have_leader |= health.has_leader;
+                // Skip what the node has heard from its peers, since they are asked directly.
+                let is_own = |it: &&HealthProblem| it.node_id.is_none_or(|id| id == health.node_id);
+                problems.extend(health.problems.iter().filter(is_own).cloned());
+            }
+            Some(Err(ClientError::Rejected { status, .. }))
+                if status.code() == Code::Unimplemented =>
+            {
+                may_have_leader = true;
+                problems.push(node_not_checked(node_id, language));
+            }
+            Some(Err(error)) => {
+                let error = error.summary().into_language(language);
+                problems.push(node_down(node_id, address, &error, language));
+            }
+            None => {
+                let error = t!(language, "health-other-node-responds");
+                problems.push(node_down(node_id, address, error, language));
+            }
+        }
+    }
+    // If no node responds, the fault may as well be in the caller's network.
+    if !may_have_leader && replies.iter().any(|(_, reply)| reply.is_ok()) {
+        problems.push(quorum_lost(language));
+    }
+    // Every node reports the problems of the whole cluster, so keep only one of each.
+    let key = |it: &HealthProblem| {
+        (Reverse(it.severity), it.node_id, it.condition.clone(), it.subject.clone())
+    };
+    let distinct: BTreeMap<_, _> = problems.into_iter().map(|it| (key(&it), it)).collect();
+    distinct.into_values().collect()
+}
+
+fn node_down(
+    node_id: Option<u64>,
+    address: &str,
+    error: &str,
+    language: Language,
+) -> HealthProblem {
+    HealthProblem {
+        condition: NODE_DOWN.to_owned(),
+        severity: HealthSeverity::Critical.into(),
+        node_id,
+        subject: address.to_owned(),
+        cause: format!("{} ({error})", t!(language, "health-node-down")),
+        remedy: t!(language, "health-node-down-remedy").to_owned(),
+    }
+}
+
+fn node_not_checked(node_id: Option<u64>, language: Language) -> HealthProblem {
+    HealthProblem {
+        condition: NODE_NOT_CHECKED.to_owned(),
+        severity: HealthSeverity::Notice.into(),
+        node_id,
+        subject: String::new(),
+        cause: t!(language, "health-node-not-checked").to_owned(),
+        remedy: t!(language, "health-node-not-checked-remedy").to_owned(),
+    }
+}
+
+fn quorum_lost(language: Language) -> HealthProblem {
+    HealthProblem {
+        condition: QUORUM_LOST.to_owned(),
+        severity: HealthSeverity::Critical.into(),
+        node_id: None,
+        subject: String::new(),
+        cause: t!(language, "health-quorum-lost").to_owned(),
+        remedy: t!(language, "health-quorum-lost-remedy").to_owned(),
+    }
+}
+
+fn exit_code(problems: &[HealthProblem], fail_on: FailOn) -> Exit {
+    let lowest = match fail_on {
+        FailOn::Warning => HealthSeverity::Warning,
+        FailOn::Critical => HealthSeverity::Critical,
+    };
+    if problems.iter().any(|problem| problem.condition == QUORUM_LOST) {
+        Exit::NoQuorum
+    } else if problems.iter().any(|problem| problem.severity >= lowest.into()) {
+        Exit::Other
+    } else {
+        Exit::Success
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use uuid::Uuid;
+
+    fn warning(condition: &str, node_id: Option<u64>) -> HealthProblem {
+        let (condition, severity) = (condition.to_owned(), HealthSeverity::Warning.into());
+        HealthProblem { condition, severity, node_id, ..HealthProblem::default() }
+    }
+
+    fn response(id: u64, has_leader: bool, problems: &[HealthProblem]) -> Reply {
+        let member = |id| Member { id, address: format!("h:{id}"), ..Member::default() };
+        let (members, problems) = ([1, 2, 3].map(member).into(), problems.into());
+        let health = GetHealthResponse { problems, node_id: id, has_leader, members, revision: 9 };
+        (format!("h:{id}"), Ok(health))
+    }
+
+    fn down(id: u64) -> Reply {
+        let error = ClientError::Unreachable { servers: Vec::new(), request: Uuid::nil() };
+        (format!("h:{id}"), Err(error))
+    }
+
+    fn older_release(id: u64) -> Reply {
+        let status = Box::new(tonic::Status::unimplemented(""));
+        (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
+    }
+
+    #[test]
+    fn replies_are_merged_into_one_list_and_exit_code() {
+        #[track_caller]
+        fn check(replies: &[Reply], expected: &[&str], exits: [Exit; 2]) {
+            let problems = merge_problems(&membership(replies), replies, Language::En);
+            let text = |it: &HealthProblem| format!("{} {}", it.condition, it.node_id.unwrap_or(0));
+            assert_eq!(problems.iter().map(text).collect::<Vec<_>>(), expected);
+            let exit = |fail_on| exit_code(&problems, fail_on);
+            assert_eq!([FailOn::Warning, FailOn::Critical].map(exit), exits);
+        }
+        let healthy = |id| response(id, true, &[]);
+        // Address 4 belongs to a node that was removed.
+        check(&[healthy(1), healthy(2), healthy(3), down(4)], &[], [Exit::Success; 2]);
+        check(&[healthy(1), down(2), healthy(3)], &["CupoNodeDown 2"], [Exit::Other; 2]);
+        let shared = [warning("Wards", None), warning("Disk", Some(2))];
+        let replies = [1, 2, 3].map(|id| response(id, true, &shared));
+        check(&replies, &["Wards 0", "Disk 2"], [Exit::Other, Exit::Success]);
+        let lost = ["CupoQuorumLost 0", "CupoNodeDown 2", "CupoNodeDown 3"];
+        check(&[response(1, false, &[]), down(2), down(3)], &lost, [Exit::NoQuorum; 2]);
+        check(&[down(1), down(2)], &["CupoNodeDown 0"; 2], [Exit::Other; 2]);
+        let replies = [healthy(1), older_release(2), healthy(3)];
+        check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
+    }
+}

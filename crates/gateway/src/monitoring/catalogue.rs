@@ -1,0 +1,161 @@
+//! The list of all metrics. `cluster/docs/metrics.md` is generated from it.
+
+use prometheus_client::metrics::MetricType;
+
+/// The definition of a metric.
+#[derive(Debug)]
+pub(crate) struct Metric {
+    /// The name as Prometheus sees it.
+    pub name: &'static str,
+    /// Counter, gauge or histogram.
+    pub kind: MetricType,
+    /// The names of its labels.
+    pub labels: &'static [&'static str],
+    /// The description.
+    pub help: &'static str,
+}
+
+/// Defines a constant for each metric, and `SECTIONS`, which lists them all.
+macro_rules! metrics {
+    ($($section:literal {
+        $($constant:ident: $kind:ident $name:literal [$($label:ident),*] $help:literal;)*
+    })*) => {
+        $($(
+            #[doc = $help]
+            pub(crate) const $constant: &Metric = &Metric {
+                name: $name,
+                kind: MetricType::$kind,
+                labels: &[$(stringify!($label)),*],
+                help: $help,
+            };
+        )*)*
+
+        /// All metrics, under the headings of the reference.
+        pub(crate) const SECTIONS: &[(&str, &[&Metric])] = &[$(($section, &[$($constant),*])),*];
+    };
+}
+
+metrics! {
+    "Requests" {
+        REQUESTS: Counter "cupo_requests_total" [service, method, code]
+            "Completed API calls, by gRPC status code. Includes JSON calls and the web UI's calls.";
+        REQUEST_DURATION: Histogram "cupo_request_duration_seconds" [service, method]
+            "The time from a call's arrival until its response, or until its stream is open.";
+        INTERNAL_ERRORS: Counter "cupo_internal_errors_total" []
+            "Calls that failed because of a fault in the node.";
+        REQUESTS_SHED: Counter "cupo_requests_shed_total" [reason]
+            "Calls rejected because a queue, or the limit on connections or streams, was full.";
+        REQUESTS_RATE_LIMITED: Counter "cupo_requests_rate_limited_total" []
+            "Calls rejected by a rate limit.";
+        REQUESTS_RUNNING: Gauge "cupo_requests_running" []
+            "Calls being served.";
+        REQUESTS_QUEUED: Gauge "cupo_requests_queued" []
+            "Calls waiting for admission.";
+        STREAMS_OPEN: Gauge "cupo_streams_open" []
+            "Open streams, including live web pages.";
+    }
+    "Consensus" {
+        HAS_LEADER: Gauge "cupo_raft_has_leader" []
+            "1 if the node knows a leader. A leader that has lost its majority reports 0.";
+        IS_LEADER: Gauge "cupo_raft_is_leader" []
+            "1 if the node is the leader.";
+        LEADER_CHANGES: Counter "cupo_raft_leader_changes_total" []
+            "New leaders that the node has seen, including the first.";
+        TERM: Gauge "cupo_raft_term" []
+            "The current term.";
+        VOTERS: Gauge "cupo_raft_voters" []
+            "Voting members.";
+        VOTERS_REACHABLE: Gauge "cupo_raft_voters_reachable" []
+            "Voting members that the node is in contact with, itself included.";
+        PEER_REACHABLE: Gauge "cupo_raft_peer_reachable" [peer]
+            "1 if the node has recently heard from this member.";
+        LAST_INDEX: Gauge "cupo_raft_last_index" []
+            "The last entry in the node's log.";
+        COMMITTED_INDEX: Gauge "cupo_raft_committed_index" []
+            "The last entry that the node knows to be committed.";
+        APPLIED_INDEX: Gauge "cupo_raft_applied_index" []
+            "The last entry that the node has applied.";
+        CHECKPOINTED_INDEX: Gauge "cupo_raft_checkpointed_index" []
+            "The last entry in the node's newest checkpoint.";
+        APPLY_LAG: Gauge "cupo_raft_apply_lag_seconds" []
+            "How far the node's state may be behind the leader's. Absent without a leader.";
+        COMMANDS_QUEUED: Gauge "cupo_raft_commands_queued" []
+            "Commands that the node has accepted and not yet applied.";
+        DIVERGED: Gauge "cupo_state_diverged" []
+            "1 if the nodes' states or identity keys differ and no majority is known.";
+        CLOCK_SKEW: Gauge "cupo_clock_skew_seconds" []
+            "The distance from the median of the voters' clocks. Absent with fewer than three.";
+    }
+    "Storage" {
+        FSYNC_DURATION: Histogram "cupo_log_fsync_duration_seconds" []
+            "The time that each sync of the raft log took.";
+        DISK_FREE: Gauge "cupo_disk_free_bytes" []
+            "Free space on the file system of the data directory.";
+        REVISION: Gauge "cupo_revision" []
+            "The revision of the last applied command.";
+        INDEXED_REVISION: Gauge "cupo_journal_indexed_revision" []
+            "The last revision that history and audit queries can see.";
+        BACKUP_CONFIGURED: Gauge "cupo_backup_configured" []
+            "1 if continuous backups are configured.";
+        BACKUP_FAILING: Gauge "cupo_backup_failing" []
+            "1 if the last upload failed. Only the node that uploads reports it.";
+        BACKUP_AGE: Gauge "cupo_backup_age_seconds" []
+            "The time since the backup last held every change. Only the uploader reports it.";
+        BACKUP_SNAPSHOT_AGE: Gauge "cupo_backup_snapshot_age_seconds" []
+            "The age of the backup's newest verified snapshot. Only the uploader reports it.";
+    }
+    "Node" {
+        NODE_INFO: Gauge "cupo_node_info" [node, version]
+            "Always 1. The labels give the node's ID and the version of its binary.";
+        READY: Gauge "cupo_ready" []
+            "1 while /readyz succeeds.";
+        FEATURE_LEVEL: Gauge "cupo_feature_level" []
+            "The cluster's feature level.";
+        CERTIFICATE_EXPIRY: Gauge "cupo_certificate_expiry_timestamp_seconds" [certificate]
+            "When a loaded certificate expires: node, public, or the first authority to expire.";
+        RELOAD_FAILED: Gauge "cupo_config_reload_failed" []
+            "1 if the last reload of the settings failed.";
+        LOADED_AT: Gauge "cupo_config_loaded_timestamp_seconds" []
+            "When the node last loaded its settings.";
+        RESTART_NEEDED: Gauge "cupo_config_restart_needed" []
+            "1 if a changed setting takes effect only when the node restarts.";
+        CHANGE_UNFINISHED: Gauge "cupo_config_change_unfinished" []
+            "1 while a change of the shared settings has not reached every node.";
+        TASK_FAILURES: Counter "cupo_task_failures_total" []
+            "Failures of background tasks.";
+        TASK_FAILING: Gauge "cupo_task_failing" [task]
+            "1 for each background task that failed in the last 15 minutes.";
+        TASK_STALLED: Gauge "cupo_task_stalled" [task]
+            "1 for each background task that fails again after every restart.";
+        PROCESS_START: Gauge "process_start_time_seconds" []
+            "When the node started serving.";
+        PROCESS_CPU: Counter "process_cpu_seconds_total" []
+            "User and system CPU time. Linux only.";
+        PROCESS_MEMORY: Gauge "process_resident_memory_bytes" []
+            "Resident memory. Linux only.";
+        OPEN_FDS: Gauge "process_open_fds" []
+            "Open file descriptors, including one for each connection. Linux only.";
+        MAX_FDS: Gauge "process_max_fds" []
+            "The limit on open file descriptors. Linux only.";
+    }
+    "Service" {
+        BEDS_FREE: Gauge "cupo_beds_free" [state, area]
+            "Beds that can be booked now.";
+        BEDS_REPORTING: Gauge "cupo_beds_reporting" [state, area]
+            "Confirmed beds in wards that have reported in the last 2 hours.";
+        WARDS: Gauge "cupo_wards" [state]
+            "Open wards.";
+        WARDS_LATE: Gauge "cupo_wards_late" [state]
+            "Wards without a report in the last 30 minutes, including those that never reported.";
+        WARDS_STALE: Gauge "cupo_wards_stale" [state]
+            "Wards whose last report is over 2 hours old, so that their beds are not offered.";
+        REFERRALS_SEARCHING: Gauge "cupo_referrals_searching" []
+            "Referrals that are waiting for a bed.";
+        REFERRALS_OVERDUE: Gauge "cupo_referrals_overdue" [urgency]
+            "Referrals that have missed the deadline of their current stage.";
+        MESSAGES_PENDING: Gauge "cupo_messages_pending" []
+            "Messages to patients that are due and not yet sent. Only the leader reports it.";
+        MESSAGES_OVERDUE: Gauge "cupo_messages_overdue" []
+            "Pending messages that were queued over 30 minutes ago. Only the leader reports it.";
+    }
+}

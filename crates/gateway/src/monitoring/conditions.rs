@@ -1,0 +1,376 @@
+//! The conditions that count as problems, with their thresholds. After a change, regenerate the
+//! alert rules and the runbook with `CUPO_GENERATE=1 cargo test -p gateway monitoring`.
+
+use super::catalogue::{self as metric, Metric};
+use super::service::urgency_label;
+use crate::limits::HEALTH_WINDOW;
+use i18n::{Message, Texts, t};
+use ledger::model::{FeatureLevel, Triage};
+use replica::limits::{CLOCK_SKEW_MAX, FREE_BYTES_MIN};
+use wire::health::{NODE_DOWN, QUORUM_LOST};
+use wire::v1::HealthSeverity::{self, Critical, Notice, Warning};
+
+/// Something that is wrong while a measure is beyond a threshold.
+pub(crate) struct Condition {
+    /// The name of the condition, its alert and its runbook entry.
+    pub name: &'static str,
+    /// How urgent it is. A notice has no alert.
+    pub severity: HealthSeverity,
+    /// Whether all nodes report the same value, so that it is one problem and not one per node.
+    pub is_cluster_wide: bool,
+    /// What is measured.
+    pub measure: Measure,
+    /// The values of the metric's label to which the condition applies; empty for all.
+    pub subjects: &'static [&'static str],
+    /// The values at which the condition holds.
+    pub threshold: Threshold,
+    /// For how many seconds it must hold before its alert fires. Health checks report it at once.
+    pub pending_seconds: u64,
+    /// Whether the health check logs the problem, because no other component does.
+    pub needs_log_line: bool,
+    /// How the measured value is displayed.
+    pub unit: Unit,
+    /// Describes the problem, given its subject and its formatted value.
+    pub cause: fn(&str, &str) -> Texts<String>,
+    /// What to do.
+    pub remedy: Message,
+}
+
+/// A number derived from metrics. A metric with a label yields one number for each label value.
+#[derive(Clone, Copy)]
+pub(crate) enum Measure {
+    /// A gauge's value.
+    Value(&'static Metric),
+    /// A gauge divided by another.
+    Ratio(&'static Metric, &'static Metric),
+    /// The seconds until the time in a gauge.
+    TimeUntil(&'static Metric),
+    /// A counter's increase during the last `HEALTH_WINDOW`.
+    Increase(&'static Metric),
+    /// The mean of a histogram's durations during the last `HEALTH_WINDOW`.
+    Mean(&'static Metric),
+    /// Whether a node responds. Only Prometheus and the CLI can measure it.
+    Responds,
+    /// Whether any node has a leader. Only Prometheus and the CLI can measure it.
+    AnyHasLeader,
+}
+
+impl Measure {
+    /// Returns the metric whose earlier values the measure needs, if any.
+    pub const fn windowed_metric(self) -> Option<&'static Metric> {
+        match self {
+            Self::Increase(metric) | Self::Mean(metric) => Some(metric),
+            _ => None,
+        }
+    }
+}
+
+/// A limit on a measure.
+#[derive(Clone, Copy)]
+pub(crate) enum Threshold {
+    /// The condition holds above this value.
+    Above(f64),
+    /// The condition holds below this value.
+    Below(f64),
+}
+
+/// The unit of a measure.
+#[derive(Clone, Copy)]
+pub(crate) enum Unit {
+    /// A number of things.
+    Count,
+    /// A duration.
+    Seconds,
+    /// A size.
+    Bytes,
+    /// A share of 1.
+    Fraction,
+}
+
+use Measure::{AnyHasLeader, Increase, Mean, Ratio, Responds, TimeUntil, Value};
+use Threshold::{Above, Below};
+
+/// The length of `HEALTH_WINDOW` in messages.
+const MINUTES: u64 = HEALTH_WINDOW.as_secs() / 60;
+
+/// The defaults of a condition: a warning about one node, when a count is above zero.
+const WARNING: Condition = Condition {
+    name: "",
+    severity: Warning,
+    is_cluster_wide: false,
+    measure: Responds,
+    subjects: &[],
+    threshold: Above(0.0),
+    pending_seconds: 0,
+    needs_log_line: false,
+    unit: Unit::Count,
+    cause: |_, _| t!("health-node-down").into(),
+    remedy: t!("health-node-down-remedy"),
+};
+const CRITICAL: Condition = Condition { severity: Critical, ..WARNING };
+
+/// All conditions, in the order of the runbook.
+pub(crate) const CONDITIONS: &[Condition] = &[
+    Condition {
+        name: QUORUM_LOST,
+        is_cluster_wide: true,
+        measure: AnyHasLeader,
+        threshold: Below(1.0),
+        pending_seconds: 15,
+        cause: |_, _| t!("health-quorum-lost").into(),
+        remedy: t!("health-quorum-lost-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: NODE_DOWN,
+        measure: Responds,
+        threshold: Below(1.0),
+        // Long enough for a restart.
+        pending_seconds: 60,
+        cause: |_, _| t!("health-node-down").into(),
+        remedy: t!("health-node-down-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoNoLeader",
+        measure: Value(metric::HAS_LEADER),
+        threshold: Below(1.0),
+        pending_seconds: 60,
+        cause: |_, _| t!("health-no-leader").into(),
+        remedy: t!("health-no-leader-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoPeerUnreachable",
+        measure: Value(metric::PEER_REACHABLE),
+        threshold: Below(1.0),
+        pending_seconds: 120,
+        cause: |peer, _| t!("health-peer-unreachable", peer),
+        remedy: t!("health-peer-unreachable-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoFrequentElections",
+        needs_log_line: true,
+        measure: Increase(metric::LEADER_CHANGES),
+        // A rolling restart of five nodes can move the leadership five times.
+        threshold: Above(6.0),
+        cause: |_, count| t!("health-frequent-elections", count, minutes = MINUTES),
+        remedy: t!("health-frequent-elections-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoNodeLagging",
+        needs_log_line: true,
+        measure: Value(metric::APPLY_LAG),
+        // Beyond this, the node fails `/readyz` and cannot serve ordinary reads.
+        threshold: Above(10.0),
+        pending_seconds: 120,
+        unit: Unit::Seconds,
+        cause: |_, lag| t!("health-node-lagging", lag),
+        remedy: t!("health-node-lagging-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoStateDiverged",
+        measure: Value(metric::DIVERGED),
+        cause: |_, _| t!("health-state-diverged").into(),
+        remedy: t!("health-state-diverged-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoClockSkew",
+        measure: Value(metric::CLOCK_SKEW),
+        threshold: Above(CLOCK_SKEW_MAX.as_secs_f64()),
+        pending_seconds: 120,
+        unit: Unit::Seconds,
+        cause: |_, skew| t!("health-clock-skew", skew),
+        remedy: t!("health-clock-skew-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoDiskFull",
+        measure: Value(metric::DISK_FREE),
+        threshold: Below(FREE_BYTES_MIN as f64),
+        unit: Unit::Bytes,
+        cause: |_, free| t!("health-disk-full", free),
+        remedy: t!("health-disk-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoDiskLow",
+        needs_log_line: true,
+        measure: Value(metric::DISK_FREE),
+        // Room for about 30 million more commands in the journal.
+        threshold: Below((2_u64 << 30) as f64),
+        pending_seconds: 300,
+        unit: Unit::Bytes,
+        cause: |_, free| t!("health-disk-low", free),
+        remedy: t!("health-disk-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoDiskSlow",
+        needs_log_line: true,
+        measure: Mean(metric::FSYNC_DURATION),
+        // One heartbeat interval at the default settings.
+        threshold: Above(0.1),
+        pending_seconds: 300,
+        unit: Unit::Seconds,
+        cause: |_, mean| t!("health-disk-slow", mean),
+        remedy: t!("health-disk-slow-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoBackupStale",
+        needs_log_line: true,
+        measure: Value(metric::BACKUP_AGE),
+        threshold: Above(300.0),
+        pending_seconds: 60,
+        unit: Unit::Seconds,
+        cause: |_, age| t!("health-backup-stale", age),
+        remedy: t!("health-backup-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoBackupFailing",
+        measure: Value(metric::BACKUP_FAILING),
+        pending_seconds: 60,
+        cause: |_, _| t!("health-backup-failing").into(),
+        remedy: t!("health-backup-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoCertificateExpiring",
+        measure: TimeUntil(metric::CERTIFICATE_EXPIRY),
+        threshold: Below((auth::EXPIRY_WARNING_DAYS * 86_400) as f64),
+        unit: Unit::Seconds,
+        cause: |certificate, left| t!("health-certificate-expiring", certificate, left),
+        remedy: t!("health-certificate-expiring-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoReloadFailed",
+        measure: Value(metric::RELOAD_FAILED),
+        cause: |_, _| t!("health-reload-failed").into(),
+        remedy: t!("health-reload-failed-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoSettingsChangeUnfinished",
+        measure: Value(metric::CHANGE_UNFINISHED),
+        pending_seconds: 3_600,
+        cause: |_, _| t!("health-change-unfinished").into(),
+        remedy: t!("health-change-unfinished-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoTaskStalled",
+        measure: Value(metric::TASK_STALLED),
+        cause: |task, _| t!("health-task-stalled", task),
+        remedy: t!("health-task-stalled-remedy"),
+        ..CRITICAL
+    },
+    Condition {
+        name: "CupoTaskFailing",
+        measure: Value(metric::TASK_FAILING),
+        cause: |task, _| t!("health-task-failing", task),
+        remedy: t!("health-task-failing-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoLoadShed",
+        needs_log_line: true,
+        measure: Increase(metric::REQUESTS_SHED),
+        cause: |reason, count| t!("health-load-shed", reason, count, minutes = MINUTES),
+        remedy: t!("health-load-shed-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoRateLimiting",
+        needs_log_line: true,
+        measure: Increase(metric::REQUESTS_RATE_LIMITED),
+        // Ten a second. Any anonymous caller can cause a few.
+        threshold: Above(10.0 * HEALTH_WINDOW.as_secs_f64()),
+        pending_seconds: 300,
+        cause: |_, count| t!("health-rate-limiting", count, minutes = MINUTES),
+        remedy: t!("health-rate-limiting-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoInternalErrors",
+        measure: Increase(metric::INTERNAL_ERRORS),
+        cause: |_, count| t!("health-internal-errors", count, minutes = MINUTES),
+        remedy: t!("health-internal-errors-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoFileDescriptorsLow",
+        needs_log_line: true,
+        measure: Ratio(metric::OPEN_FDS, metric::MAX_FDS),
+        threshold: Above(0.8),
+        pending_seconds: 300,
+        unit: Unit::Fraction,
+        cause: |_, share| t!("health-descriptors-low", share),
+        remedy: t!("health-descriptors-low-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoWardsStale",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::WARDS_STALE),
+        cause: |state, count| t!("health-wards-stale", state, count),
+        remedy: t!("health-wards-stale-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoReferralsOverdue",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::REFERRALS_OVERDUE),
+        subjects: &[urgency_label(Triage::Red), urgency_label(Triage::Orange)],
+        pending_seconds: 300,
+        cause: |urgency, count| t!("health-referrals-overdue", urgency, count),
+        remedy: t!("health-referrals-overdue-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoMessagesUndelivered",
+        needs_log_line: true,
+        measure: Value(metric::MESSAGES_OVERDUE),
+        // Long enough to send the backlog of the quiet hours.
+        pending_seconds: 900,
+        cause: |_, count| t!("health-messages-undelivered", count),
+        remedy: t!("health-messages-undelivered-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoBackupNotConfigured",
+        severity: Notice,
+        is_cluster_wide: true,
+        measure: Value(metric::BACKUP_CONFIGURED),
+        threshold: Below(1.0),
+        cause: |_, _| t!("health-backup-not-configured").into(),
+        remedy: t!("health-backup-not-configured-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoRestartNeeded",
+        severity: Notice,
+        measure: Value(metric::RESTART_NEEDED),
+        cause: |_, _| t!("health-restart-needed").into(),
+        remedy: t!("health-restart-needed-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoUpgradeUnfinished",
+        severity: Notice,
+        is_cluster_wide: true,
+        measure: Value(metric::FEATURE_LEVEL),
+        threshold: Below(FeatureLevel::NEWEST.0 as f64),
+        cause: |_, level| t!("health-upgrade-unfinished", level),
+        remedy: t!("health-upgrade-unfinished-remedy"),
+        ..WARNING
+    },
+];

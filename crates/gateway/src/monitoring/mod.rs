@@ -1,0 +1,63 @@
+//! Metrics, and the health checks and alert rules that are derived from them.
+//!
+//! `catalogue` lists the metrics, and `samples` holds their values at one time. `conditions` is the
+//! one list of what counts as a problem: `check` evaluates it on a node's samples, and the tests
+//! generate the Prometheus alert rules from it.
+//!
+//! Invariant: a label's values come from a fixed list or from the membership, never from a request.
+
+pub(crate) mod catalogue;
+pub(crate) mod check;
+pub(crate) mod conditions;
+pub(crate) mod problem_log;
+pub(crate) mod process;
+pub(crate) mod requests;
+pub(crate) mod samples;
+pub(crate) mod service;
+#[cfg(test)]
+mod tests;
+pub(crate) mod timeline;
+
+use requests::RequestMetrics;
+use samples::SampleCache;
+use std::sync::atomic::AtomicU64;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::SystemTime;
+use timeline::Timeline;
+
+/// The monitoring state of one node.
+pub(crate) struct Monitor {
+    /// When the node started serving.
+    pub started: SystemTime,
+    /// The counts of API calls.
+    pub requests: Arc<RequestMetrics>,
+    /// The last measurements of the process.
+    pub process: SampleCache,
+    /// The last totals of wards and referrals.
+    pub service: SampleCache,
+    /// The messages that waited to be sent at the leader's last scan of all bookings.
+    pub messages_pending: AtomicU64,
+    /// How many of those had waited for so long that staff are asked to telephone.
+    pub messages_overdue: AtomicU64,
+    timeline: Mutex<Timeline>,
+}
+
+impl Monitor {
+    /// Creates the state of a node that starts now.
+    pub fn new() -> Self {
+        Self {
+            started: SystemTime::now(),
+            requests: Arc::default(),
+            process: SampleCache::default(),
+            service: SampleCache::default(),
+            messages_pending: AtomicU64::new(0),
+            messages_overdue: AtomicU64::new(0),
+            timeline: Mutex::default(),
+        }
+    }
+
+    /// Locks what the node remembers of its recent past.
+    pub fn timeline(&self) -> MutexGuard<'_, Timeline> {
+        self.timeline.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,59 @@
+//! What a node remembers of its recent past, for the metrics and checks that depend on time.
+
+use super::conditions::CONDITIONS;
+use super::samples::Samples;
+use crate::limits::HEALTH_WINDOW;
+use replica::Instant;
+use std::collections::VecDeque;
+use std::time::Duration;
+
+/// A node's recent past.
+#[derive(Default)]
+pub(crate) struct Timeline {
+    /// The number of leaders seen.
+    pub leader_changes: u64,
+    /// The term of the last leader seen.
+    leader_term: Option<u64>,
+    has_leader_since: Option<Instant>,
+    is_uploader_since: Option<Instant>,
+    /// Earlier values of the counters that conditions use, oldest first.
+    counters: VecDeque<(Instant, Samples)>,
+}
+
+impl Timeline {
+    /// Records the current leader's term. Returns for how long there has been a leader without a
+    /// gap, or `None` if there is none.
+    pub fn observe_leader(&mut self, term: Option<u64>) -> Option<Duration> {
+        if term > self.leader_term {
+            self.leader_term = term;
+            self.leader_changes += 1;
+        }
+        time_since_true(&mut self.has_leader_since, term.is_some())
+    }
+
+    /// Records whether this node uploads the backups. Returns for how long it has, if it does.
+    pub fn observe_uploader(&mut self, is_uploader: bool) -> Option<Duration> {
+        time_since_true(&mut self.is_uploader_since, is_uploader)
+    }
+
+    /// Records the current counters, and forgets those that are no longer needed.
+    pub fn record_counters(&mut self, samples: &Samples) {
+        let metrics = CONDITIONS.iter().filter_map(|condition| condition.measure.windowed_metric());
+        self.counters.push_back((Instant::now(), samples.only(metrics)));
+        while self.counters.get(1).is_some_and(|(time, _)| time.elapsed() >= HEALTH_WINDOW) {
+            self.counters.pop_front();
+        }
+    }
+
+    /// Returns the counters as they were `HEALTH_WINDOW` ago. A younger node has none, so all of
+    /// its counts fall within the window.
+    pub fn window_start(&self) -> Samples {
+        let oldest = self.counters.front().filter(|(time, _)| time.elapsed() >= HEALTH_WINDOW);
+        oldest.map(|(_, samples)| samples.clone()).unwrap_or_default()
+    }
+}
+
+fn time_since_true(since: &mut Option<Instant>, is_true: bool) -> Option<Duration> {
+    *since = is_true.then(|| since.unwrap_or_else(Instant::now));
+    since.map(|since| since.elapsed())
+}

@@ -1,0 +1,122 @@
+//! Collects the current values of a node's metrics from its components.
+
+use crate::limits::OCCUPANCY_STALENESS_MAX;
+use crate::monitoring::samples::Samples;
+use crate::monitoring::{catalogue as metric, process, service};
+use crate::state::GatewayState;
+use ledger::model::Moment;
+use replica::{Role, Status};
+use std::sync::atomic::Ordering::Relaxed;
+use std::time::{Duration, UNIX_EPOCH};
+
+/// Returns all metrics except the counts of each method, which no health check uses.
+pub(super) async fn samples(gateway: &GatewayState) -> Samples {
+    let mut samples = gateway.monitor.process.get(process::measure).await;
+    samples.extend(service_samples(gateway).await);
+    let status = gateway.replica.status();
+    add_consensus(&mut samples, gateway, &status);
+    add_backup(&mut samples, gateway);
+    add_node(&mut samples, gateway, &status);
+    add_tasks(&mut samples, gateway, &status);
+    gateway.monitor.requests.collect_failures(&mut samples);
+    let load = gateway.admission.load();
+    samples.set(metric::REQUESTS_RUNNING, load.running);
+    samples.set(metric::REQUESTS_QUEUED, load.queued);
+    samples.set(metric::STREAMS_OPEN, load.streams);
+    samples
+}
+
+/// Returns the totals of wards and referrals. A node that is cut off returns none, because all of
+/// its wards would soon seem stale.
+async fn service_samples(gateway: &GatewayState) -> Samples {
+    if gateway.replica.staleness().is_none_or(|age| age >= OCCUPANCY_STALENESS_MAX) {
+        return Samples::default();
+    }
+    let (replica, now) = (gateway.replica.clone(), gateway.replica.clock().now());
+    gateway.monitor.service.get(move || service::measure(&replica.view(), now)).await
+}
+
+fn add_consensus(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+    let has_leader = status.leader.is_some();
+    let mut timeline = gateway.monitor.timeline();
+    let time_with_leader = timeline.observe_leader(has_leader.then_some(status.term));
+    samples.set(metric::LEADER_CHANGES, timeline.leader_changes);
+    drop(timeline);
+    // Nothing is committed without a leader, so that time does not count as lag.
+    let lag = time_with_leader.map(|time| time.min(status.staleness.unwrap_or(Duration::MAX)));
+    samples.set_if_known(metric::APPLY_LAG, lag);
+    samples.set(metric::HAS_LEADER, has_leader);
+    samples.set(metric::IS_LEADER, has_leader && status.role == Role::Leader);
+    samples.set(metric::TERM, status.term);
+    let voters = || status.members.iter().filter(|entry| entry.is_voter);
+    samples.set(metric::VOTERS, voters().count());
+    samples.set(metric::VOTERS_REACHABLE, voters().filter(|entry| !entry.is_silent).count());
+    for peer in status.members.iter().filter(|entry| entry.member.id != status.node) {
+        let id = peer.member.id.0.to_string();
+        let series = samples.add(metric::PEER_REACHABLE, &[&id], !peer.is_silent);
+        series.detail.clone_from(&peer.member.address);
+    }
+    let measurements = gateway.replica.measurements();
+    samples.set(metric::LAST_INDEX, status.log.last);
+    samples.set(metric::COMMITTED_INDEX, measurements.committed_index);
+    samples.set(metric::APPLIED_INDEX, status.log.applied);
+    samples.set(metric::CHECKPOINTED_INDEX, status.log.checkpointed);
+    samples.set(metric::COMMANDS_QUEUED, status.queued_commands);
+    samples.set(metric::DIVERGED, status.diverged);
+    samples.set_if_known(metric::CLOCK_SKEW, measurements.clock_skew);
+    samples.set(metric::FSYNC_DURATION, measurements.log_syncs);
+    samples.set_if_known(metric::DISK_FREE, measurements.free_bytes);
+    samples.set(metric::REVISION, status.revision.0);
+    samples.set_if_known(metric::INDEXED_REVISION, status.indexed_revision.map(|last| last.0));
+}
+
+fn add_backup(samples: &mut Samples, gateway: &GatewayState) {
+    let progress = gateway.settings.backup.as_ref().map(|progress| progress.borrow().clone());
+    samples.set(metric::BACKUP_CONFIGURED, progress.is_some());
+    let progress = progress.unwrap_or_default();
+    let time_as_uploader = gateway.monitor.timeline().observe_uploader(progress.is_uploader);
+    let Some(time_as_uploader) = time_as_uploader else { return };
+    let now = gateway.replica.clock().now();
+    let age = |time: Moment| Duration::from_micros(now.micros().saturating_sub(time.micros()));
+    // An uploader that has never reached the destination does not know the backup's age, but the
+    // age is at least the time for which it has been trying.
+    samples.set(metric::BACKUP_AGE, progress.complete_until.map_or(time_as_uploader, age));
+    samples.set_if_known(metric::BACKUP_SNAPSHOT_AGE, progress.snapshot_time.map(age));
+    let series = samples.add(metric::BACKUP_FAILING, &[], progress.last_error.is_some());
+    series.detail = progress.last_error.unwrap_or_default();
+}
+
+fn add_node(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+    let labels = [&status.node.0.to_string(), env!("CARGO_PKG_VERSION")];
+    samples.add(metric::NODE_INFO, &labels, true);
+    samples.set(metric::READY, gateway.is_ready());
+    let started = gateway.monitor.started.duration_since(UNIX_EPOCH);
+    samples.set_if_known(metric::PROCESS_START, started.ok());
+    // A node that is not yet a member has no cluster whose level it could report.
+    let level = (!status.members.is_empty()).then_some(u32::from(status.level.0));
+    samples.set_if_known(metric::FEATURE_LEVEL, level);
+    let expiries = gateway.settings.acceptor.iter().flat_map(auth::Acceptor::expiries);
+    for (certificate, expires_at) in expiries {
+        samples.add(metric::CERTIFICATE_EXPIRY, &[certificate], expires_at);
+    }
+    if let Some(reload) = gateway.settings.reload.as_ref().map(|status| status.borrow().clone()) {
+        samples.set(metric::RELOAD_FAILED, reload.failed);
+        samples.set_if_known(metric::LOADED_AT, reload.loaded_at.duration_since(UNIX_EPOCH).ok());
+        samples.set(metric::CHANGE_UNFINISHED, reload.change_unfinished);
+        let series = samples.add(metric::RESTART_NEEDED, &[], !reload.restart_needed.is_empty());
+        series.detail = reload.restart_needed.join(", ");
+    }
+}
+
+fn add_tasks(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+    let failures = gateway.replica.failures();
+    samples.set(metric::TASK_FAILURES, failures.total());
+    for failure in failures.recent().into_iter().filter(|failure| failure.node == status.node.0) {
+        let gauge = if failure.stalled { metric::TASK_STALLED } else { metric::TASK_FAILING };
+        samples.add(gauge, &[&failure.task], true).detail = failure.item;
+    }
+    if status.role == Role::Leader {
+        samples.set(metric::MESSAGES_PENDING, gateway.monitor.messages_pending.load(Relaxed));
+        samples.set(metric::MESSAGES_OVERDUE, gateway.monitor.messages_overdue.load(Relaxed));
+    }
+}

@@ -1,0 +1,90 @@
+//! The health service, and the task that shares this node's problems with its peers.
+
+mod collect;
+
+use super::cluster::member_message;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::HEALTH_CHECK_INTERVAL;
+use crate::monitoring::check::Report;
+use crate::monitoring::problem_log::ProblemLog;
+use crate::monitoring::samples::Samples;
+use crate::state::GatewayState;
+use prost::Message;
+use std::cmp::Reverse;
+use std::sync::Arc;
+use wire::v1;
+use wire::v1::health_service_server::HealthService;
+
+/// The health service.
+pub(crate) struct Health(pub Arc<GatewayState>);
+
+impl Health {
+    /// The name of the periodic check in logs and status.
+    pub const TASK_NAME: &str = "health-checks";
+
+    /// Checks this node periodically, logs what has changed, and gives the result to gossip.
+    pub async fn run_checks(gateway: Arc<GatewayState>) {
+        let mut problem_log = ProblemLog::default();
+        loop {
+            let samples = collect::samples(&gateway).await;
+            gateway.monitor.timeline().record_counters(&samples);
+            let report = evaluate(&gateway, &samples);
+            problem_log.update(&report);
+            gateway.replica.set_health_report(report.for_peers().encode_to_vec().into());
+            tokio::time::sleep(HEALTH_CHECK_INTERVAL).await;
+        }
+    }
+
+    /// Returns all of the node's metrics in the Prometheus text format.
+    pub async fn metrics_text(gateway: &GatewayState) -> String {
+        let mut samples = collect::samples(gateway).await;
+        gateway.monitor.requests.collect_methods(&mut samples);
+        samples.into_text()
+    }
+}
+
+impl HealthService for Health {
+    unary! {
+        get_health(&GetHealthRequest) -> GetHealthResponse = get_health;
+        get_metrics(&GetMetricsRequest) -> GetMetricsResponse = get_metrics;
+    }
+}
+
+fn evaluate(gateway: &GatewayState, samples: &Samples) -> Report {
+    let earlier = gateway.monitor.timeline().window_start();
+    Report::evaluate(samples, &earlier, gateway.replica.clock().now())
+}
+
+async fn get_health(
+    gateway: &GatewayState,
+    call: &CallContext,
+    _: &v1::GetHealthRequest,
+) -> Result<v1::GetHealthResponse, ApiError> {
+    let samples = collect::samples(gateway).await;
+    let status = gateway.replica.status();
+    let mut problems = evaluate(gateway, &samples).problems(status.node, call.language);
+    // The last report of a silent peer is out of date. The silence itself is already a problem.
+    let peers = status.members.iter().filter(|entry| !entry.is_silent).map(|entry| entry.member.id);
+    for peer in peers.filter(|peer| *peer != status.node) {
+        let report = Report::decode(gateway.replica.health_report(peer)).unwrap_or_default();
+        problems.extend(report.problems(peer, call.language));
+    }
+    problems.sort_by_key(|problem| (Reverse(problem.severity), problem.node_id));
+    Ok(v1::GetHealthResponse {
+        problems,
+        node_id: status.node.0,
+        has_leader: status.leader.is_some(),
+        members: status.members.iter().map(member_message).collect(),
+        revision: status.revision.0,
+    })
+}
+
+async fn get_metrics(
+    gateway: &GatewayState,
+    _: &CallContext,
+    _: &v1::GetMetricsRequest,
+) -> Result<v1::GetMetricsResponse, ApiError> {
+    let revision = gateway.replica.with_latest_view(|view| view.revision().0);
+    Ok(v1::GetMetricsResponse { text: Health::metrics_text(gateway).await, revision })
+}

@@ -1,0 +1,30 @@
+//! The table of a cluster's problems.
+
+use super::labels::enum_labels;
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::v1;
+
+enum_labels! {
+    /// Returns the label of a problem's severity.
+    severity(v1::HealthSeverity) {
+        Unspecified: "unspecified", t!("health-severity-unspecified");
+        Notice: "notice", t!("health-severity-notice");
+        Warning: "warning", t!("health-severity-warning");
+        Critical: "critical", t!("health-severity-critical");
+    }
+}
+
+sheet! {
+    /// A problem, with its cause and its remedy.
+    pub PROBLEM problem(problem: &v1::HealthProblem) {
+        let subject = Some(&problem.subject).filter(|subject| !subject.is_empty());
+        "severity" t!("health-column-severity") => severity(problem.severity);
+        "node" t!("health-column-node") => problem.node_id.map_or(Cell::Empty, Cell::Number);
+        "condition" t!("health-column-condition") => Cell::text(&problem.condition);
+        "subject" t!("health-column-subject") => subject.map_or(Cell::Empty, Cell::text);
+        "cause" t!("health-column-cause") => Cell::text(&problem.cause);
+        "remedy" t!("health-column-remedy") => Cell::text(&problem.remedy);
+    }
+}

@@ -1,0 +1,33 @@
+//! The part of the replica's API that only monitoring uses.
+
+use super::Replica;
+use crate::member::NodeId;
+use crate::raft::members;
+use crate::status::Measurements;
+use bytes::Bytes;
+
+impl Replica {
+    /// Returns this node's measurements of its log, disk and clock.
+    #[must_use]
+    pub fn measurements(&self) -> Measurements {
+        let core = &self.inner.core;
+        let voters = members::voters(&core.metrics.borrow());
+        Measurements {
+            committed_index: core.published.committed_index(),
+            log_syncs: self.inner.log_syncs.counts(),
+            free_bytes: core.gate.free_bytes(),
+            clock_skew: core.clocks.skew(&voters),
+        }
+    }
+
+    /// Sets the health report that gossip carries to the peers. The replica does not read it.
+    pub fn set_health_report(&self, report: Bytes) {
+        self.inner.gossip.health_reports.set(self.inner.core.node, report);
+    }
+
+    /// Returns the last health report of a peer, however old. It is empty if there is none.
+    #[must_use]
+    pub fn health_report(&self, peer: NodeId) -> Bytes {
+        self.inner.gossip.health_reports.get(peer)
+    }
+}
