@@ -1,0 +1,243 @@
+# Generated from crates/gateway/src/monitoring/conditions.rs.
+groups:
+  - name: cupo
+    rules:
+      - alert: CupoQuorumLost
+        expr: max by (job) (cupo_raft_has_leader) < 1
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.job }}: No node has a leader, so the cluster takes no bookings'
+          description: 'Start or reconnect nodes until a majority is running. A new cluster needs `cupo cluster init`.'
+          runbook: cluster/docs/runbook.md#cupoquorumlost
+
+      - alert: CupoNodeDown
+        expr: up{job=~".*cupo.*"} < 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The node does not respond'
+          description: 'Check its machine and its log, and restart it. If its disk is lost, use `cupo cluster replace`.'
+          runbook: cluster/docs/runbook.md#cuponodedown
+
+      - alert: CupoNoLeader
+        expr: cupo_raft_has_leader < 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The node knows no leader, so it takes no bookings'
+          description: 'Check that it is a member, and that it can reach the peer ports of the other nodes.'
+          runbook: cluster/docs/runbook.md#cuponoleader
+
+      - alert: CupoPeerUnreachable
+        expr: cupo_raft_peer_reachable < 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node has no contact with node {{ $labels.peer }}'
+          description: 'If that node is running, check the network, the firewall and both certificates.'
+          runbook: cluster/docs/runbook.md#cupopeerunreachable
+
+      - alert: CupoFrequentElections
+        expr: increase(cupo_raft_leader_changes_total[5m]) > 6
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The leader changed {{ $value | printf "%.0f" }} times in 5 minutes'
+          description: 'Look for a slow disk, a saturated CPU or packet loss, or raise the election timeouts.'
+          runbook: cluster/docs/runbook.md#cupofrequentelections
+
+      - alert: CupoNodeLagging
+        expr: cupo_raft_apply_lag_seconds > 10
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node is {{ $value | humanizeDuration }} behind the leader'
+          description: 'Wait if it has just started. Otherwise check its disk, its CPU and its link to the leader.'
+          runbook: cluster/docs/runbook.md#cuponodelagging
+
+      - alert: CupoStateDiverged
+        expr: cupo_state_diverged > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The nodes differ in state or identity keys, so this node rejects changes'
+          description: 'Start every node so that a majority decides, and give all of them the same identity keys.'
+          runbook: cluster/docs/runbook.md#cupostatediverged
+
+      - alert: CupoClockSkew
+        expr: cupo_clock_skew_seconds > 0.5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The clock is off by {{ $value | humanizeDuration }}, so the node does not lead'
+          description: 'Repair the time synchronisation (NTP) of its machine.'
+          runbook: cluster/docs/runbook.md#cupoclockskew
+
+      - alert: CupoDiskFull
+        expr: cupo_disk_free_bytes < 134217728
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: Only {{ $value | humanize1024 }}B of disk space is left, so the node rejects changes'
+          description: 'Enlarge the disk or delete other files. Delete nothing in the data directory.'
+          runbook: cluster/docs/runbook.md#cupodiskfull
+
+      - alert: CupoDiskLow
+        expr: cupo_disk_free_bytes < 2147483648
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Only {{ $value | humanize1024 }}B of disk space is left'
+          description: 'Enlarge the disk or delete other files. Delete nothing in the data directory.'
+          runbook: cluster/docs/runbook.md#cupodisklow
+
+      - alert: CupoDiskSlow
+        expr: rate(cupo_log_fsync_duration_seconds_sum[5m]) / rate(cupo_log_fsync_duration_seconds_count[5m]) > 0.1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: A sync of the log takes {{ $value | humanizeDuration }} on average'
+          description: 'Stop other work on that disk, or move the data directory to a faster one.'
+          runbook: cluster/docs/runbook.md#cupodiskslow
+
+      - alert: CupoBackupStale
+        expr: cupo_backup_age_seconds > 300
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The backup is {{ $value | humanizeDuration }} behind'
+          description: 'Check that this node can reach the backup destination and write to it.'
+          runbook: cluster/docs/runbook.md#cupobackupstale
+
+      - alert: CupoBackupFailing
+        expr: cupo_backup_failing > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The last upload to the backup failed'
+          description: 'Check that this node can reach the backup destination and write to it.'
+          runbook: cluster/docs/runbook.md#cupobackupfailing
+
+      - alert: CupoCertificateExpiring
+        expr: cupo_certificate_expiry_timestamp_seconds - time() < 1209600
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}'
+          description: 'Issue a new certificate and replace the files. The node loads them without a restart.'
+          runbook: cluster/docs/runbook.md#cupocertificateexpiring
+
+      - alert: CupoReloadFailed
+        expr: cupo_config_reload_failed > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The last reload failed, so the node still uses its previous settings'
+          description: 'Correct the files, run `cupo config check`, and reload again.'
+          runbook: cluster/docs/runbook.md#cuporeloadfailed
+
+      - alert: CupoSettingsChangeUnfinished
+        expr: cupo_config_change_unfinished > 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: A change of the shared settings has not finished'
+          description: 'Start any node that is down, and repeat the command that began the change.'
+          runbook: cluster/docs/runbook.md#cuposettingschangeunfinished
+
+      - alert: CupoTaskStalled
+        expr: cupo_task_stalled > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The background task {{ $labels.task }} is stalled'
+          description: 'Save the log, restart the node, and report the failure.'
+          runbook: cluster/docs/runbook.md#cupotaskstalled
+
+      - alert: CupoTaskFailing
+        expr: cupo_task_failing > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The background task {{ $labels.task }} failed recently'
+          description: 'Find the error in the log of the node. The task retries by itself.'
+          runbook: cluster/docs/runbook.md#cupotaskfailing
+
+      - alert: CupoLoadShed
+        expr: increase(cupo_requests_shed_total[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Calls rejected with {{ $labels.reason }} in 5 minutes: {{ $value | printf "%.0f" }}'
+          description: 'Spread the callers over all nodes, add CPU, or raise the limit that was reached.'
+          runbook: cluster/docs/runbook.md#cupoloadshed
+
+      - alert: CupoRateLimiting
+        expr: increase(cupo_requests_rate_limited_total[5m]) > 3000
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Calls rejected by rate limits in 5 minutes: {{ $value | printf "%.0f" }}'
+          description: 'Slow the caller down, or raise its limit in the admission settings.'
+          runbook: cluster/docs/runbook.md#cuporatelimiting
+
+      - alert: CupoInternalErrors
+        expr: increase(cupo_internal_errors_total[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Calls that failed with an internal error in 5 minutes: {{ $value | printf "%.0f" }}'
+          description: 'Find the error in the log of the node, and report it.'
+          runbook: cluster/docs/runbook.md#cupointernalerrors
+
+      - alert: CupoFileDescriptorsLow
+        expr: process_open_fds{job=~".*cupo.*"} / process_max_fds{job=~".*cupo.*"} > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node uses {{ $value | humanizePercentage }} of its file descriptors'
+          description: 'Raise its limit on open files, or find the client that leaves connections open.'
+          runbook: cluster/docs/runbook.md#cupofiledescriptorslow
+
+      - alert: CupoWardsStale
+        expr: max by (job, state) (cupo_wards_stale) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Wards in state {{ $labels.state }} that stopped reporting, so that their beds are not offered: {{ $value | printf "%.0f" }}'
+          description: 'Ask those hospitals to report their beds, or close the services that no longer exist.'
+          runbook: cluster/docs/runbook.md#cupowardsstale
+
+      - alert: CupoReferralsOverdue
+        expr: max by (job, urgency) (cupo_referrals_overdue{urgency=~"red|orange"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Overdue referrals with triage level {{ $labels.urgency }}: {{ $value | printf "%.0f" }}'
+          description: 'Call the facilities that the operations wall lists under overdue referrals.'
+          runbook: cluster/docs/runbook.md#cuporeferralsoverdue
+
+      - alert: CupoMessagesUndelivered
+        expr: cupo_messages_overdue > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Messages to patients that are overdue and still unsent: {{ $value | printf "%.0f" }}'
+          description: 'Check the mail server and the SMS gateway. Meanwhile, clinics must telephone those patients.'
+          runbook: cluster/docs/runbook.md#cupomessagesundelivered
