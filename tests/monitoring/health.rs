@@ -23,7 +23,8 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
     assert_eq!(code == Some(0), problems.iter().all(|problem| problem["severity"] == "notice"));
 
     let (api, listener) = (cluster.nodes[0].address.clone(), spare_address(&cluster, 0));
-    let (operator, citizen) = (token(&cluster, "operator:1"), token(&cluster, "citizen:1"));
+    let operator = token(&cluster, "operator:1");
+    let desk = token(&cluster, "desk:17 --facility OCIMB000011 --institution IMB");
     // A caller behind a proxy is not trusted as localhost.
     let remote = "x-forwarded-for: 192.0.2.1\r\n";
     let signed_in = |token| format!("{remote}authorization: Bearer {token}\r\n");
@@ -34,7 +35,7 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
         (&listener, "POST /metrics", "content-length: 0\r\n", 405, "GET"),
         (&api, "GET /v1/health", "", 200, "CupoBackupNotConfigured"),
         (&api, "GET /metrics", remote, 401, "LOGIN_MISSING"),
-        (&api, "GET /metrics", &signed_in(&citizen), 403, "OTHER_ROLE"),
+        (&api, "GET /metrics", &signed_in(&desk), 403, "OTHER_ROLE"),
         (&api, "GET /metrics", &signed_in(&operator), 200, "process_open_fds"),
         // The JSON call above is counted under its gRPC method.
         (&api, "GET /metrics", "", 200, "method=\"GetHealth\",code=\"OK\""),

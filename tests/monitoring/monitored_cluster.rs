@@ -49,7 +49,7 @@ fn write_callers_file(directory: &Path) -> PathBuf {
     callers
 }
 
-/// Returns a token for a login such as `operator:1`.
+/// Returns a token for a login such as `operator:1`, which further options may follow.
 pub fn token(cluster: &Cluster, login: &str) -> String {
     let arguments = format!("issue --keys issuer.toml --for {login}");
     token_command(cluster.directory(), &arguments).trim().to_owned()
