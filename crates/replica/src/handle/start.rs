@@ -55,9 +55,7 @@ pub(crate) async fn start(
     let (pending, requeued) = PendingProposals::new();
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();
-    let (store, started) = (settings.store_id, dependencies.clock.now().micros());
-    let last_entry = last_stored_index(&opened);
-    let run = ProcessRun { store, started, last_entry, ..ProcessRun::default() };
+    let run = new_process_run(&settings, &dependencies, &opened);
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 
@@ -137,6 +135,15 @@ fn start_housekeeper(
         stopping: stopping.subscribe(),
     };
     housekeeper.start();
+}
+
+fn new_process_run(
+    settings: &Settings,
+    dependencies: &Dependencies,
+    opened: &OpenedStores,
+) -> ProcessRun {
+    let (store, started) = (settings.store_id, dependencies.clock.now().micros());
+    ProcessRun { store, started, last_entry: last_stored_index(opened), ..ProcessRun::default() }
 }
 
 fn new_supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
