@@ -30,9 +30,11 @@ mod key_ring;
 mod language;
 mod limits;
 mod live;
+mod monitoring;
 mod ownership;
 mod pagination;
 mod read_audit;
+mod reload_status;
 mod search;
 mod serve;
 mod services;
@@ -49,6 +51,10 @@ pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use control::{ControlCall, ControlError, ControlResult, NodeControl, ReloadStatus};
 pub use key_ring::KeyRing;
 pub use diagnostics::{Diagnostics, LogLevel};
+// Public only for the benchmark.
+#[doc(hidden)]
+pub use monitoring::requests::MetricsLayer;
+pub use reload_status::ReloadStatus;
 pub use serve::{Gateway, ServeError};
 pub use settings::{RateLimit, RateLimits, Settings, SigningIdentity};
 pub use site::Site;

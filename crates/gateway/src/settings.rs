@@ -5,6 +5,7 @@ use crate::control::ReloadStatus;
 use crate::key_ring::KeyRing;
 use crate::diagnostics::Diagnostics;
 use crate::limits::BATCH_MAX;
+use crate::reload_status::ReloadStatus;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
 use router::MeasuredTravelTimes;
@@ -75,6 +76,8 @@ pub struct Settings {
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
     pub backup: Option<watch::Receiver<BackupProgress>>,
+    /// The result of the last reload of the settings; `None` if nothing reloads them.
+    pub reload: Option<watch::Receiver<ReloadStatus>>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
@@ -179,6 +182,7 @@ impl Default for Settings {
             diagnostics: None,
             attestation: None,
             backup: None,
+            reload: None,
             acceptor: None,
         }
     }

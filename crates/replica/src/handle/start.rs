@@ -19,6 +19,7 @@ use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::peers::digests::Digests;
+use crate::peers::health_reports::HealthReports;
 use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
 use crate::raft::early_send::EarlyAppendStreams;
@@ -55,9 +56,7 @@ pub(crate) async fn start(
     let (pending, requeued) = PendingProposals::new();
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();
-    let (store, started) = (settings.store_id, dependencies.clock.now().micros());
-    let last_entry = last_stored_index(&opened);
-    let run = ProcessRun { store, started, last_entry, ..ProcessRun::default() };
+    let run = new_process_run(&settings, &dependencies, &opened);
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 
@@ -78,6 +77,7 @@ pub(crate) async fn start(
         interval: settings.gossip_interval,
         run,
         peers: Arc::new(Mutex::default()),
+        health_reports: HealthReports::default(),
     };
     tasks.spawn("pulse", gossip.clone().run());
     start_housekeeper(&settings, &dependencies, &opened, &core, context.log_growth, &stopping);
@@ -112,6 +112,7 @@ pub(crate) async fn start(
         readers,
         checkpointed_index,
         log_writer: opened.log,
+        log_syncs: opened.log_syncs,
         journal: opened.journal,
         stopping,
     })
@@ -135,6 +136,15 @@ fn start_housekeeper(
         stopping: stopping.subscribe(),
     };
     housekeeper.start();
+}
+
+fn new_process_run(
+    settings: &Settings,
+    dependencies: &Dependencies,
+    opened: &OpenedStores,
+) -> ProcessRun {
+    let (store, started) = (settings.store_id, dependencies.clock.now().micros());
+    ProcessRun { store, started, last_entry: last_stored_index(opened), ..ProcessRun::default() }
 }
 
 fn new_supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
