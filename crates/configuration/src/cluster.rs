@@ -1,5 +1,6 @@
 //! Cluster-wide settings.
 
+use super::backup::Backup;
 use super::error::ConfigurationError;
 use super::messages::Messages;
 use super::origin::{SourcedValue, merge_layers};
@@ -30,6 +31,8 @@ pub struct Cluster {
     pub consensus: Consensus,
     /// The messages to patients.
     pub messages: Messages,
+    /// The continuous backups.
+    pub backup: Backup,
     /// The initial members, used for bootstrap and by clients. Not part of the fingerprint, because
     /// the cluster tracks its own membership afterwards.
     pub members: Vec<InitialMember>,
@@ -69,6 +72,7 @@ impl Default for Cluster {
             jurisdictions: vec![Jurisdiction::MEXICO.to_string()],
             consensus: Consensus::default(),
             messages: Messages::default(),
+            backup: Backup::default(),
             members: Vec::new(),
         }
     }
@@ -97,6 +101,7 @@ impl Cluster {
             consensus,
             members: _,
             messages: _,
+            backup: _,
         } = self;
         let Consensus {
             heartbeat_milliseconds,
@@ -151,6 +156,7 @@ impl Cluster {
     fn check(&self) -> Result<(), ConfigurationError> {
         self.check_jurisdictions()?;
         self.messages.check()?;
+        self.backup.check(&self.jurisdictions)?;
         if !is_cluster_name(&self.name) {
             return Err(ConfigurationError::OutOfRange {
                 key: "name",

@@ -2,6 +2,7 @@
 //! and peers compare its fingerprint. `node-N.toml` holds the per-node settings, which environment
 //! variables and flags override.
 
+mod backup;
 mod cluster;
 mod error;
 mod explain;
@@ -12,6 +13,7 @@ mod origin;
 mod rates;
 mod variables;
 
+pub use backup::Backup;
 pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};

@@ -35,3 +35,11 @@ pub const REMINDER_HOURS_MAX: u16 = 720;
 
 /// Maximum reminders per appointment. More would be a nuisance, and each SMS has a price.
 pub const REMINDERS_MAX: u64 = 8;
+
+/// The longest time between two snapshots in a backup: a day. A restore replays all the log entries
+/// since the last one.
+pub const SNAPSHOT_MINUTES_MAX: u64 = 1_440;
+
+/// The longest time that snapshots are retained, in days. They still hold data that was erased
+/// afterwards.
+pub const RETENTION_DAYS_MAX: u64 = 366;
