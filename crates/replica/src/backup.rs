@@ -2,22 +2,24 @@
 
 use crate::checkpoint;
 use crate::checkpoint::identity_keys::Fingerprints;
+use crate::raft::messages::LogIdMessage;
 use crate::raft::snapshot::CheckpointMetaMessage;
 use bytes::Bytes;
-use ledger::Digest;
-use ledger::model::Revision;
+use ledger::model::{Moment, Revision};
+use ledger::{Digest, Meta};
 use prost::Message;
 use std::sync::Arc;
 use store::StoreError;
-use store::checkpoint::{Checkpoint, CheckpointReader};
+use store::checkpoint::{Checkpoint, CheckpointReader, Chunk};
+use store::journal::JournalEnd;
 
 /// A checkpoint on this node's disk, held for a backup. Its chunks are retained while it is held,
 /// even after newer checkpoints replace it.
 pub struct CheckpointBackup {
     reader: CheckpointReader,
     checkpoint: Arc<Checkpoint>,
-    revision: Revision,
-    digest: Digest,
+    ledger_meta: Meta,
+    last_entry: LogIdMessage,
     meta: Vec<u8>,
 }
 
@@ -31,9 +33,9 @@ impl CheckpointBackup {
         let metadata = CheckpointMetaMessage::from_checkpoint(&checkpoint)?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| error.to_string())?;
-        let (revision, digest) = (ledger_meta.revision, ledger_meta.digest);
+        let last_entry = metadata.position.and_then(|position| position.last).unwrap_or_default();
         let (reader, meta) = (reader.clone(), checkpoint.meta.to_vec());
-        Ok(Some(Self { reader, checkpoint, revision, digest, meta }))
+        Ok(Some(Self { reader, checkpoint, ledger_meta, last_entry, meta }))
     }
 
     /// Adds to the metadata what is needed to restore the backup on another node: the cluster ID,
@@ -60,13 +62,43 @@ impl CheckpointBackup {
     /// Returns the checkpoint's revision.
     #[must_use]
     pub const fn revision(&self) -> Revision {
-        self.revision
+        self.ledger_meta.revision
     }
 
     /// Returns the digest of the checkpoint's state.
     #[must_use]
     pub const fn digest(&self) -> Digest {
-        self.digest
+        self.ledger_meta.digest
+    }
+
+    /// Returns the timestamp of the checkpoint's state.
+    #[must_use]
+    pub const fn moment(&self) -> Moment {
+        self.ledger_meta.moment
+    }
+
+    /// Returns the journal's revision and chain head at the checkpoint.
+    #[must_use]
+    pub const fn journal_end(&self) -> JournalEnd {
+        JournalEnd { revision: self.ledger_meta.revision.0, head: self.ledger_meta.journal.head }
+    }
+
+    /// Returns the index of the last log entry that the checkpoint covers.
+    #[must_use]
+    pub const fn log_index(&self) -> u64 {
+        self.last_entry.index
+    }
+
+    /// Returns the purge mark of a log that starts right after the checkpoint.
+    #[must_use]
+    pub fn log_mark(&self) -> Vec<u8> {
+        self.last_entry.encode_to_vec()
+    }
+
+    /// Returns the name, hash and length of each chunk.
+    #[must_use]
+    pub fn chunks(&self) -> &[Chunk] {
+        &self.checkpoint.chunks
     }
 
     /// Returns the encoded metadata.

@@ -26,6 +26,7 @@ mod prune;
 mod pruned_prefix;
 mod query;
 mod storage;
+mod summary;
 mod trail;
 mod tree;
 
@@ -37,6 +38,7 @@ pub use prune::{PruneResult, Retention};
 pub(crate) use pruned_prefix::empty_tree_summary;
 pub use query::{HistoryEntry, HistoryPage, HistoryQuery, HistorySubject, HistoryToken};
 pub use storage::{DirectoryStorage, IndexStorage, MemoryStorage};
+pub use summary::JournalSummary;
 pub use trail::AuditTrailKey;
 pub use tree::{Leaf, Tree, TreeHead};
 

@@ -4,9 +4,10 @@
 
 use super::{History, key};
 use audit::{Frontier, Hash};
+use ledger::Event;
 use ledger::model::{Moment, Revision};
 use store::index::{Change, Index, IndexError, IndexedPosition};
-use store::journal::JournalEnd;
+use store::journal::{Batch, JournalEnd};
 
 /// The summary of the pruned part of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +40,14 @@ impl PrunedPrefix {
         let unusable =
             || IndexError::Unusable { reason: String::from("the tree's pruned prefix is invalid") };
         Self::decode(&value).ok_or_else(unusable)
+    }
+
+    /// Extends the summary by the next batch, which contains `events`.
+    pub fn extend(&mut self, batch: &Batch, events: &[Event]) {
+        self.frontier.push(audit::leaf_hash(batch.first, batch.last, &batch.head), |_| {});
+        self.mark = IndexedPosition { revision: batch.last, head: batch.head };
+        self.events += events.len() as u64;
+        self.moment = events.last().map_or(self.moment, |event| event.moment);
     }
 
     /// Returns the first retained revision.

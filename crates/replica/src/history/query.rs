@@ -3,7 +3,7 @@
 use super::error::HistoryError;
 use super::{ENTRY_EVENTS_MAX, History, PAGE_ENTRIES_MAX, key};
 use crate::codec::decode_events;
-use ledger::Event;
+use ledger::{Event, View};
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
 use std::sync::atomic::Ordering;
 use store::index::{Index, IndexError, KeyValue};
@@ -119,6 +119,17 @@ impl History {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         Ok(Revision(index.mark()?.revision))
+    }
+}
+
+impl HistoryPage {
+    /// Removes the events that a restore to an earlier time undid. The journal keeps them for the
+    /// audit trail, but they no longer describe any booking.
+    pub(crate) fn remove_undone_events(&mut self, view: &View) {
+        self.entries.retain_mut(|entry| {
+            entry.events.retain(|event| view.restoration_that_lost(event.revision).is_none());
+            !entry.events.is_empty()
+        });
     }
 }
 

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use ledger::{Event, Ledger};
 use std::sync::Arc;
 use store::StoreError;
-use store::journal::{Head, Journal, JournalStart, next_chain_head};
+use store::journal::{Batch, Head, Journal, JournalStart, next_chain_head};
 use tokio::sync::oneshot;
 
 /// A request to the journal writer.
@@ -39,6 +39,12 @@ pub(crate) struct Page {
     pub last: u64,
     /// The encoded events.
     pub payload: Bytes,
+}
+
+impl From<Batch> for Page {
+    fn from(batch: Batch) -> Self {
+        Self { first: batch.first, last: batch.last, payload: Bytes::from_owner(batch.payload) }
+    }
 }
 
 impl Page {

@@ -8,12 +8,14 @@ use ledger::{Digest, View};
 use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader};
 use store::journal::JournalReader;
+use store::log::LogReader;
 
-/// Readers of this node's long-lived data on disk.
+/// Readers of this node's data on disk.
 #[derive(Clone)]
 pub(crate) struct StoreReaders {
     pub checkpoints: CheckpointReader,
     pub journal: JournalReader,
+    pub log: LogReader,
 }
 
 /// The result of an integrity check.
@@ -99,6 +101,7 @@ mod tests {
     use store::checkpoint::Checkpoints;
     use store::disk::{Disk, MemoryDisk};
     use store::journal::{Journal, JournalOptions};
+    use store::log::{Log, LogOptions};
 
     /// A backup either restores the state or is reported as corrupt.
     #[test]
@@ -140,11 +143,12 @@ mod tests {
             let mut writer = checkpoints.begin_checkpoint().unwrap();
             writer.add("a", &[7; 500]).unwrap();
             writer.finish(b"").unwrap();
+            let log = Log::open(shared.clone(), "log", &LogOptions::default()).unwrap().reader();
             let mut journal = Journal::open(shared, "journal", &JournalOptions::default()).unwrap();
             journal.append(1, 3, &[8; 500]).unwrap();
             journal.sync().unwrap();
             let readers =
-                StoreReaders { checkpoints: checkpoints.reader(), journal: journal.reader() };
+                StoreReaders { checkpoints: checkpoints.reader(), journal: journal.reader(), log };
             let report = readers.check(&View::new(1));
             assert!(report.is_intact(), "{report:?}");
             assert_eq!((report.checkpoint_bytes, report.journal_revision), (500, Revision(3)));

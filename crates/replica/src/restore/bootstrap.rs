@@ -9,6 +9,7 @@ use crate::raft::messages::{
 };
 use crate::raft::snapshot::CheckpointMetaMessage;
 use crate::{checkpoint, codec};
+use ledger::Ledger;
 use ledger::model::{Moment, Restoration};
 use prost::Message;
 use std::sync::Arc;
@@ -38,7 +39,13 @@ impl Recovery {
     /// restored at `now`.
     #[must_use]
     pub fn first_number(&self, incarnation: u64, now: Moment) -> u64 {
-        numbers::first_number(&self.ledger, incarnation, now)
+        let first_after = |ledger| numbers::first_number(ledger, incarnation, now);
+        first_after(&self.ledger).max(first_after(self.latest()))
+    }
+
+    /// Returns the state at the end of the recovered journal.
+    fn latest(&self) -> &Ledger {
+        self.rollback.as_ref().map_or(&self.ledger, |rollback| &rollback.latest)
     }
 
     /// Writes the data with which the first node starts as a single-node cluster. Other nodes join
@@ -59,16 +66,21 @@ impl Recovery {
         for page in &self.pages {
             journal.append(page.first, page.last, &page.payload)?;
         }
-        let last = self.ledger.revision().0;
-        let first =
-            numbers::begin_incarnation(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
+        let (last, events) = (self.latest().revision().0, self.latest().journal().events);
+        let Bootstrap { incarnation, now, .. } = *bootstrap;
+        let first = self.first_number(incarnation, now);
+        numbers::begin_incarnation(&mut self.ledger, incarnation, first, now);
         self.ledger.adopt_newest_level();
         // Append one batch without events that covers all revisions between the recovered state and
         // the new incarnation's first revision. The hash chain thus continues, and no lost revision
         // number is used again.
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
-        self.ledger
-            .set_journal_head(ledger::Journal { events: self.ledger.journal().events, head });
+        self.ledger.set_journal_head(ledger::Journal { events, head });
+        if let Some(rollback) = &self.rollback {
+            for page in rollback.reapply(&mut self.ledger).1 {
+                journal.append(page.first, page.last, &page.payload)?;
+            }
+        }
         journal.sync()?;
         self.write_checkpoint(disk, bootstrap)?;
         let restoration = self.ledger.restorations().last().copied();

@@ -6,7 +6,8 @@ use super::{OpenedSource, Recovery, RecoveryError, decode_error};
 use crate::codec;
 use crate::journal::Page;
 use bytes::Bytes;
-use ledger::model::Revision;
+use ledger::limits::COMMANDS_PER_ENTRY_MAX;
+use ledger::model::{Moment, Revision};
 use ledger::{EventKind, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, next_chain_head};
 
@@ -17,29 +18,37 @@ pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
 
 /// Returns whether a journal's chain includes this revision and head.
 fn contains(journal: &JournalReader, position: JournalEnd) -> bool {
-    if journal.beginning().base == position {
-        return true;
-    }
-    let batch = journal.read_from(position.revision).next();
-    position.revision > 0
-        && batch.is_some_and(|batch| {
-            batch.is_ok_and(|batch| (batch.last, batch.head) == (position.revision, position.head))
-        })
+    journal.head_at(position.revision) == Some(position.head)
+}
+
+/// Returns whether a batch is later than `moment`. The batch that stands for the revisions skipped
+/// by a restore has no timestamp; it counts as later, because it ends its incarnation.
+fn is_after(batch: &Batch, moment: Moment) -> bool {
+    let events = codec::decode_events(&batch.payload).unwrap_or_default();
+    batch.last - batch.first >= COMMANDS_PER_ENTRY_MAX as u64
+        || events.first().is_some_and(|event| event.moment > moment)
 }
 
 impl Recovery {
-    /// Replays the most advanced journal that continues the recovered state. Also selects the
-    /// journal with the longest history before the checkpoint.
-    pub(super) fn replay_journal(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
-        let journals =
-            || opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
-        let histories = journals().filter(|(_, journal)| contains(journal, self.journal_base));
-        let longest = histories.min_by_key(|(_, journal)| journal.beginning().base.revision);
-        self.history = longest.map(|(_, journal)| journal.clone());
+    /// Selects the journal with the longest history before the checkpoint.
+    pub(super) fn select_history(&mut self, opened: &[OpenedSource]) {
+        let journals = opened.iter().filter_map(|source| source.journal.as_ref());
+        let histories = journals.filter(|journal| contains(journal, self.journal_base));
+        self.history = histories.min_by_key(|journal| journal.beginning().base.revision).cloned();
         self.report.has_history = self.history.is_some() || self.journal_base.revision == 0;
+    }
 
+    /// Replays the most advanced journal that continues the recovered state, up to the time
+    /// `until`.
+    pub(super) fn replay_journal(
+        &mut self,
+        opened: &[OpenedSource],
+        until: Moment,
+    ) -> Result<(), RecoveryError> {
+        let journals =
+            opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
         let position = end_of(&self.ledger);
-        let further = journals().filter(|(_, journal)| journal.end().revision > position.revision);
+        let further = journals.filter(|(_, journal)| journal.end().revision > position.revision);
         let further = further.filter(|(_, journal)| contains(journal, position));
         let Some((name, journal)) = further.max_by_key(|(_, journal)| journal.end().revision)
         else {
@@ -47,6 +56,7 @@ impl Recovery {
         };
         for batch in journal.read_from(position.revision + 1) {
             let replayed = match batch {
+                Ok(batch) if until != Moment::MAX && is_after(&batch, until) => break,
                 Ok(batch) => self.replay_batch(name, batch)?,
                 Err(error) => Err(error.describe()),
             };

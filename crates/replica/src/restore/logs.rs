@@ -8,6 +8,7 @@ use crate::raft::log::{EntryReader, decode_log_id};
 use ledger::model::Moment;
 use ledger::{Command, Event, Ledger};
 use openraft::EntryPayload;
+use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::log::LogReader;
 
@@ -43,15 +44,21 @@ impl Recovery {
     /// Applies the most advanced surviving log that continues the recovered state: the log with
     /// which a node would win an election. Entries not known to be committed are applied too,
     /// because the lost nodes may have committed them and acknowledged them to clients.
-    pub(super) fn replay_log(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
+    /// Breaks at the first entry after the time `until`.
+    pub(super) fn replay_log(
+        &mut self,
+        opened: &[OpenedSource],
+        until: Moment,
+    ) -> Result<ControlFlow<()>, RecoveryError> {
         let same_incarnation =
             opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());
         let logs = same_incarnation.filter_map(|source| {
             let log = source.log.as_ref()?;
             Some((last_id_if_extends(log, self.last_log_id)?, source, log))
         });
-        let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(()) };
+        let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(ControlFlow::Continue(())) };
         let committed = log.state().committed.and_then(|mark| decode_log_id(&mark).ok());
+        let committed = if source.taken.is_some() { Some(end) } else { committed };
         let reader = EntryReader::new(log.clone());
         let mut next = self.last_log_id.map_or(0, |last| last.index + 1);
         while next <= end.index {
@@ -62,7 +69,7 @@ impl Recovery {
                     self.report
                         .problems
                         .push(format!("{}/log: entry {next}: {reason}", source.name));
-                    return Ok(());
+                    return Ok(ControlFlow::Continue(()));
                 }
             };
             for entry in entries {
@@ -70,12 +77,15 @@ impl Recovery {
                     let decoded = codec::decode_entry(&proposal.entry);
                     let (moment, commands) =
                         decoded.map_err(|error| decode_error(&source.name, &error))?;
+                    if moment > until {
+                        return Ok(ControlFlow::Break(()));
+                    }
                     if !self.apply(moment, &commands) {
                         let index = entry.log_id.index;
                         let problem =
                             format!("{}/log: entry {index} could not be applied", source.name);
                         self.report.problems.push(problem);
-                        return Ok(());
+                        return Ok(ControlFlow::Continue(()));
                     }
                     self.report.log_entries += 1;
                     self.report.unconfirmed_entries += u64::from(Some(entry.log_id) > committed);
@@ -84,7 +94,7 @@ impl Recovery {
                 self.last_log_id = Some(entry.log_id);
             }
         }
-        Ok(())
+        Ok(ControlFlow::Continue(()))
     }
 
     /// Applies an entry. Returns false, leaving the state unchanged, if that fails.

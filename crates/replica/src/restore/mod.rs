@@ -4,6 +4,7 @@
 //! Start at [`recover`], then [`Recovery::bootstrap`]. Recovery starts from the newest checkpoint,
 //! in a backup or on a surviving disk. It then applies the most advanced log that continues from
 //! there, as an election would choose. Beyond any log, it replays a journal (`Ledger::replay`).
+//! [`recover_at`] does this up to a given time for the state, and to the end for the journal.
 //!
 //! Invariants: the sources are never written to. Only data that provably continues the state is
 //! added: a log by its previous entry, a journal by its hash chain. Everything that is left out is
@@ -15,6 +16,7 @@ mod bootstrap;
 mod journals;
 mod logs;
 mod numbers;
+mod rollback;
 
 pub use bootstrap::Bootstrap;
 
@@ -26,8 +28,10 @@ use crate::journal::Page;
 use crate::raft::checkpoint_worker::{LoadError, restore};
 use crate::raft::config::LogId;
 use crate::raft::snapshot::CheckpointMetaMessage;
-use ledger::Ledger;
+use ledger::{Ledger, Withdrawal};
 use ledger::model::{CommitmentId, Moment, Revision};
+use rollback::Rollback;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use store::StoreError;
 use store::checkpoint::{CheckpointReader, Checkpoints};
@@ -52,6 +56,13 @@ pub enum SourceKind {
     Backup(&'static str),
     /// A node's data directory, from this incarnation of the cluster.
     Node(u64),
+    /// A part of a continuous backup, laid out as a node's data directory. Its log is committed.
+    Continuous {
+        /// The incarnation that took the snapshot.
+        incarnation: u64,
+        /// When the snapshot was taken.
+        taken: Moment,
+    },
 }
 
 /// The reason why recovery failed.
@@ -85,6 +96,12 @@ pub enum RecoveryError {
         /// The problems found while reading the backups and data directories.
         problems: Vec<String>,
     },
+    /// No source has a state from the requested time or earlier.
+    #[error("no source has a state from before that time")]
+    NothingThatOld,
+    /// The withdrawals after the requested time cannot be applied again.
+    #[error("the journal after that time is incomplete or cannot be applied")]
+    WithdrawalsUnknown,
 }
 
 /// A recovered state, with a report on its sources.
@@ -101,6 +118,8 @@ pub struct Recovery {
     /// The summary of earlier batches (`JournalStart::note`) for a new journal that starts at the
     /// checkpoint. It is used if no surviving journal leads up to the checkpoint.
     journal_note: Vec<u8>,
+    /// Set if `ledger` is from an earlier time than the journal's end.
+    rollback: Option<Rollback>,
     report: RecoveryReport,
 }
 
@@ -133,6 +152,10 @@ pub struct RecoveryReport {
     pub lost_events: u64,
     /// Whether the journal before the checkpoint was recovered too.
     pub has_history: bool,
+    /// In a restore to an earlier time: the timestamp of the last change that is undone.
+    pub undone_until: Option<Moment>,
+    /// In a restore to an earlier time: how many later withdrawals of each kind are applied again.
+    pub reapplied: BTreeMap<Withdrawal, u64>,
     /// The fingerprints of identity keys that the backups record; older backups record none.
     pub identity_keys: Fingerprints,
     /// The errors that occurred while reading the backups and data directories.
@@ -143,6 +166,8 @@ pub struct RecoveryReport {
 struct OpenedSource {
     name: String,
     incarnation: u64,
+    /// When the snapshot was taken, if the source is part of a continuous backup.
+    taken: Option<Moment>,
     identity_keys: Fingerprints,
     checkpoints: Option<CheckpointReader>,
     log: Option<LogReader>,
@@ -158,16 +183,32 @@ pub fn recover(
     sources: Vec<RecoverySource>,
     cluster_of: &dyn Fn(u64) -> u128,
 ) -> Result<Recovery, RecoveryError> {
+    recover_at(sources, cluster_of, None)
+}
+
+/// Like [`recover`], but with the state as it was at the time `at`, if one is given.
+///
+/// # Errors
+/// As [`recover`]. Also fails if no state is that old, or the journal after it is incomplete.
+pub fn recover_at(
+    sources: Vec<RecoverySource>,
+    cluster_of: &dyn Fn(u64) -> u128,
+    at: Option<Moment>,
+) -> Result<Recovery, RecoveryError> {
     let mut problems = Vec::new();
     let mut opened = Vec::new();
     for source in sources {
         opened.push(open(source, cluster_of, &mut problems)?);
     }
-    let mut recovery = restore_newest_checkpoint(&opened, problems)?;
-    recovery.replay_log(&opened)?;
-    recovery.replay_journal(&opened)?;
+    let mut recovery = recover_until(&opened, Moment::MAX, problems)?;
+    if let Some(at) = at {
+        let earlier = recover_until(&opened, at, Vec::new()).map_err(|error| match error {
+            RecoveryError::NoState { .. } => RecoveryError::NothingThatOld,
+            other => other,
+        })?;
+        recovery = recovery.roll_back_to(earlier)?;
+    }
     let Recovery { ledger, report, .. } = &mut recovery;
-    (report.revision, report.moment) = (ledger.revision(), ledger.moment());
     let incarnations = opened.iter().map(|source| source.incarnation);
     report.incarnation = incarnations.chain([ledger.incarnation()]).max().unwrap_or_default();
     // If backups record different fingerprints, the keys were replaced between them. Sort so that
@@ -184,9 +225,10 @@ fn open(
 ) -> Result<OpenedSource, RecoveryError> {
     let RecoverySource { name, disk, kind } = source;
     let disk: Arc<dyn Disk> = Arc::new(OverlayDisk::new(disk));
-    let incarnation = match kind {
+    let (incarnation, taken) = match kind {
         SourceKind::Backup(folder) => return open_backup(name, disk, folder, cluster_of),
-        SourceKind::Node(incarnation) => incarnation,
+        SourceKind::Node(incarnation) => (incarnation, None),
+        SourceKind::Continuous { incarnation, taken } => (incarnation, Some(taken)),
     };
     let mut report_problem = |part: &str, error: &StoreError| {
         problems.push(format!("{name}/{part}: {}", error.describe()));
@@ -197,11 +239,15 @@ fn open(
     let log = log.inspect_err(|error| report_problem("log", error)).ok();
     let journal = Journal::open_salvaged(&disk, "journal", &JournalOptions::default());
     let journal = journal.inspect_err(|error| report_problem("journal", error)).ok().flatten();
+    let checkpoints = checkpoints.map(|checkpoints| checkpoints.reader());
+    let newest = checkpoints.as_ref().and_then(CheckpointReader::latest);
+    let metadata = newest.and_then(|newest| CheckpointMetaMessage::from_checkpoint(&newest).ok());
     Ok(OpenedSource {
         name,
         incarnation,
-        identity_keys: Fingerprints::new(),
-        checkpoints: checkpoints.map(|checkpoints| checkpoints.reader()),
+        taken,
+        identity_keys: metadata.map(|metadata| metadata.identity_keys).unwrap_or_default(),
+        checkpoints,
         log: log.map(|log| log.reader()),
         journal: journal.map(|journal| journal.reader()),
     })
@@ -230,6 +276,7 @@ fn open_backup(
     Ok(OpenedSource {
         name,
         incarnation,
+        taken: None,
         identity_keys,
         checkpoints: Some(reader),
         log: None,
@@ -246,9 +293,11 @@ fn decode_error(name: &str, error: &DecodeError) -> RecoveryError {
     }
 }
 
-/// Restores the most advanced checkpoint, falling back to the next if it cannot be read.
-fn restore_newest_checkpoint(
+/// Recovers the state up to the time `until`, from the most advanced checkpoint. Falls back to the
+/// next one if it cannot be read, or if the next one gets as far and also keeps the journal.
+fn recover_until(
     opened: &[OpenedSource],
+    until: Moment,
     mut problems: Vec<String>,
 ) -> Result<Recovery, RecoveryError> {
     let mut candidates = Vec::new();
@@ -260,15 +309,24 @@ fn restore_newest_checkpoint(
             .map_err(|reason| RecoveryError::Corrupt { name: source.name.clone(), reason })?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| decode_error(&source.name, &error))?;
-        candidates.push((ledger_meta.revision, &source.name, reader, checkpoint, metadata));
+        if source.taken.unwrap_or(ledger_meta.moment) <= until {
+            candidates.push((ledger_meta.revision, &source.name, reader, checkpoint, metadata));
+        }
     }
     candidates.sort_by_key(|(revision, ..)| std::cmp::Reverse(*revision));
+    let mut without_history: Option<Recovery> = None;
     for (_, name, reader, checkpoint, metadata) in candidates {
         match restore(reader, &metadata, &checkpoint.chunks) {
             Ok(ledger) => {
                 let last = metadata.meta().last_log_id;
                 let note = metadata.note.to_vec();
-                return Ok(Recovery::new(ledger, last, note, name, problems));
+                let recovery = Recovery::new(ledger, last, note, name, problems.clone());
+                let recovery = recovery.replay(opened, until)?;
+                let reached = without_history.as_ref().map(|newer| newer.report.revision);
+                if recovery.report.has_history && reached <= Some(recovery.report.revision) {
+                    return Ok(recovery);
+                }
+                without_history.get_or_insert(recovery);
             }
             Err(LoadError::Invalid(RestorationError::Unreadable(
                 error @ DecodeError::Newer { .. },
@@ -278,12 +336,15 @@ fn restore_newest_checkpoint(
             Err(error) => problems.push(format!("{name}: {error}")),
         }
     }
+    if let Some(recovery) = without_history {
+        return Ok(recovery);
+    }
     // A young cluster may have a complete log and no checkpoint yet.
     let young = opened.iter().find(|source| source.log.as_ref().is_some_and(logs::is_complete));
     match young {
         Some(source) => {
             let ledger = Ledger::new(source.incarnation);
-            Ok(Recovery::new(ledger, None, Vec::new(), "", problems))
+            Recovery::new(ledger, None, Vec::new(), "", problems).replay(opened, until)
         }
         None => Err(RecoveryError::NoState { problems }),
     }
@@ -313,8 +374,19 @@ impl Recovery {
             history: None,
             journal_base,
             journal_note,
+            rollback: None,
             report,
         }
+    }
+
+    /// Adds what the logs and journals have after the checkpoint, up to the time `until`.
+    fn replay(mut self, opened: &[OpenedSource], until: Moment) -> Result<Self, RecoveryError> {
+        self.select_history(opened);
+        if self.replay_log(opened, until)?.is_continue() {
+            self.replay_journal(opened, until)?;
+        }
+        (self.report.revision, self.report.moment) = (self.ledger.revision(), self.ledger.moment());
+        Ok(self)
     }
 
     /// Returns the report on what was recovered and what is known to be missing.

@@ -16,14 +16,11 @@ use ledger::model::Moment;
 /// cannot exhaust the 32-bit IDs.
 const AGENDA_ID_RANGES: u64 = 16;
 
-/// Starts the new incarnation of a ledger, and returns the number from which its revisions and IDs
-/// continue.
-pub(super) fn begin_incarnation(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
-    let first = first_number(ledger, incarnation, now);
+/// Starts the new incarnation of a ledger, whose revisions and IDs continue from `first`.
+pub(super) fn begin_incarnation(ledger: &mut Ledger, incarnation: u64, first: u64, now: Moment) {
     let agendas = agenda_ids_to_skip(incarnation.saturating_sub(ledger.incarnation()), now);
     ledger.begin_incarnation(incarnation, first, now);
     ledger.skip_agenda_ids(agendas);
-    first
 }
 
 /// Returns the first revision, which is also the first number for bookings, referrals and consents.
@@ -63,7 +60,8 @@ mod tests {
     /// will issue.
     fn restore(backup: &Ledger, incarnation: u64, now: Moment) -> (u64, u32) {
         let mut ledger = backup.clone();
-        let first = begin_incarnation(&mut ledger, incarnation, now);
+        let first = first_number(&ledger, incarnation, now);
+        begin_incarnation(&mut ledger, incarnation, first, now);
         assert_eq!(ledger.digest(), ledger.recomputed_digest());
         (first, ledger.meta().next_agenda)
     }
@@ -106,7 +104,8 @@ mod tests {
     fn second_restore_continues_numbers_regardless_of_clock() {
         let [mut ledger, _] = backups();
         let future = ledger.moment().plus_seconds(100 * 365 * 86_400);
-        let first = begin_incarnation(&mut ledger, 2, future);
+        let first = first_number(&ledger, 2, future);
+        begin_incarnation(&mut ledger, 2, first, future);
         assert!(first < 1 << 53, "exact in JavaScript");
         assert!(restore(&ledger, 3, Moment::ZERO).0 > first);
         assert!(restore(&ledger, u64::MAX, Moment::ZERO).0 < 1 << 53);

@@ -162,6 +162,17 @@ impl JournalReader {
         }
     }
 
+    /// Returns the head of the hash chain at `revision`, or `None` unless the journal starts there
+    /// or has a readable batch that ends there.
+    pub fn head_at(&self, revision: u64) -> Option<Head> {
+        let base = self.beginning().base;
+        if revision <= base.revision {
+            return (revision == base.revision).then_some(base.head);
+        }
+        let batch = self.read_from(revision).next()?.ok()?;
+        (batch.last == revision).then_some(batch.head)
+    }
+
     /// Returns the sealed segments, oldest first.
     pub fn sealed_segments(&self) -> Vec<SealedSegment> {
         let view = self.shared.view();

@@ -110,11 +110,7 @@ impl PrunedPrefix {
         }
         let leaf = super::key::leaf_key(self.frontier.size());
         changes.push(Change::Remove { key: leaf });
-        self.frontier.push(audit::leaf_hash(batch.first, batch.last, &batch.head), |_| {});
-        self.mark.revision = batch.last;
-        self.mark.head = batch.head;
-        self.events += events.len() as u64;
-        self.moment = events.last().map_or(self.moment, |event| event.moment);
+        self.extend(batch, &events);
         Ok(events.len() + 1)
     }
 }

@@ -1,0 +1,83 @@
+//! The backup service: the progress and the contents of continuous backups.
+
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::PAGE_SIZE_MAX;
+use crate::pagination;
+use crate::state::GatewayState;
+use ledger::model::Revision;
+use replica::Consistency;
+use std::sync::Arc;
+use wire::time::timestamp;
+use wire::v1::backup_service_server::BackupService;
+use wire::v1::{self, ErrorReason};
+
+/// The backup service.
+pub(crate) struct Backups(pub Arc<GatewayState>);
+
+impl BackupService for Backups {
+    unary! {
+        get_backup_status(&GetBackupStatusRequest) -> GetBackupStatusResponse = status;
+        list_backups(&ListBackupsRequest) -> ListBackupsResponse = list;
+        verify_backup(&VerifyBackupRequest) -> VerifyBackupResponse = verify;
+    }
+}
+
+async fn status(
+    gateway: &GatewayState,
+    _: &CallContext,
+    _: &v1::GetBackupStatusRequest,
+) -> Result<v1::GetBackupStatusResponse, ApiError> {
+    let progress = gateway.settings.backup.as_ref().map(|progress| progress.borrow().clone());
+    let (enabled, progress) = (progress.is_some(), progress.unwrap_or_default());
+    Ok(v1::GetBackupStatusResponse {
+        enabled,
+        uploader: progress.is_uploader,
+        snapshot_time: progress.snapshot_time.and_then(timestamp),
+        complete_until_time: progress.complete_until.and_then(timestamp),
+        last_error: progress.last_error.unwrap_or_default(),
+        revision: gateway.replica.with_latest_view(|view| view.revision().0),
+    })
+}
+
+async fn list(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ListBackupsRequest,
+) -> Result<v1::ListBackupsResponse, ApiError> {
+    let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
+    let listing = gateway.settings.backup_listing.clone();
+    let listing = listing.ok_or(ErrorReason::BackupNotConfigured)?;
+    let listed = tokio::task::spawn_blocking(move || listing.list());
+    let listed = match tokio::time::timeout_at(call.deadline, listed).await {
+        Ok(listed) => listed.map_err(|_| ErrorReason::Stopping)?,
+        Err(elapsed) => Err(elapsed.to_string()),
+    };
+    let mut backups = listed
+        .map_err(|problem| ApiError::lower_layer_failure(ErrorReason::BackupUnreadable, problem))?;
+    // The token is the name of the previous page's last snapshot. Older snapshots sort before it.
+    backups.retain(|backup| input.page_token.is_empty() || backup.name < input.page_token);
+    let has_more = backups.len() > size;
+    backups.truncate(size);
+    let last = backups.last().filter(|_| has_more);
+    let next_page_token = last.map(|last| last.name.clone()).unwrap_or_default();
+    let revision = gateway.replica.with_latest_view(|view| view.revision().0);
+    Ok(v1::ListBackupsResponse { backups, next_page_token, revision })
+}
+
+async fn verify(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::VerifyBackupRequest,
+) -> Result<v1::VerifyBackupResponse, ApiError> {
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let revision = Revision(input.revision);
+    let equal = if revision >= view.revision() {
+        (revision, input.digest) == (view.revision(), view.digest().0)
+            && input.journal_head == view.journal().head
+    } else {
+        let head = gateway.replica.journal_head_at(revision).await;
+        head.is_some_and(|head| input.journal_head == head)
+    };
+    Ok(v1::VerifyBackupResponse { equal, revision: view.revision().0 })
+}

@@ -1,0 +1,276 @@
+//! The changes that a restore to an earlier time must not undo, because that would give back an
+//! access or revive personal data.
+//!
+//! To add one, give it a [`Withdrawal`], an arm in [`Withdrawal::from_event`] and one in `reapply`,
+//! and a row in `cluster/docs/backup.md`.
+
+use crate::ledger::Ledger;
+use crate::model::{
+    AddedField, BasisKind, CallerContext, CommitmentId, ConsentReview, Credential,
+    CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation, Status,
+};
+use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, RecordDeath};
+use crate::rejection::Rejection;
+use crate::state::{ApplyContext, State};
+use crate::{DetailsEvent, Event, EventKind, ReadEvent, StaffEvent};
+use alloc::vec::Vec;
+
+/// A kind of change that survives a restore to an earlier time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Withdrawal {
+    /// A person was erased.
+    Erasure,
+    /// A consent was revoked or disputed, or a request for one was refused.
+    Consent,
+    /// A judicial order was ended.
+    Order,
+    /// A caller's logins were ended.
+    Login,
+    /// A representation was ended, shortened or changed in kind.
+    Representation,
+    /// A calendar feed was removed or replaced.
+    Calendar,
+    /// A credential changed. Every change counts, so that a lost card's number is never reissued.
+    Credential,
+    /// An identifier was unlinked from a person.
+    Identifier,
+    /// Personal data was corrected or removed: details, a summary, an envelope or a display name.
+    PersonalData,
+    /// A death was recorded, or its record was undone.
+    Death,
+}
+
+impl Withdrawal {
+    /// Returns the kind of withdrawal that an event may record.
+    #[must_use]
+    pub const fn from_event(event: &EventKind) -> Option<Self> {
+        Some(match event {
+            EventKind::PersonErased { .. } => Self::Erasure,
+            EventKind::ConsentRevoked { .. }
+            | EventKind::ConsentAnswered { consent: None, .. }
+            | EventKind::ConsentReviewed {
+                review: ConsentReview::Disputed | ConsentReview::DisputeClosed,
+                ..
+            } => Self::Consent,
+            EventKind::OrderEnded { .. } => Self::Order,
+            EventKind::TokensRevoked { .. } => Self::Login,
+            EventKind::RepresentationEnded(_) | EventKind::Represented(_) => Self::Representation,
+            EventKind::Read(ReadEvent::CalendarPut { .. }) => Self::Calendar,
+            EventKind::CredentialChanged { .. } => Self::Credential,
+            EventKind::PersonUnlinked { .. } => Self::Identifier,
+            EventKind::EnvelopeShredded { .. }
+            | EventKind::Staff(StaffEvent::NamePut { name: None, .. })
+            | EventKind::Details(
+                DetailsEvent::DetailsChanged { .. } | DetailsEvent::SummaryChanged { .. },
+            ) => Self::PersonalData,
+            EventKind::PersonDied { .. } => Self::Death,
+            _ => return None,
+        })
+    }
+}
+
+impl Ledger {
+    /// Applies a withdrawal again, as the next revision, to a ledger that is being restored to a
+    /// time before `event`. `latest` is the newest state known; it supplies the data that events
+    /// leave out. Returns the resulting events, or none if there was nothing to withdraw.
+    pub fn reapply_withdrawal(&mut self, event: &Event, latest: &Self) -> Vec<Event> {
+        let moment = self.moment().max(latest.moment());
+        let state = self.state_mut();
+        // The journal continues after `latest`, and its timestamps must not decrease.
+        state.refresh_openings(moment);
+        state.moment = moment;
+        let (before, revision) = (state.digest(), state.revision.next());
+        let mut events = Vec::new();
+        let mut context = ApplyContext {
+            policy: state.legal_bases.policy_version(),
+            state,
+            events: &mut events,
+            revision,
+            moment,
+            author: None,
+            caller: CallerContext::NONE,
+        };
+        context.reapply(event, latest.state());
+        if context.state.digest() == before {
+            return Vec::new();
+        }
+        if context.events.is_empty() {
+            context.emit(event.facility, event.kind.clone());
+        }
+        context.state.revision = revision;
+        events
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Repeats what `event` withdrew. Operations may be rejected here, because their subject did
+    /// not exist yet; there is then nothing to withdraw.
+    fn reapply(&mut self, event: &Event, latest: &State) {
+        match &event.kind {
+            EventKind::PersonErased { person } => {
+                // Records that were merged into this one since are separate again.
+                for person in latest.people.ids_of(*person) {
+                    // Repeat the request of a caller who was authorised then.
+                    (self.author, self.caller.person) = (event.author, AddedField(Some(person)));
+                    self.erase_despite_commitments(person, latest);
+                }
+            }
+            EventKind::ConsentRevoked { consent, .. } => {
+                let consents = &mut self.state.legal_bases.consents;
+                if consents.get(consent.0).is_some_and(|found| found.revoked == Moment::ZERO) {
+                    consents.update(consent.0, |found| found.revoked = event.moment);
+                    self.emit(None, event.kind.clone());
+                    self.on_basis_lost(BasisKind::Consent, consent.0, None);
+                }
+            }
+            EventKind::ConsentReviewed { consent, review, .. } => {
+                self.record_consent_review(*consent, *review);
+            }
+            EventKind::ConsentAnswered { request, consent: None, .. } => {
+                let dependents = &self.state.legal_bases.dependents;
+                let holds = dependents.commitments_of(BasisKind::ConsentRequest, request.0);
+                let holds: Vec<CommitmentId> = holds.collect();
+                self.expire_request(*request);
+                for hold in holds {
+                    self.withdraw_group(hold);
+                }
+            }
+            EventKind::OrderEnded { order, person } => {
+                let is_erased = self.state.people.person(*person) == Err(Rejection::PersonErased);
+                self.state.legal_bases.orders.update(order.0, |found| {
+                    found.ended = event.moment;
+                    if is_erased {
+                        found.redact();
+                    }
+                });
+                self.emit(None, event.kind.clone());
+                self.on_basis_lost(BasisKind::JudicialOrder, order.0, None);
+            }
+            EventKind::TokensRevoked { of } => {
+                if self.state.revocations.revoked_at(*of) < Some(event.moment) {
+                    drop(self.state.revocations.revoke(*of, event.moment));
+                }
+            }
+            EventKind::RepresentationEnded(ended) => self.end_representation_of(ended),
+            EventKind::Represented(new) => {
+                let today = Day::of(self.moment);
+                let old = self.state.people.representation(new.person, new.representative, today);
+                if old.is_some_and(|old| old.kind != new.kind || old.until > new.until) {
+                    self.end_representation_of(new);
+                }
+            }
+            other => self.reapply_to_personal_data(other, latest),
+        }
+    }
+
+    fn reapply_to_personal_data(&mut self, event: &EventKind, latest: &State) {
+        match event {
+            EventKind::Read(ReadEvent::CalendarPut { owner, calendar }) => {
+                // Replace a feed, but do not create one: its owner may not exist yet.
+                let before = self.state.digest();
+                self.state.calendars.put(*owner, None);
+                if self.state.digest() != before {
+                    self.state.calendars.put(*owner, *calendar);
+                }
+            }
+            EventKind::CredentialChanged { person, generation, status, until } => {
+                let (generation, status, until) = (*generation, *status, *until);
+                self.advance_credential(*person, Credential { generation, until, status });
+            }
+            EventKind::PersonUnlinked { person, .. } => self.copy_identifiers(*person, latest),
+            EventKind::PersonDied { person, mistake } => {
+                drop(RecordDeath { person: *person, mistake: mistake.clone() }.apply(self));
+            }
+            EventKind::EnvelopeShredded { commitment, .. } => {
+                self.destroy_envelope(*commitment);
+            }
+            EventKind::Staff(StaffEvent::NamePut { member, name: None }) => {
+                self.state.display_names.put(*member, None);
+            }
+            EventKind::Details(DetailsEvent::DetailsChanged { person, fields }) => {
+                let newest = latest.details.get(*person);
+                self.state.details.update(*person, |details| {
+                    for field in fields {
+                        details.set(*field, newest.and_then(|newest| newest.get(*field)));
+                    }
+                });
+            }
+            EventKind::Details(DetailsEvent::SummaryChanged { case })
+                if latest.details.summary(*case).is_none() =>
+            {
+                self.state.details.put_summary(*case, None);
+            }
+            _ => {}
+        }
+    }
+
+    /// Erases a person. The commitments that would prevent it were settled before the original
+    /// erasure: they are kept if they are still live in `latest`, and released otherwise.
+    fn erase_despite_commitments(&mut self, person: PersonId, latest: &State) {
+        while let Err(Rejection::HasCommitments { named, .. }) =
+            (ErasePerson { person }).apply(self)
+        {
+            for id in named {
+                self.settle_commitment(id, latest);
+            }
+        }
+    }
+
+    fn settle_commitment(&mut self, id: CommitmentId, latest: &State) {
+        let commitment = self.state.commitments.get(id.0);
+        let Some(commitment) = commitment.filter(|found| found.status.is_live()) else { return };
+        let (status, basis) = (commitment.status, self.basis_for_kept_booking(commitment.basis()));
+        self.set_basis(id, Some(basis));
+        let was_kept = latest.commitments.get(id.0).is_some_and(|found| found.status.is_live());
+        if status == Status::Held || (status == Status::Booked && !was_kept) {
+            self.withdraw_group(id);
+        }
+    }
+
+    fn end_representation_of(&mut self, pair: &Representation) {
+        let (person, representative) = (pair.person, pair.representative);
+        drop(EndRepresentation { person, representative }.apply(self));
+    }
+
+    /// Replaces a person's credential with a later one, and updates the revocation list.
+    fn advance_credential(&mut self, person: PersonId, next: Credential) {
+        let Ok((id, record)) = self.state.people.person(person) else { return };
+        let current = record.credential;
+        let is_later = current.is_none_or(|current| current.generation <= next.generation);
+        if id != person || record.status != PersonStatus::Registered || !is_later {
+            return;
+        }
+        let today = Day::of(self.moment);
+        for card in current.into_iter().chain([next]).filter(|card| today < card.until) {
+            if card.generation == next.generation && next.status == CredentialStatus::Active {
+                self.state.people.remove_revocation(id, card.generation, card.until);
+            } else {
+                self.state.people.add_revocation(id, card.generation, card.until);
+            }
+        }
+        self.put_credential(id, next);
+    }
+
+    /// Removes the identifier tokens that a person no longer has in `latest`. Also adds the new
+    /// ones, because a key rotation unlinks the only token that the person had.
+    fn copy_identifiers(&mut self, person: PersonId, latest: &State) {
+        let (Ok((id, record)), Ok((newest_id, newest))) =
+            (self.state.people.person(person), latest.people.person(person))
+        else {
+            return;
+        };
+        // After a merge, some of the new tokens belong to the other record.
+        let was_merged = id != newest_id || record.merged_from() != newest.merged_from();
+        let is_removed = |link: &&Link| !newest.links().any(|kept| kept == *link);
+        let removed: Vec<Link> = record.links().filter(is_removed).copied().collect();
+        for link in removed {
+            self.state.people.unlink_one(id, &link);
+            self.emit(None, EventKind::PersonUnlinked { person: id, version: link.version.get() });
+        }
+        for link in newest.links().filter(|_| !was_merged) {
+            if self.state.people.find(link).is_none() {
+                drop(LinkPerson { person: id, link: *link }.apply(self));
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Restores the state of an earlier time.
+//!
+//! Only the state goes back. The journal keeps everything that is known to have happened, so the
+//! audit trail stays complete, and it tells which later withdrawals must be applied again.
+
+use super::logs::catch_panic;
+use super::{Recovery, RecoveryError, decode_error, journals};
+use crate::codec;
+use crate::journal::{Page, chain_events};
+use ledger::{Event, Ledger, Withdrawal};
+use std::collections::BTreeMap;
+use store::journal::next_chain_head;
+
+/// What a restore to an earlier time must remember of the later history.
+pub(super) struct Rollback {
+    /// The newest state that could be recovered.
+    pub latest: Ledger,
+    /// The withdrawals after the restored state, in order.
+    withdrawals: Vec<Event>,
+}
+
+impl Recovery {
+    /// Replaces the state with that of `earlier`, and keeps the journal.
+    pub(super) fn roll_back_to(mut self, earlier: Self) -> Result<Self, RecoveryError> {
+        if earlier.ledger.revision() >= self.ledger.revision() {
+            return Ok(self);
+        }
+        let withdrawals = self.withdrawals_after(&earlier.ledger)?;
+        let latest = std::mem::replace(&mut self.ledger, earlier.ledger);
+        let rollback = Rollback { latest, withdrawals };
+        // Rehearse on a copy. The real changes get revisions of the new incarnation.
+        let mut rehearsal = self.ledger.clone();
+        rehearsal.adopt_newest_level();
+        let rehearsed = catch_panic(|| rollback.reapply(&mut rehearsal).0);
+        let reapplied = rehearsed.ok_or(RecoveryError::WithdrawalsUnknown)?;
+
+        let later = std::mem::replace(&mut self.report, earlier.report);
+        self.report.reapplied = reapplied;
+        self.report.undone_until = Some(rollback.latest.moment());
+        self.report.has_history = later.has_history;
+        self.report.problems.retain(|problem| !later.problems.contains(problem));
+        self.report.problems.extend(later.problems);
+        self.rollback = Some(rollback);
+        Ok(self)
+    }
+
+    /// Returns the withdrawals between `earlier` and this state. Fails unless the journal provably
+    /// leads from the one to the other.
+    fn withdrawals_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
+        let mut position = journals::end_of(earlier);
+        let (first, base) = (position.revision + 1, self.journal_base.revision);
+        let stored = self.history.iter().flat_map(|history| history.read_from(first));
+        let stored = stored.map_while(Result::ok).take_while(|batch| batch.last <= base);
+        let stored = stored.map(Page::from);
+        let replayed = self.pages.iter().filter(|page| page.last >= first).cloned();
+        let mut withdrawals = Vec::new();
+        for Page { first, last, payload } in stored.chain(replayed) {
+            position.head = next_chain_head(&position.head, first, last, &payload);
+            position.revision = last;
+            let mut events =
+                codec::decode_events(&payload).map_err(|error| decode_error("journal", &error))?;
+            events.retain(|event| Withdrawal::from_event(&event.kind).is_some());
+            withdrawals.extend(events);
+        }
+        let is_complete = position == journals::end_of(&self.ledger);
+        is_complete.then_some(withdrawals).ok_or(RecoveryError::WithdrawalsUnknown)
+    }
+}
+
+impl Rollback {
+    /// Applies the withdrawals to `ledger`. Returns how many of each kind changed it, and the
+    /// journal batches that record those changes.
+    pub fn reapply(&self, ledger: &mut Ledger) -> (BTreeMap<Withdrawal, u64>, Vec<Page>) {
+        let (mut counts, mut pages) = (BTreeMap::new(), Vec::new());
+        for event in &self.withdrawals {
+            let events = ledger.reapply_withdrawal(event, &self.latest);
+            if let Some(kind) = Withdrawal::from_event(&event.kind).filter(|_| !events.is_empty()) {
+                *counts.entry(kind).or_default() += 1;
+                pages.extend(chain_events(ledger, 1, events).into_iter().map(|(page, _)| page));
+            }
+        }
+        (counts, pages)
+    }
+}
