@@ -4,7 +4,7 @@ use super::tidy::manifests;
 use std::collections::BTreeSet;
 
 /// Each crate, the project's crates that it may use, and the libraries that it must not use.
-const LAYERS: [(&str, &str, &str); 31] = [
+const LAYERS: [(&str, &str, &str); 32] = [
     ("i18n", "", "tokio tonic prost clap"),
     ("errors", "i18n", "tokio tonic prost clap"),
     ("audit", "", "tokio tonic openraft sled chrono rand prost"),
@@ -20,6 +20,7 @@ const LAYERS: [(&str, &str, &str); 31] = [
     ("synthetic", "calendar geography ledger", "tokio tonic openraft sled prost chrono"),
     ("store", "", "openraft tonic tokio prost chrono"),
     ("replica", "audit ledger store", "sled tonic chrono chrono-tz governor"),
+    ("backup", "auth errors i18n ledger replica store", "openraft sled tonic clap"),
     ("wire", "errors i18n ledger triage", "openraft sled tokio axum chrono"),
     ("workers", "calendar ledger replica router wire", "openraft sled tonic"),
     (
@@ -47,7 +48,7 @@ const LAYERS: [(&str, &str, &str); 31] = [
     ),
     (
         "node",
-        "audit auth configuration errors gateway i18n identity input notifications \
+        "audit auth backup configuration errors gateway i18n identity input ledger notifications \
          output replica router store web wire",
         "openraft sled governor clap",
     ),

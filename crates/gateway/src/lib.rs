@@ -14,6 +14,7 @@
 
 mod admission;
 mod background;
+mod backup_listing;
 mod backup_progress;
 mod bed_monitor;
 mod changes;
@@ -38,6 +39,7 @@ mod state;
 mod streams;
 mod tree_head;
 
+pub use backup_listing::BackupListing;
 pub use backup_progress::BackupProgress;
 pub use changes::Changes;
 pub use connections::{Connection, ConnectionInfo, accept_connections};

@@ -14,8 +14,8 @@ use crate::limits::{
 };
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
-    People, Policies, Referrals, Staff,
+    Access, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages,
+    Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -36,6 +36,7 @@ use tower::ServiceBuilder;
 use wire::v1;
 use wire::v1::access_service_server::AccessServiceServer;
 use wire::v1::audit_service_server::AuditServiceServer;
+use wire::v1::backup_service_server::BackupServiceServer;
 use wire::v1::booking_service_server::BookingServiceServer;
 use wire::v1::capacity_service_server::CapacityServiceServer;
 use wire::v1::catalogue_service_server::CatalogueServiceServer;
@@ -143,6 +144,7 @@ impl Gateway {
         let routes = Routes::default()
             .add_service(admitted!(AccessServiceServer(Access), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AuditServiceServer(Audit), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(BackupServiceServer(Backups), CLUSTER_BYTES_MAX))
             .add_service(admitted!(BookingServiceServer(Booking), BOOKING_BYTES_MAX))
             .add_service(admitted!(CapacityServiceServer(Capacity), CAPACITY_BYTES_MAX))
             .add_service(admitted!(CatalogueServiceServer(Catalogue), CATALOGUE_BYTES_MAX))

@@ -1,5 +1,6 @@
 //! The gateway's settings; plain data.
 
+use crate::backup_listing::BackupListing;
 use crate::backup_progress::BackupProgress;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
@@ -68,6 +69,8 @@ pub struct Settings {
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
     pub backup: Option<watch::Receiver<BackupProgress>>,
+    /// The list of continuous backups; `None` if they are not configured.
+    pub backup_listing: Option<Arc<dyn BackupListing>>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
@@ -170,6 +173,7 @@ impl Default for Settings {
             messenger: None,
             attestation: None,
             backup: None,
+            backup_listing: None,
             acceptor: None,
         }
     }

@@ -52,6 +52,7 @@ pub use limit_kind::Limit;
 pub use operations::command::{Command, Operation};
 pub use outcome::{Done, Granted, Outcome};
 pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
+pub use recovery::withdrawals::Withdrawal;
 pub use rejection::{Denial, Rejection};
 pub use state::{CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Stream};
 

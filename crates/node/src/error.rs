@@ -86,6 +86,9 @@ pub enum StartError {
         /// The cause, in Spanish and English.
         problem: Texts<String>,
     },
+    /// The settings of continuous backups are invalid.
+    #[error(transparent)]
+    InvalidBackupSettings(#[from] backup::ArchiveError),
     /// The web UI settings are invalid.
     #[error(transparent)]
     InvalidWebUiSettings(#[from] web::SettingsError),
@@ -135,6 +138,7 @@ impl Explain for StartError {
                 problem.clone(),
                 t!("message-settings-invalid-hint"),
             ),
+            Self::InvalidBackupSettings(error) => error.explain(),
             Self::InvalidWebUiSettings(error) => error.explain(),
             Self::InvalidTlsFiles(error) => explain_tls(error),
             Self::ThreadSpawnFailed(error) => Explanation::new(

@@ -2,9 +2,11 @@
 //!
 //! Start at [`run`]; for disaster recovery, at [`restore::plan`].
 
+pub mod backups;
 mod check;
 mod data;
 mod descriptors;
+pub mod drill;
 mod error;
 mod key_check;
 mod key_mismatch;

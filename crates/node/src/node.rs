@@ -5,7 +5,7 @@ use super::error::StartError;
 use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::shutdown::{self, ShutdownSignal};
-use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
+use super::{backups, descriptors, keys, messages, rate_limits, travel_times, web_ui};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
@@ -32,7 +32,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let mut signal = ShutdownSignal::new().map_err(StartError::ThreadSpawnFailed)?;
     auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
     let identity_keys = keys::read(&config.node.identity_keys)?;
-    let messenger = messages::load(config)?;
+    let (messenger, archive) = (messages::load(config)?, backups::open(config)?);
     let (travel_times, authenticator) =
         (travel_times::read(&config.node.measured_ways)?, keys::load_authenticator(config)?);
     let (web_settings, public) =
@@ -75,7 +75,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
         travel_times,
         authenticator,
         acceptor,
-        ..gateway_settings(config, signer)
+        ..backups::start(config, archive, &replica, gateway_settings(config, signer))?
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
     let gateway = gateway.with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));

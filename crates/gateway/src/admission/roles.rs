@@ -107,6 +107,9 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (row([N, N, N, N, N, A]), &["ReviewFinding"]),
         (READ_HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
+    ("BackupService", &[
+        (cluster_admin([N, N, N, N, A, A]), &["GetBackupStatus", "ListBackups", "VerifyBackup"]),
+    ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
         (READ_RECORDS, &["LookUpRequest"]),

@@ -28,6 +28,7 @@ mod access;
 mod accesses;
 mod appointments;
 mod audit;
+mod backups;
 mod booking;
 mod calendars;
 mod capacity;
@@ -52,6 +53,7 @@ mod verify;
 
 pub(crate) use access::Access;
 pub(crate) use audit::Audit;
+pub(crate) use backups::Backups;
 pub(crate) use booking::Booking;
 pub(crate) use capacity::Capacity;
 pub(crate) use catalogue::Catalogue;

@@ -1,5 +1,6 @@
 //! The replica handle: the public API of this crate.
 
+mod backup;
 pub(crate) mod inner;
 pub(crate) mod open;
 pub(crate) mod peer_handler;
@@ -217,7 +218,9 @@ impl Replica {
     /// # Errors
     /// Fails if the index is not open, or the page token belongs to another query.
     pub fn history(&self, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
-        self.inner.history.query(query)
+        let mut page = self.inner.history.query(query)?;
+        self.with_latest_view(|view| page.remove_undone_events(view));
+        Ok(page)
     }
 
     /// Returns a page of the events about a person, newest first. `merged_ids` lists the IDs of

@@ -81,8 +81,8 @@ pub(crate) async fn start(
     tasks.spawn("pulse", gossip.clone().run());
     start_housekeeper(&settings, &dependencies, &opened, &core, context.log_growth, &stopping);
     let journal = opened.journal_reader;
-    let readers =
-        StoreReaders { checkpoints: opened.checkpoints.clone(), journal: journal.clone() };
+    let (checkpoints, log) = (opened.checkpoints.clone(), opened.log_reader);
+    let readers = StoreReaders { checkpoints, journal: journal.clone(), log };
     let (catch_up, job) = worker_job(CatchUpWorker(journal.clone()), CATCH_UP_QUEUE_MAX);
     tasks.start(&*dependencies.background, "recall", job, OnPanic::SkipBatch);
     let watches =

@@ -116,6 +116,12 @@ rows! {
     226 VERIFYING: Unavailable, Other, again 0,
         t!("reason-verifying"),
         t!("reason-verifying-hint");
+    340 BACKUP_NOT_CONFIGURED: FailedPrecondition, Usage,
+        t!("backup-not-configured"),
+        t!("backup-not-configured-hint");
+    341 BACKUP_UNREADABLE: FailedPrecondition, Other,
+        t!("backup-unreadable"),
+        t!("backup-store-failed-hint");
     227 UPGRADE_REFUSED: FailedPrecondition, Conflict,
         t!("reason-upgrade-refused"),
         t!("reason-upgrade-refused-hint"),

@@ -3,3 +3,4 @@
 pub(crate) mod incarnation;
 pub(crate) mod replay;
 pub(crate) mod restoring;
+pub(crate) mod withdrawals;

@@ -15,6 +15,7 @@ mod people;
 mod referrals;
 
 use super::recovery::replay::check_replay;
+use crate::tests::recovery::withdrawals::check_rollback;
 use crate::model::*;
 use crate::operations::*;
 use crate::{Command, Done, Event, EventKind, Ledger, Operation, Outcome, Rejection};
@@ -51,8 +52,15 @@ pub fn check(table: &str) -> Script {
     let mut script = Script { ledger: Ledger::new(INCARNATION), events: Vec::new() };
     script.lines(BASE_SETUP);
     let (copy, base_events) = (script.ledger.clone(), script.events.len());
-    script.lines(table);
+    let mut earlier_states = Vec::new();
+    for line in table.lines() {
+        earlier_states.push((script.ledger.clone(), script.events.len()));
+        script.lines(line);
+    }
     check_replay(&copy, &script.events[base_events..], &script.ledger);
+    for (earlier, events) in earlier_states {
+        check_rollback(&earlier, &script.events[events..], &script.ledger);
+    }
     script
 }
 
