@@ -1,6 +1,8 @@
 //! Crashes, partitions, full disks and misbehaving clients, against real processes.
 
+mod backups;
 mod full_disk;
+mod garage;
 mod garbage;
 mod hung;
 mod idle;

@@ -272,7 +272,7 @@ help-snapshot-verify = Verify the servers' data and disks
 help-snapshot-verify-of = Verify the backup in this directory, offline
 help-snapshot-restore = Restore a lost cluster from the remaining backups and data
 
-help-snapshot-restore-from = The source: a backup, a node's data, or a directory with several; may be repeated
+help-snapshot-restore-from = A source besides the continuous backup: a manual backup, a node's data, or a directory with several; may be repeated
 help-snapshot-restore-accept-loss = Restore, accepting the data loss that the command reports without this option
 help-snapshot-restore-known-curp = Check the identity keys with the CURP of a registered person; - for stdin
 help-snapshot-restore-accept-other-keys = Restore although the identity keys are lost: known CURPs are no longer recognised

@@ -272,7 +272,7 @@ help-snapshot-verify = Verifica los datos de los servidores y sus discos
 help-snapshot-verify-of = Verifica el respaldo de este directorio, sin conectarse a un servidor
 help-snapshot-restore = Restaura un clúster perdido a partir de los respaldos y datos que quedan
 
-help-snapshot-restore-from = Origen de los datos: un respaldo, los datos de un nodo o un directorio con varios; se puede repetir
+help-snapshot-restore-from = Un origen además del respaldo continuo: un respaldo manual, los datos de un nodo o un directorio con varios; se puede repetir
 help-snapshot-restore-accept-loss = Restaura y acepta la pérdida de datos que el comando informa sin esta opción
 help-snapshot-restore-known-curp = Comprueba las llaves de identidad con la CURP de una persona registrada; - para stdin
 help-snapshot-restore-accept-other-keys = Restaura aunque se hayan perdido las llaves de identidad: las CURP ya no se reconocen
