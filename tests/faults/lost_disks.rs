@@ -1,10 +1,10 @@
-//! Disaster recovery tests: nodes are lost together with their disks, and the steps in
-//! `cluster/docs/backup.md` are run exactly as written.
+//! Disaster recovery without continuous backups: nodes are lost together with their disks, and the
+//! cluster is restored from a manual backup and what is left.
 
 use crate::support::Client;
 use crate::support::country::{self, SyntheticCountry};
 use crate::support::program::CommandOutput;
-use crate::support::terminal::{Section, Terminal};
+use crate::support::terminal::Terminal;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -17,33 +17,52 @@ const MIN_RESTORED_NUMBER: u64 = 1_000_000_000;
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A cluster operated from a shell, and the bookings made on it.
-struct Scenario {
-    terminal: Terminal,
-    country: SyntheticCountry,
+pub(super) struct Scenario {
+    pub terminal: Terminal,
+    pub country: SyntheticCountry,
     slots: Vec<String>,
     /// Names of all bookings, in order.
-    booked: Vec<String>,
+    pub booked: Vec<String>,
 }
 
 impl Scenario {
     async fn start() -> Self {
-        let mut terminal = Terminal::open().await;
+        Self::start_in(Terminal::open().await, 1).await
+    }
+
+    /// Starts three nodes, and creates a hospital and `clinics` clinics.
+    pub async fn start_in(mut terminal: Terminal, clinics: u32) -> Self {
         terminal.run("export CUPO_CLUSTER=cluster/three/cluster.toml CUPO_AUTHOR=operator:1");
-        for node in 1..=3 {
-            let run = format!("cupo server run --config cluster/three/node-{node}.toml &");
-            terminal.run(&run);
-        }
-        let client = client(&terminal);
-        wait_until_responding(&client, &terminal).await;
+        let client = start_nodes(&mut terminal).await;
         client.bootstrap((1..=3).map(|node| (u64::from(node), terminal.address(node)))).await;
         wait_until_ready(&client, &terminal).await;
-        let country = SyntheticCountry::create(&client, 1, 1).await;
+        let country = SyntheticCountry::create(&client, clinics, 1).await;
         let slots = country.slots().cloned().collect();
         Self { terminal, country, slots, booked: Vec::new() }
     }
 
+    /// Restores node 1 as `incarnation`, with these flags, and joins the other two. Returns the
+    /// restore's report.
+    pub async fn restore(&mut self, incarnation: u64, flags: &str) -> Value {
+        let terminal = &mut self.terminal;
+        let set = format!("s/^incarnation = .*/incarnation = {incarnation}/");
+        terminal.run(&format!("sed -i '{set}' cluster/three/cluster.toml")).expect_success();
+        let restore = format!("cupo snapshot restore --config cluster/three/node-1.toml {flags}");
+        let preview = terminal.run(&restore);
+        assert_eq!(preview.stderr_field("reason"), Some("LOSS_NOT_ACCEPTED"), "{preview:?}");
+        let report = terminal.run(&format!("{restore} --accept-loss -o json")).json();
+        let client = start_nodes(terminal).await;
+        for node in 2..=3 {
+            let address = terminal.address(node);
+            let join = format!("cupo cluster join --node {node} --address {address}");
+            terminal.run(&join).expect_success();
+        }
+        wait_until_ready(&client, terminal).await;
+        report
+    }
+
     /// Books `count` more slots, all different.
-    fn book(&mut self, count: usize) {
+    pub fn book(&mut self, count: usize) {
         for _ in 0..count {
             let slot = &self.slots[self.booked.len()];
             let booked = self.terminal.run(&format!("cupo booking create {slot} -o json")).json();
@@ -53,7 +72,7 @@ impl Scenario {
     }
 
     /// Exports the facility's bookings to `bookings.csv`.
-    fn export_bookings(&mut self) {
+    pub fn export_bookings(&mut self) {
         let facility = self.country.facilities[0].replace("facilities/", "");
         let list = format!("cupo booking list --facility {facility} -o csv > bookings.csv");
         self.terminal.run(&list).expect_success();
@@ -61,7 +80,7 @@ impl Scenario {
 
     /// Compares the facility's export with the cluster. Asserts that exactly the bookings in
     /// `missing` are lost and all others exist once.
-    fn assert_missing(&mut self, missing: &[String]) {
+    pub fn assert_missing(&mut self, missing: &[String]) {
         let compare = "cupo booking compare bookings.csv -o json";
         let compared = self.terminal.run(compare);
         let rows: Value = serde_json::from_str(&compared.out).expect("records");
@@ -87,7 +106,6 @@ impl Scenario {
     /// Asserts that clients cannot mistake the restored cluster for the lost one.
     async fn assert_new_incarnation(&mut self) {
         let client = client(&self.terminal);
-        wait_until_ready(&client, &self.terminal).await;
         let status = client.status(1).await.expect("the node returns its status");
         assert_eq!((status.incarnation, status.level), (2, status.known_level));
         assert_eq!(status.task_failures, []);
@@ -111,19 +129,24 @@ impl Scenario {
     }
 }
 
-fn client(terminal: &Terminal) -> Client {
+pub(super) fn client(terminal: &Terminal) -> Client {
     let addresses: Vec<String> = (1..=3).map(|node| terminal.address(node)).collect();
     Client::new(addresses.iter().map(String::as_str))
 }
 
-async fn wait_until_responding(client: &Client, terminal: &Terminal) {
-    let deadline = Instant::now() + READY_TIMEOUT;
+/// Starts the three nodes, and waits until they respond.
+async fn start_nodes(terminal: &mut Terminal) -> Client {
+    for node in 1..=3 {
+        terminal.run(&format!("cupo server run --config cluster/three/node-{node}.toml &"));
+    }
+    let (client, deadline) = (client(terminal), Instant::now() + READY_TIMEOUT);
     for index in 0..3 {
         while client.status(index).await.is_err() {
             assert!(Instant::now() < deadline, "{}", terminal.log());
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
+    client
 }
 
 async fn wait_until_ready(client: &Client, terminal: &Terminal) {
@@ -139,7 +162,7 @@ async fn wait_until_ready(client: &Client, terminal: &Terminal) {
 /// Two of the three machines are lost, and only the event journal of the third is readable. That
 /// journal has more bookings than the backup, but lacks the last ones that the lost nodes made.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn documented_steps_recover_from_loss_of_two_nodes() {
+async fn journal_and_backup_recover_from_loss_of_two_nodes() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.terminal.run("cupo snapshot save --to copies").expect_success();
@@ -155,41 +178,40 @@ async fn documented_steps_recover_from_loss_of_two_nodes() {
         let part = scenario.terminal.folder().join("data/three/node-3").join(part);
         std::fs::remove_dir_all(part).expect("the directory exists");
     }
-    scenario.terminal.run_section(&Section::from_cluster_manual(
-        "backup.md",
-        "## Restore after losing a quorum",
-    ));
+    scenario.terminal.run("mkdir lost; mv data/three/node-3 lost").expect_success();
+    scenario.restore(2, "--from lost --from copies").await;
     let missing = scenario.booked[8..].to_vec();
     scenario.assert_missing(&missing);
     scenario.assert_new_incarnation().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn documented_steps_recover_from_loss_of_all_nodes() {
+async fn manual_backup_recovers_from_loss_of_all_nodes() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.terminal.run("cupo snapshot save --to copies").expect_success();
     scenario.book(3);
     scenario.export_bookings();
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
-    scenario.terminal.run_section(&Section::from_cluster_manual(
-        "backup.md",
-        "## Restore after losing all nodes",
-    ));
+    scenario.restore(2, "--from copies").await;
     let missing = scenario.booked[4..].to_vec();
     scenario.assert_missing(&missing);
     scenario.assert_new_incarnation().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn documented_steps_recover_from_loss_of_one_node() {
+async fn replacement_recovers_from_loss_of_one_node() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);
     scenario.export_bookings();
     scenario.terminal.destroy_node(3);
-    scenario
-        .terminal
-        .run_section(&Section::from_cluster_manual("maintenance.md", "## Replace a node"));
+    let terminal = &mut scenario.terminal;
+    let settings = r#"node = 4\nlisten = "127.0.0.1:7404"\ndata = "data/three/node-4"\n"#;
+    terminal.run(&format!("printf '{settings}' > cluster/three/node-4.toml")).expect_success();
+    terminal.run("cupo server run --config cluster/three/node-4.toml &");
+    terminal
+        .run("cupo cluster replace --dead 3 --node 4 --address 127.0.0.1:7404")
+        .expect_success();
     scenario.assert_missing(&[]);
 }
 

@@ -5,16 +5,20 @@
 
 use super::data::{IDENTITY_DIR, expected_identity};
 use super::error::StartError;
-use super::{key_check, keys};
+use super::{backups, key_check, keys};
+use backup::ArchiveError;
 use configuration::{Cluster, Configuration};
 use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, t};
 use identity::Keys;
+use ledger::Ledger;
+use ledger::model::Moment;
 use replica::checkpoint::identity_keys::Fingerprints;
 use replica::restore::{
-    Bootstrap, Recovery, RecoveryError, RecoveryReport, RecoverySource, SourceKind, recover,
+    Bootstrap, Recovery, RecoveryError, RecoveryReport, RecoverySource, SourceKind, recover_at,
 };
 use replica::{Clock, NodeId, SystemClock};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{fs, io};
@@ -29,6 +33,19 @@ pub use key_check::{KeyCheckOptions, KeyWarning};
 pub const BACKUP_DIR: &str = "copy";
 /// How many incarnations back to search when identifying the incarnation of surviving data.
 const INCARNATIONS_SEARCHED_MAX: usize = 10_000;
+
+/// What to restore from.
+#[derive(Clone, Debug, Default)]
+pub struct RestoreSources {
+    /// Manual backups, node data, or folders that contain them.
+    pub directories: Vec<PathBuf>,
+    /// Whether to leave out the continuous backup that is configured.
+    pub skip_continuous: bool,
+    /// Whether to go on without the continuous backup's missing or corrupt objects.
+    pub accept_damage: bool,
+    /// The time whose state is restored; `None` for the newest.
+    pub at: Option<Moment>,
+}
 
 /// The actual or predicted result of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,6 +98,9 @@ pub enum RestoreError {
     /// No state can be recovered from the surviving data.
     #[error(transparent)]
     RecoveryFailed(#[from] RecoveryError),
+    /// The continuous backup cannot be used.
+    #[error(transparent)]
+    UnusableBackup(#[from] ArchiveError),
     /// The directories cannot be used.
     #[error(transparent)]
     UnusableDirectory(#[from] StartError),
@@ -95,17 +115,52 @@ pub struct RestorePlan {
     key_warning: Option<KeyWarning>,
     /// Locks that keep the source directories unchanged until the restore ends.
     _locks: Vec<DirectoryLock>,
+    /// The objects of the continuous backup that were left out.
+    damage: Vec<ArchiveError>,
+    _download: Option<DownloadFolder>,
 }
 
-/// Recovers a lost cluster's state from these directories: backups, node data, or folders that
-/// contain them.
+/// The folder with the decrypted parts of a continuous backup. It is deleted when dropped.
+struct DownloadFolder {
+    path: PathBuf,
+    _lock: DirectoryLock,
+}
+
+impl DownloadFolder {
+    /// Creates the folder next to a node's data directory.
+    fn create(data: &Path) -> Result<Self, RestoreError> {
+        let path = data.with_extension("downloading");
+        let created = fs::DirBuilder::new().recursive(true).mode(0o700).create(&path);
+        created.map_err(|error| directory_error(&path, error))?;
+        let folder = Self { _lock: DirectoryLock::acquire(&path).map_err(StartError::from)?, path };
+        if folder.parts().exists() {
+            // An earlier attempt was interrupted.
+            fs::remove_dir_all(folder.parts())
+                .map_err(|error| directory_error(&folder.path, error))?;
+        }
+        Ok(folder)
+    }
+
+    fn parts(&self) -> PathBuf {
+        self.path.join("parts")
+    }
+}
+
+impl Drop for DownloadFolder {
+    fn drop(&mut self) {
+        // Best effort: the next attempt removes what is left.
+        let _ = fs::remove_dir_all(&self.path);
+    }
+}
+
+/// Recovers a lost cluster's state from its continuous backup and the other sources.
 ///
 /// # Errors
 /// If the node already has data; a source is locked, corrupt, from another cluster or from a newer
 /// version; there is no complete state; or the identity keys differ.
 pub fn plan(
     config: &Configuration,
-    from: &[PathBuf],
+    from: &RestoreSources,
     options: &KeyCheckOptions,
 ) -> Result<RestorePlan, RestoreError> {
     let target = &config.node.data;
@@ -113,7 +168,7 @@ pub fn plan(
         return Err(RestoreError::DirectoryNotEmpty { directory: target.display().to_string() });
     }
     let (mut sources, mut locks) = (Vec::new(), Vec::new());
-    for directory in from {
+    for directory in &from.directories {
         for candidate in source_directories(directory)? {
             locks.extend(DirectoryLock::acquire_existing(&candidate).map_err(StartError::from)?);
             sources.extend(sources_in(config, &candidate)?);
@@ -123,8 +178,11 @@ pub fn plan(
     let on_disks =
         sources.iter().flat_map(|candidate| key_check::read_fingerprints(&*candidate.disk));
     let on_disks: Fingerprints = on_disks.collect();
+    let (download, folder) = download_continuous(config, from)?.unzip();
+    let backup::Download { sources: downloaded, damage } = download.unwrap_or_default();
+    sources.extend(downloaded);
     let incarnation_of = |incarnation| Cluster { incarnation, ..config.cluster.clone() }.id();
-    let recovery = recover(sources, &incarnation_of)?;
+    let recovery = recover_at(sources, &incarnation_of, from.at)?;
     let (configured, found) = (config.cluster.incarnation, recovery.report().incarnation);
     if configured <= found {
         return Err(RestoreError::SameIncarnation { configured, found });
@@ -134,20 +192,67 @@ pub fn plan(
     let key_warning =
         key_check::check_for_restore(&recovery, &recorded, node_keys.as_deref(), options)?;
     let identity_keys = node_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    Ok(RestorePlan { recovery, incarnation: configured, identity_keys, key_warning, _locks: locks })
+    Ok(RestorePlan {
+        recovery,
+        incarnation: configured,
+        identity_keys,
+        key_warning,
+        _locks: locks,
+        damage,
+        _download: folder,
+    })
+}
+
+/// Downloads the continuous backup. Returns `None` if there is none and other sources were given.
+fn download_continuous(
+    config: &Configuration,
+    from: &RestoreSources,
+) -> Result<Option<(backup::Download, DownloadFolder)>, RestoreError> {
+    let has_other_sources = !from.directories.is_empty();
+    if from.skip_continuous || (has_other_sources && !config.cluster.backup.is_enabled()) {
+        return Ok(None);
+    }
+    let archive = backups::open_required(config)?;
+    // Check the incarnation before the download, which can take long.
+    let configured = config.cluster.incarnation;
+    match archive.snapshots()?.last().map(|newest| newest.incarnation) {
+        None if has_other_sources => return Ok(None),
+        Some(found) if configured <= found => {
+            return Err(RestoreError::SameIncarnation { configured, found });
+        }
+        _ => {}
+    }
+    let folder = DownloadFolder::create(&config.node.data)?;
+    let download = backup::download(&archive, from.at, &folder.parts())?;
+    match download.damage.first() {
+        Some(damage) if !from.accept_damage => Err(damage.clone().into()),
+        _ => Ok(Some((download, folder))),
+    }
+}
+
+pub(crate) fn directory_error(directory: &Path, error: io::Error) -> RestoreError {
+    let directory = directory.display().to_string();
+    RestoreError::UnusableDirectory(StartError::UnusableDirectory { directory, error })
 }
 
 impl RestorePlan {
+    /// Returns the recovered state.
+    pub(crate) const fn ledger(&self) -> &Ledger {
+        self.recovery.ledger()
+    }
+
+    fn report(&self) -> RecoveryReport {
+        let mut report = self.recovery.report().clone();
+        report.problems.extend(self.damage.iter().map(ArchiveError::to_string));
+        report
+    }
+
     /// Returns the result that the restore would have.
     #[must_use]
     pub fn predicted_summary(&self) -> RestoreSummary {
         let first_number =
             self.recovery.first_number(self.incarnation, SystemClock::default().now());
-        RestoreSummary {
-            recovered: self.recovery.report().clone(),
-            first_number,
-            key_warning: self.key_warning,
-        }
+        RestoreSummary { recovered: self.report(), first_number, key_warning: self.key_warning }
     }
 
     /// Writes the data from which the node starts as the only member.
@@ -157,15 +262,11 @@ impl RestorePlan {
     pub fn execute(self, config: &Configuration) -> Result<RestoreSummary, RestoreError> {
         let target = &config.node.data;
         let staging = target.with_extension("restoring");
-        let directory_error = |directory: &Path, error: io::Error| {
-            let directory = directory.display().to_string();
-            RestoreError::UnusableDirectory(StartError::UnusableDirectory { directory, error })
-        };
         if staging.exists() {
             // An earlier attempt was interrupted.
             fs::remove_dir_all(&staging).map_err(|error| directory_error(&staging, error))?;
         }
-        let recovered = self.recovery.report().clone();
+        let recovered = self.report();
         let written = write(self.recovery, &self.identity_keys, config, &staging);
         let result = written.and_then(|first_number| {
             if target.exists() {
@@ -292,6 +393,7 @@ impl Explain for RestoreError {
             ),
             Self::IdentityKeyMismatch(mismatch) => mismatch.explain_at_restore(),
             Self::RecoveryFailed(error) => explain_recovery(error),
+            Self::UnusableBackup(error) => error.explain(),
             Self::UnusableDirectory(error) => error.explain(),
         }
     }
@@ -322,6 +424,16 @@ fn explain_recovery(error: &RecoveryError) -> Explanation {
             "NOTHING_TO_RESTORE",
             t!("node-restore-incomplete"),
             t!("node-restore-incomplete-hint"),
+        ),
+        RecoveryError::NothingThatOld => (
+            "NOTHING_TO_RESTORE",
+            t!("backup-nothing-that-old"),
+            t!("backup-nothing-that-old-hint"),
+        ),
+        RecoveryError::WithdrawalsUnknown => (
+            "JOURNAL_INCOMPLETE",
+            t!("backup-withdrawals-unknown"),
+            t!("backup-withdrawals-unknown-hint"),
         ),
     };
     let detail = error.to_string();

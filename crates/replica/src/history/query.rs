@@ -3,8 +3,8 @@
 use super::error::HistoryError;
 use super::{ENTRY_EVENTS_MAX, History, PAGE_ENTRIES_MAX, key};
 use crate::codec::decode_events;
-use ledger::{Event, View};
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
+use ledger::{Event, View};
 use std::sync::atomic::Ordering;
 use store::index::{Index, IndexError, KeyValue};
 

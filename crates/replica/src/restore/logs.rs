@@ -56,7 +56,9 @@ impl Recovery {
             let log = source.log.as_ref()?;
             Some((last_id_if_extends(log, self.last_log_id)?, source, log))
         });
-        let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(ControlFlow::Continue(())) };
+        let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else {
+            return Ok(ControlFlow::Continue(()));
+        };
         let committed = log.state().committed.and_then(|mark| decode_log_id(&mark).ok());
         let committed = if source.taken.is_some() { Some(end) } else { committed };
         let reader = EntryReader::new(log.clone());

@@ -1,9 +1,12 @@
 //! `cupo snapshot`.
 
 pub(crate) mod backup;
+mod continuous;
+mod drill;
 pub(crate) mod restore;
 
 use super::snapshot::backup::BackupDirectory;
+use super::snapshot::drill::SnapshotDrill;
 use super::snapshot::restore::SnapshotRestore;
 use super::{CommandError, Context};
 use crate::messages::Notice;
@@ -39,16 +42,30 @@ pub enum SnapshotCommand {
     },
     #[command(about = localize(t!("help-snapshot-restore")))]
     Restore(SnapshotRestore),
+    #[command(about = localize(t!("backup-help-status")))]
+    Status,
+    #[command(about = localize(t!("backup-help-list")))]
+    List {
+        #[arg(long, value_name = "FILE", help = localize(t!("backup-help-list-config")))]
+        config: Option<PathBuf>,
+    },
+    #[command(about = localize(t!("backup-help-drill")))]
+    Drill(SnapshotDrill),
 }
 
 /// Runs `cupo snapshot`: saves a checkpoint or verifies the state on each server independently, or
-/// verifies or restores a backup. Succeeds only if every server does.
+/// reports on, verifies or restores a backup. Succeeds only if every server or check does.
 ///
 /// # Errors
 /// Fails if the backup directory cannot be used or writing to stdout fails.
 pub async fn run(context: &Context, command: SnapshotCommand) -> Result<Exit, CommandError> {
     let succeeded = match command {
         SnapshotCommand::Restore(from) => return restore::run(context, &from).await,
+        SnapshotCommand::Status => continuous::status(context).await?,
+        SnapshotCommand::List { config } => {
+            return continuous::list(context, config.as_deref()).await.map(|()| Exit::Success);
+        }
+        SnapshotCommand::Drill(args) => drill::run(context, &args).await?,
         SnapshotCommand::Save { to, jurisdiction } => {
             save(context, to.as_deref(), jurisdiction).await?
         }

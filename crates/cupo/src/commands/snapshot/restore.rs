@@ -1,5 +1,6 @@
 //! `cupo snapshot restore`: restores a lost cluster from its remaining data, as a new incarnation.
 
+use super::continuous::time_cell;
 use crate::commands::options::person_args;
 use crate::commands::server::NodeFiles;
 use crate::commands::{CommandError, Context, config};
@@ -7,12 +8,17 @@ use crate::messages::Notice;
 use clap::Args;
 use client::Attempt;
 use configuration::Configuration;
+use configuration::limits::CONNECT_TIMEOUT;
 use errors::{Exit, Explain, Explanation};
-use i18n::{Texts, localize, t};
+use i18n::{Message, Texts, localize, t};
 use identity::Curp;
-use node::restore::{self, KeyCheckOptions, RestoreSummary};
-use output::{Cell, sheet, tables};
+use input::values;
+use ledger::Withdrawal;
+use ledger::model::Moment;
+use node::restore::{self, KeyCheckOptions, RestoreSources, RestoreSummary};
+use output::{Cell, sheet};
 use std::path::PathBuf;
+use tokio::net::TcpStream;
 
 /// Arguments of `cupo snapshot restore`.
 #[derive(Clone, Debug, Args)]
@@ -20,9 +26,17 @@ pub struct SnapshotRestore {
     /// The configuration files of the restored cluster's first node.
     #[command(flatten)]
     pub files: NodeFiles,
-    #[arg(long, required = true, value_name = "DIRECTORY",
+    #[arg(long, value_name = "DIRECTORY",
         help = localize(t!("help-snapshot-restore-from")))]
     pub from: Vec<PathBuf>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_moment,
+        help = localize(t!("backup-help-restore-at")))]
+    pub at: Option<Moment>,
+    #[arg(long, requires = "from", help = localize(t!("backup-help-restore-skip-continuous")))]
+    pub skip_continuous: bool,
+    #[arg(long, conflicts_with = "skip_continuous",
+        help = localize(t!("backup-help-restore-accept-damage")))]
+    pub accept_damage: bool,
     #[arg(long,
         help = localize(t!("help-snapshot-restore-accept-loss")))]
     pub accept_loss: bool,
@@ -61,7 +75,35 @@ sheet! {
         "has_history" t!("column-restored-has-history") =>
             Cell::Flag(recovered.has_history);
         "first_number" t!("column-restored-first-number") => Cell::Number(*first_number);
+        "undone_until_time" t!("backup-column-undone-until") =>
+            time_cell(recovered.undone_until.and_then(wire::time::timestamp));
+        "reapplied" t!("backup-column-reapplied") => reapplied_cell(restored);
     }
+}
+
+/// Returns the code and the label of a kind of withdrawal.
+const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
+    match kind {
+        Withdrawal::Erasure => ("erasures", t!("backup-reapplied-erasures")),
+        Withdrawal::Consent => ("consents", t!("backup-reapplied-consents")),
+        Withdrawal::Order => ("orders", t!("backup-reapplied-orders")),
+        Withdrawal::Login => ("logins", t!("backup-reapplied-logins")),
+        Withdrawal::Representation => ("representations", t!("backup-reapplied-representations")),
+        Withdrawal::Calendar => ("calendars", t!("backup-reapplied-calendars")),
+        Withdrawal::Credential => ("credentials", t!("backup-reapplied-credentials")),
+        Withdrawal::Identifier => ("identifiers", t!("backup-reapplied-identifiers")),
+        Withdrawal::PersonalData => ("personal_data", t!("backup-reapplied-personal-data")),
+        Withdrawal::Death => ("deaths", t!("backup-reapplied-deaths")),
+    }
+}
+
+/// Returns the withdrawals that are applied again, as a list of `KIND=COUNT`.
+fn reapplied_cell(restored: &RestoreSummary) -> Cell {
+    let counts = restored.recovered.reapplied.iter();
+    let cells =
+        counts.map(|(kind, count)| Cell::Text(format!("{}={count}", withdrawal_label(*kind).0)));
+    let cells: Vec<Cell> = cells.collect();
+    if cells.is_empty() { Cell::Empty } else { Cell::List(cells) }
 }
 
 /// A reason for rejecting a restore that would otherwise be possible.
@@ -95,7 +137,13 @@ pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, Comm
     let known_curp = args.known_curp.as_deref().map(person_args::read_curp).transpose()?;
     let known_curp = known_curp.map(|text| Curp::parse(&text).expect("it was validated"));
     let options = KeyCheckOptions { known_curp, accept_other_keys: args.accept_other_keys };
-    let restoration = restore::plan(&configuration, &args.from, &options)?;
+    let sources = RestoreSources {
+        directories: args.from.clone(),
+        skip_continuous: args.skip_continuous,
+        accept_damage: args.accept_damage,
+        at: args.at,
+    };
+    let restoration = restore::plan(&configuration, &sources, &options)?;
     let accepted = args.accept_loss;
     let restored = if accepted {
         restoration.execute(&configuration)?
@@ -103,6 +151,10 @@ pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, Comm
         restoration.predicted_summary()
     };
     context.print_record(&RESTORED, &outcome(&configuration, &restored, accepted))?;
+    for (kind, count) in &restored.recovered.reapplied {
+        let kind = Texts::from(withdrawal_label(*kind).1);
+        context.print_notice(t!("backup-reapplied", kind, count));
+    }
     for problem in &restored.recovered.problems {
         Notice::SourceUnreadable { problem: problem.clone() }.print(context.language);
     }
@@ -124,14 +176,17 @@ async fn ensure_no_leader(
     context: &Context,
     configuration: &Configuration,
 ) -> Result<(), CommandError> {
-    let members = configuration.cluster.members.iter().map(|member| member.address.to_string());
-    let members: Vec<String> = members.collect();
+    let members = member_addresses(configuration);
     if members.is_empty() {
         return Ok(());
     }
     for (address, response) in
         context.session.with_servers(members)?.probe_all(Attempt::status).await
     {
+        // Without credentials, a running node is seen but does not tell its status.
+        if response.is_err() && accepts_connections(&address).await {
+            context.print_notice(t!("backup-member-still-running", address));
+        }
         let ready = response.ok().filter(|status| status.ready);
         if let Some(leader) = ready.and_then(|status| status.leader_id) {
             return Err(RestoreRejection::ClusterHasQuorum { address, leader }.into());
@@ -140,8 +195,17 @@ async fn ensure_no_leader(
     Ok(())
 }
 
-fn last_time_cell(restored: &RestoreSummary) -> Cell {
-    tables::moment(wire::time::timestamp(restored.recovered.moment).as_ref(), tables::NO_FACILITY)
+async fn accepts_connections(address: &str) -> bool {
+    let connected = tokio::time::timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await;
+    matches!(connected, Ok(Ok(_)))
+}
+
+pub(super) fn member_addresses(configuration: &Configuration) -> Vec<String> {
+    configuration.cluster.members.iter().map(|member| member.address.to_string()).collect()
+}
+
+pub(super) fn last_time_cell(restored: &RestoreSummary) -> Cell {
+    time_cell(wire::time::timestamp(restored.recovered.moment))
 }
 
 impl Explain for RestoreRejection {

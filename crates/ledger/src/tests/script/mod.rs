@@ -15,9 +15,9 @@ mod people;
 mod referrals;
 
 use super::recovery::replay::check_replay;
-use crate::tests::recovery::withdrawals::check_rollback;
 use crate::model::*;
 use crate::operations::*;
+use crate::tests::recovery::withdrawals::check_rollback;
 use crate::{Command, Done, Event, EventKind, Ledger, Operation, Outcome, Rejection};
 use alloc::collections::BTreeMap;
 use alloc::format;

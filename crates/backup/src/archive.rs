@@ -1,0 +1,137 @@
+//! The encrypted objects of one cluster at one destination.
+
+use crate::cipher::Cipher;
+use crate::destination::Destination;
+use crate::error::ArchiveError;
+use crate::limits::{OBJECT_BYTES_MAX, TRANSFERS_MAX};
+use crate::objects::{ObjectName, SnapshotName, join_numbers};
+use i18n::Texts;
+use prost::Message;
+use std::fmt;
+
+/// A cluster's continuous backup. Every call blocks.
+pub struct Archive {
+    destination: Box<dyn Destination>,
+    cipher: Cipher,
+}
+
+impl Archive {
+    /// Combines a destination with the cluster's key. Connects to nothing.
+    pub fn new(destination: impl Destination + 'static, cipher: Cipher) -> Self {
+        Self { destination: Box::new(destination), cipher }
+    }
+
+    /// Lists the snapshots, oldest first.
+    ///
+    /// # Errors
+    /// If the destination cannot be read.
+    pub fn snapshots(&self) -> Result<Vec<SnapshotName>, ArchiveError> {
+        self.list()
+    }
+
+    pub(crate) const fn cipher(&self) -> &Cipher {
+        &self.cipher
+    }
+
+    /// Lists all objects of one kind, in order.
+    pub(crate) fn list<N: ObjectName + Ord>(&self) -> Result<Vec<N>, ArchiveError> {
+        self.list_range(&[], &[u64::MAX, u64::MAX, u64::MAX])
+    }
+
+    /// Lists the objects whose names start with at least the numbers `from` and less than `until`.
+    pub(crate) fn list_range<N: ObjectName + Ord>(
+        &self,
+        from: &[u64],
+        until: &[u64],
+    ) -> Result<Vec<N>, ArchiveError> {
+        let names = self.destination.list(N::FOLDER, &join_numbers(from), &join_numbers(until));
+        let names = names.map_err(|problem| self.failure(problem))?;
+        let mut names: Vec<N> = names.iter().filter_map(|name| N::parse(name)).collect();
+        names.sort_unstable();
+        Ok(names)
+    }
+
+    /// Encrypts and uploads an object, and reads it back.
+    pub(crate) fn put(&self, name: &impl ObjectName, data: Vec<u8>) -> Result<(), ArchiveError> {
+        let path = name.path();
+        let object = self.cipher.encrypt(&path, data)?;
+        if object.len() > OBJECT_BYTES_MAX {
+            return Err(ArchiveError::Local(format!("{path} exceeds {OBJECT_BYTES_MAX} bytes")));
+        }
+        self.destination.put(&path, &object).map_err(|problem| self.failure(problem))?;
+        match self.destination.get(&path, object.len() + 1) {
+            Ok(Some(stored)) if stored == object => Ok(()),
+            // Another node may have uploaded the same object meanwhile, with another salt.
+            Ok(Some(_)) => self.get_bytes(name).map(drop),
+            Ok(None) => Err(ArchiveError::Missing(path)),
+            Err(problem) => Err(self.failure(problem)),
+        }
+    }
+
+    /// Downloads and decrypts an object.
+    pub(crate) fn get_bytes(&self, name: &impl ObjectName) -> Result<Vec<u8>, ArchiveError> {
+        let path = name.path();
+        match self.destination.get(&path, OBJECT_BYTES_MAX) {
+            Ok(Some(object)) => self.cipher.decrypt(&path, object),
+            Ok(None) => Err(ArchiveError::Missing(path)),
+            Err(problem) => Err(self.failure(problem)),
+        }
+    }
+
+    /// Downloads, decrypts and decodes an object.
+    pub(crate) fn get<M: Message + Default>(
+        &self,
+        name: &impl ObjectName,
+    ) -> Result<M, ArchiveError> {
+        M::decode(&self.get_bytes(name)?[..]).map_err(|_| ArchiveError::Corrupt(name.path()))
+    }
+
+    /// Deletes objects. Those that do not exist are skipped.
+    pub(crate) fn delete(&self, names: &[impl ObjectName]) -> Result<(), ArchiveError> {
+        let deleted = transfer_each(names, |name| self.destination.delete(&name.path()));
+        deleted.map(|(_, result)| result.map_err(|problem| self.failure(problem))).collect()
+    }
+
+    fn failure(&self, problem: Texts<String>) -> ArchiveError {
+        ArchiveError::DestinationFailed(problem.map(|problem| format!("{self}: {problem}")))
+    }
+}
+
+/// Calls `transfer` for each item, a few at a time, and yields the items in order with the results.
+pub(crate) fn transfer_each<'a, I: Sync, T: Send>(
+    items: &'a [I],
+    transfer: impl Fn(&'a I) -> T + Sync,
+) -> impl Iterator<Item = (&'a I, T)> {
+    items.chunks(TRANSFERS_MAX).flat_map(move |group| {
+        let transfer = &transfer;
+        let results: Vec<T> = std::thread::scope(|scope| {
+            let threads: Vec<_> =
+                group.iter().map(|item| scope.spawn(move || transfer(item))).collect();
+            let results = threads.into_iter().map(|thread| thread.join());
+            results
+                .map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+                .collect()
+        });
+        group.iter().zip(results)
+    })
+}
+
+/// Turns a damaged object into `None`, for callers that can do without it.
+pub(crate) fn unless_damaged<T>(read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
+    match read {
+        Err(error) if error.is_damage() => Ok(None),
+        read => read.map(Some),
+    }
+}
+
+impl fmt::Display for Archive {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.destination.fmt(f)
+    }
+}
+
+impl fmt::Debug for Archive {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Archive({self})")
+    }
+}

@@ -1,0 +1,193 @@
+//! Downloads a backup into folders that are laid out like a node's data, from which
+//! `replica::restore` recovers as from a surviving disk.
+
+use crate::archive::{Archive, transfer_each};
+use crate::error::ArchiveError;
+use crate::limits::OBJECT_ENTRIES_MAX;
+use crate::objects::{
+    ChainPosition, JournalName, JournalObject, LogName, LogObject, Manifest, ObjectName,
+    SnapshotName, trace_chain,
+};
+use ledger::model::Moment;
+use replica::history::JournalSummary;
+use replica::restore::{RecoverySource, SourceKind};
+use std::path::Path;
+use std::sync::Arc;
+use store::checkpoint::Checkpoints;
+use store::disk::{Disk, RealDisk};
+use store::journal::{Journal, JournalOptions, JournalStart};
+use store::log::{Log, LogOptions, Payload};
+
+/// The downloaded parts of a backup.
+#[derive(Default)]
+pub struct Download {
+    /// The sources to recover from.
+    pub sources: Vec<RecoverySource>,
+    /// The objects that were needed but are missing or corrupt.
+    pub damage: Vec<ArchiveError>,
+}
+
+/// Downloads the newest intact snapshot with the log after it and the journal before it into the
+/// folder `to`. For a restore to the time `at`, also downloads the snapshot and the log before it.
+///
+/// # Errors
+/// If the destination cannot be read, has no snapshot, or belongs to another key or cluster.
+pub fn download(
+    archive: &Archive,
+    at: Option<Moment>,
+    to: &Path,
+) -> Result<Download, ArchiveError> {
+    let snapshots = archive.snapshots()?;
+    if snapshots.is_empty() {
+        return Err(ArchiveError::Empty(archive.to_string()));
+    }
+    let mut downloader = Downloader { archive, to, result: Download::default() };
+    let Some(newest) = downloader.newest_intact(&snapshots)? else { return Ok(downloader.result) };
+    downloader.log(&newest, u64::MAX)?;
+    downloader.journal(&newest)?;
+    if let Some(at) = at.filter(|at| at.micros() < newest.name.taken_micros) {
+        let count = snapshots.iter().take_while(|name| name.taken_micros <= at.micros()).count();
+        let (earlier, later) = snapshots.split_at(count);
+        if let Some(snapshot) = downloader.newest_intact(earlier)? {
+            let next = later.first().filter(|next| next.timeline() == snapshot.name.timeline());
+            downloader.log(&snapshot, next.map_or(u64::MAX, |next| next.log_index))?;
+        }
+    }
+    Ok(downloader.result)
+}
+
+struct Downloader<'a> {
+    archive: &'a Archive,
+    to: &'a Path,
+    result: Download,
+}
+
+/// A downloaded snapshot, and the folder to which its log and journal are added.
+struct Snapshot {
+    name: SnapshotName,
+    manifest: Manifest,
+    disk: Arc<dyn Disk>,
+}
+
+impl Downloader<'_> {
+    /// Records a damaged object and turns it into `None`.
+    fn note_damage<T>(&mut self, read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
+        match read {
+            Err(error) if error.is_damage() => {
+                if !self.result.damage.contains(&error) {
+                    self.result.damage.push(error);
+                }
+                Ok(None)
+            }
+            read => read.map(Some),
+        }
+    }
+
+    fn newest_intact(&mut self, names: &[SnapshotName]) -> Result<Option<Snapshot>, ArchiveError> {
+        for name in names.iter().rev() {
+            let downloaded = self.snapshot(*name);
+            if let Some(snapshot) = self.note_damage(downloaded)? {
+                let taken = Moment::from_micros(name.taken_micros);
+                self.result.sources.push(RecoverySource {
+                    name: self.archive.to_string(),
+                    disk: Arc::clone(&snapshot.disk),
+                    kind: SourceKind::Continuous { incarnation: name.incarnation, taken },
+                });
+                return Ok(Some(snapshot));
+            }
+        }
+        Ok(None)
+    }
+
+    fn snapshot(&self, name: SnapshotName) -> Result<Snapshot, ArchiveError> {
+        let manifest: Manifest = self.archive.get(&name)?;
+        let folder = self.to.join(self.result.sources.len().to_string());
+        let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(&folder)?);
+        let mut checkpoints = Checkpoints::open(Arc::clone(&disk), "checkpoints")?;
+        let mut writer = checkpoints.begin_checkpoint()?;
+        let archive = self.archive;
+        for (chunk, bytes) in
+            transfer_each(&manifest.chunks, |chunk| archive.get_bytes(&chunk.object()))
+        {
+            writer.add(&chunk.name, &bytes?)?;
+        }
+        writer.finish(&manifest.meta)?;
+        Ok(Snapshot { name, manifest, disk })
+    }
+
+    /// Downloads the log after a snapshot, at least through the entry `last`, up to its first gap.
+    fn log(&mut self, snapshot: &Snapshot, last: u64) -> Result<(), ArchiveError> {
+        let (archive, name) = (self.archive, snapshot.name);
+        let mut next = name.log_index + 1;
+        let list_until =
+            |end| archive.list_range::<LogName>(&name.log_prefix(next), &name.log_prefix(end));
+        // A listing made during uploads may have an object but not the one before it. A second
+        // listing has everything up to the end of the first.
+        let newest = list_until(last.saturating_add(OBJECT_ENTRIES_MAX as u64))?.pop();
+        let mut names = list_until(newest.map_or(next, |newest| newest.last + 1))?;
+        names.retain(|name| name.first <= last);
+
+        let mut log = Log::open(Arc::clone(&snapshot.disk), "log", &LogOptions::default())?;
+        log.purge_to(name.log_index, &snapshot.manifest.log_mark)?;
+        // An object may be damaged or start too late, and yet be covered by an overlapping one.
+        let mut gap = None;
+        for (name, object) in transfer_each(&names, |name| archive.get::<LogObject>(name)) {
+            match object {
+                _ if name.last < next => {}
+                Ok(object) if name.first <= next => {
+                    let new = object.entries.into_iter().skip((next - name.first) as usize);
+                    log.append(next, &new.map(Payload::from).collect::<Vec<_>>())?;
+                    (next, gap) = (name.last + 1, None);
+                }
+                Ok(_) => {
+                    let entries = format!("{}/ ({next}-{})", LogName::FOLDER, name.first - 1);
+                    gap.get_or_insert(ArchiveError::Missing(entries));
+                }
+                Err(error) if error.is_damage() => drop(gap.get_or_insert(error)),
+                Err(error) => return Err(error),
+            }
+        }
+        self.result.damage.extend(gap);
+        Ok(log.sync()?)
+    }
+
+    /// Downloads the journal before a snapshot. After damage, only the later part is kept.
+    fn journal(&mut self, snapshot: &Snapshot) -> Result<(), ArchiveError> {
+        let archive = self.archive;
+        let end = snapshot.manifest.journal_end(&snapshot.name);
+        let (start, names) = trace_chain(&archive.list::<JournalName>()?, end);
+        if start.revision > 0 {
+            let missing = format!("{}/ (1-{})", JournalName::FOLDER, start.revision);
+            let is_recorded = archive.list::<ChainPosition>()?.contains(&start);
+            let checked = if is_recorded {
+                archive.get_bytes(&start)
+            } else {
+                Err(ArchiveError::Missing(missing))
+            };
+            self.note_damage(checked)?;
+        }
+        let disk = Arc::clone(&snapshot.disk);
+        let mut journal = Journal::open(disk, "journal", &JournalOptions::default())?;
+        for (name, object) in transfer_each(&names, |name| archive.get::<JournalObject>(name)) {
+            let Some(object) = self.note_damage(object)? else { continue };
+            let before = JournalSummary::decode(&object.summary_before);
+            let base = before.ok_or_else(|| ArchiveError::Corrupt(name.path()))?.end();
+            if journal.end() != base {
+                let note = object.summary_before;
+                journal.reset_to(JournalStart {
+                    segment: 1,
+                    base,
+                    previous_digest: [0; 32],
+                    note,
+                })?;
+            }
+            for batch in object.batches {
+                journal.append(batch.first, batch.last, &batch.payload)?;
+            }
+            if ChainPosition::from(journal.end()) != name.end() {
+                return Err(ArchiveError::Corrupt(name.path()));
+            }
+        }
+        Ok(journal.sync()?)
+    }
+}

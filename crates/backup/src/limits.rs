@@ -1,0 +1,54 @@
+//! The limits of continuous backups, each with its rationale.
+
+use std::time::Duration;
+
+/// The interval between uploads of the log. It is about what losing every disk can cost, and leaves
+/// room for an election and a retry within ten seconds.
+pub const LOG_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The number of waiting log entries at which an upload starts early: a quarter of those that a
+/// node retains after a checkpoint, so that they are read before they are purged.
+pub const LOG_BACKLOG_ENTRIES: u64 = 500;
+
+/// The interval at which the uploader checks whether it has work. A check does no I/O.
+pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+/// The size at which an object of log entries or journal batches is complete. It bounds the memory
+/// that catching up takes.
+pub const OBJECT_BYTES_TARGET: usize = 4 << 20;
+
+/// The maximum number of entries in one object. It bounds how far a listing must look for the
+/// object that contains an entry.
+pub const OBJECT_ENTRIES_MAX: usize = 16_384;
+
+/// The maximum size of an object. The largest is a snapshot's list of a million chunks.
+pub const OBJECT_BYTES_MAX: usize = 128 << 20;
+
+/// The number of log entries after which a snapshot is taken ahead of schedule: a quarter of those
+/// that a restore can replay.
+pub const SNAPSHOT_ENTRIES_MAX: u64 = store::limits::LOG_ENTRIES_MAX / 4;
+
+/// How long a snapshot may take to upload, and how long its chunks can be reused if it fails. Twice
+/// this time is less than the shortest retention, so no node deletes a chunk that another node's
+/// unfinished snapshot relies on.
+pub const SNAPSHOT_SECONDS_MAX: u64 = 6 * 3_600;
+
+/// The interval at which the uploader checks that its newest snapshot is still at the destination.
+/// It is also the longest delay before a failed snapshot is retried.
+pub const DESTINATION_CHECK_INTERVAL: Duration = Duration::from_secs(60);
+
+/// The number of objects that are transferred at once, which hides a remote store's latency.
+pub const TRANSFERS_MAX: usize = 8;
+
+/// The timeout of a request to the store, besides the time for its data, and of a wait for the
+/// replica. A request that hangs is retried within the ten seconds that a backup may lag.
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The slowest transfer that does not time out, in bytes per second. Chosen, not measured.
+pub const BYTES_PER_SECOND_MIN: usize = 256 << 10;
+
+/// The maximum size of one page of an S3 listing: a thousand names with their metadata.
+pub const LISTING_BYTES_MAX: usize = 4 << 20;
+
+/// How long the signature of an S3 request is valid. It allows for the store's clock being off.
+pub const SIGNATURE_VALIDITY: Duration = Duration::from_secs(900);

@@ -1,0 +1,62 @@
+//! Checks that the destination holds this cluster's own history before anything is added to it. A
+//! cluster that was bootstrapped anew, instead of restored, must not displace its predecessor's
+//! backups.
+
+use super::Uploader;
+use crate::archive::unless_damaged;
+use crate::error::ArchiveError;
+use crate::limits::REQUEST_TIMEOUT;
+use crate::objects::{ChainPosition, Manifest, ObjectName, SnapshotName, Timeline};
+use ledger::model::Revision;
+use replica::{Consistency, Instant};
+use store::journal::JournalEnd;
+
+impl Uploader {
+    pub(super) fn timeline(&self) -> Timeline {
+        self.replica.with_latest_view(|view| {
+            [view.incarnation(), view.restorations().last().map_or(0, |last| last.first)]
+        })
+    }
+
+    /// Returns the newest readable snapshot, which may be from before a restore.
+    ///
+    /// # Errors
+    /// If this cluster does not continue it.
+    pub(super) fn newest_snapshot(&self) -> Result<Option<(SnapshotName, Manifest)>, ArchiveError> {
+        for name in self.archive.snapshots()?.into_iter().rev() {
+            let manifest: Option<Manifest> = unless_damaged(self.archive.get(&name))?;
+            let Some(manifest) = manifest else { continue };
+            let timeline @ [_, first_number] = self.timeline();
+            if name.timeline() > timeline {
+                return Err(ArchiveError::Superseded(name.path()));
+            } else if name.timeline() == timeline {
+                self.check_history(manifest.journal_end(&name), &name)?;
+            } else if first_number == 0 {
+                return Err(ArchiveError::OtherHistory(name.path()));
+            }
+            return Ok(Some((name, manifest)));
+        }
+        Ok(None)
+    }
+
+    /// Checks that this cluster's journal passed through `position`, which `object` records.
+    pub(super) fn check_history(
+        &self,
+        position: ChainPosition,
+        object: &impl ObjectName,
+    ) -> Result<(), ArchiveError> {
+        let revision = position.revision;
+        let head = self.call_replica(2 * REQUEST_TIMEOUT, |replica| async move {
+            // A new leader may not have applied what its predecessor uploaded yet.
+            let read = replica.read(Consistency::Linearizable, Instant::now() + REQUEST_TIMEOUT);
+            read.await.map_err(ArchiveError::local)?;
+            Ok::<_, ArchiveError>(replica.journal_head_at(Revision(revision)).await)
+        })??;
+        let own = head.map(|head| ChainPosition::from(JournalEnd { revision, head }));
+        let is_pruned = revision + 1 < self.replica.first_retained().0;
+        if is_pruned || own == Some(position) {
+            return Ok(());
+        }
+        Err(ArchiveError::OtherHistory(object.path()))
+    }
+}

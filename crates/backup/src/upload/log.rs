@@ -1,0 +1,96 @@
+//! Uploads committed log entries. They are the same on every node, so the objects of two leaders
+//! may overlap.
+
+use super::Uploader;
+use crate::archive::unless_damaged;
+use crate::error::ArchiveError;
+use crate::limits::{OBJECT_BYTES_TARGET, OBJECT_ENTRIES_MAX};
+use crate::objects::{ChainPosition, LogName, LogObject};
+use ledger::model::Moment;
+use prost::Message;
+use std::ops::Range;
+use store::journal::JournalEnd;
+
+impl Uploader {
+    /// Uploads the entries that were applied before `now` and that the destination lacks.
+    pub(crate) fn upload_log(&self, now: Moment) -> Result<(), ArchiveError> {
+        // A leader that was cut off may not know the latest commits.
+        let staleness = self.replica.staleness().map(|staleness| staleness.as_micros() as u64);
+        let confirmed = staleness.map(|age| Moment::from_micros(now.micros().saturating_sub(age)));
+        let applied = self.replica.applied_index();
+        let mut uploaded = match self.state().log {
+            Some(uploaded) => uploaded,
+            None => self.find_uploaded_log()?,
+        };
+        loop {
+            self.update(|state| state.log = Some(uploaded.clone()));
+            if uploaded.end > applied {
+                break;
+            }
+            match self.upload_entries(uploaded.end)? {
+                0 => {
+                    tracing::warn!(
+                        index = uploaded.end,
+                        "backup: log entries were purged before their upload; taking a snapshot"
+                    );
+                    uploaded = self.empty_log();
+                }
+                count => uploaded.end += count,
+            }
+        }
+        self.update(|state| {
+            if state.restorable_snapshot().is_some() {
+                state.complete_until = state.complete_until.max(confirmed);
+            }
+        });
+        Ok(())
+    }
+
+    /// Returns the empty range after the last applied entry.
+    fn empty_log(&self) -> Range<u64> {
+        let next = self.replica.applied_index() + 1;
+        next..next
+    }
+
+    /// Returns the entries that earlier leaders uploaded after the newest snapshot, up to the first
+    /// gap.
+    fn find_uploaded_log(&self) -> Result<Range<u64>, ArchiveError> {
+        let newest = self.newest_snapshot()?.map(|(name, _)| name);
+        let Some(snapshot) = newest.filter(|name| name.timeline() == self.timeline()) else {
+            return Ok(self.empty_log());
+        };
+        let first = snapshot.log_index + 1;
+        let mut names: Vec<LogName> =
+            self.archive.list_range(&snapshot.log_prefix(first), &snapshot.log_prefix(u64::MAX))?;
+        while let Some(last) = names.last() {
+            let object: Option<LogObject> = unless_damaged(self.archive.get(last))?;
+            if let Some(LogObject { revision, journal_head: head, .. }) = object {
+                self.check_history(ChainPosition { revision, head }, last)?;
+                break;
+            }
+            names.pop();
+        }
+        let extend = |next, name: &LogName| if name.first <= next { name.last + 1 } else { next };
+        self.update(|state| state.snapshot = Some(snapshot));
+        Ok(first..names.iter().fold(first, extend))
+    }
+
+    /// Uploads one object of entries from index `first` on. Returns their number, which is 0 if the
+    /// first one was purged.
+    fn upload_entries(&self, first: u64) -> Result<u64, ArchiveError> {
+        let entries = self.replica.applied_entries(first, OBJECT_BYTES_TARGET as u64)?;
+        let entries: Vec<_> =
+            entries.iter().take(OBJECT_ENTRIES_MAX).map(|entry| entry.to_vec()).collect();
+        let count = entries.len() as u64;
+        if count > 0 {
+            let ChainPosition { revision, head } = self.replica.with_latest_view(|view| {
+                JournalEnd { revision: view.revision().0, head: view.journal().head }.into()
+            });
+            let [incarnation, first_number] = self.timeline();
+            let name = LogName { incarnation, first_number, last: first + count - 1, first };
+            let object = LogObject { entries, revision, journal_head: head };
+            self.archive.put(&name, object.encode_to_vec())?;
+        }
+        Ok(count)
+    }
+}

@@ -1,0 +1,207 @@
+//! The uploader: one thread for the log, and one for snapshots, so that a long snapshot never delays
+//! the log. Both run on every node, and work only while that node leads.
+
+mod journal;
+mod lineage;
+mod log;
+mod snapshot;
+
+use crate::archive::Archive;
+use crate::error::ArchiveError;
+use crate::limits::{DESTINATION_CHECK_INTERVAL, LOG_BACKLOG_ENTRIES, LOG_INTERVAL, POLL_INTERVAL};
+use crate::objects::SnapshotName;
+use ledger::model::Moment;
+use replica::{Replica, Role};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+use std::{io, thread};
+use tokio::runtime::Handle;
+
+/// When snapshots are taken and deleted.
+#[derive(Clone, Copy, Debug)]
+pub struct Schedule {
+    /// The time between snapshots.
+    pub snapshot_seconds: u64,
+    /// How far back a restore must be able to go; at least a day.
+    pub retention_seconds: u64,
+}
+
+/// How current the backup is. All but `is_uploader` is unset on a node that does not lead.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    /// Whether this node uploads.
+    pub is_uploader: bool,
+    /// When the newest snapshot was taken.
+    pub snapshot_time: Option<Moment>,
+    /// The time up to which the backup has every committed change.
+    pub complete_until: Option<Moment>,
+    /// Why the last attempt to upload the log or a snapshot failed.
+    pub last_error: Option<ArchiveError>,
+}
+
+/// What the two threads know about the destination, during one term as leader.
+#[derive(Clone, Default)]
+struct State {
+    /// The raft term in which this node leads, if it does.
+    term: Option<u64>,
+    /// The newest snapshot of this timeline.
+    snapshot: Option<SnapshotName>,
+    /// The indices of the newest uploaded log entries that have no gap between them.
+    log: Option<std::ops::Range<u64>>,
+    complete_until: Option<Moment>,
+    /// When the destination was last found to be in order, after expired objects were deleted.
+    checked: Option<Moment>,
+    /// Whether a snapshot was uploaded since expired objects were last deleted.
+    needs_cleanup: bool,
+    log_error: Option<ArchiveError>,
+    snapshot_error: Option<ArchiveError>,
+}
+
+impl State {
+    /// Returns the newest snapshot, if the uploaded log continues it.
+    fn restorable_snapshot(&self) -> Option<SnapshotName> {
+        let first = self.log.as_ref()?.start;
+        self.snapshot.filter(|snapshot| first <= snapshot.log_index + 1)
+    }
+
+    fn progress(&self) -> Progress {
+        Progress {
+            is_uploader: self.term.is_some(),
+            snapshot_time: self.snapshot.map(|name| Moment::from_micros(name.taken_micros)),
+            complete_until: self.complete_until,
+            last_error: self.log_error.clone().or_else(|| self.snapshot_error.clone()),
+        }
+    }
+}
+
+/// Uploads a replica's data to an archive.
+pub struct Uploader {
+    archive: Arc<Archive>,
+    replica: Replica,
+    runtime: Handle,
+    schedule: Schedule,
+    state: Mutex<State>,
+    publish: Box<dyn Fn(Progress) + Send + Sync>,
+}
+
+impl Uploader {
+    /// Creates an uploader for a replica that runs on `runtime`. It reports to `publish`.
+    pub fn new(
+        archive: Arc<Archive>,
+        replica: Replica,
+        runtime: Handle,
+        schedule: Schedule,
+        publish: impl Fn(Progress) + Send + Sync + 'static,
+    ) -> Self {
+        let (state, publish) = (Mutex::default(), Box::new(publish));
+        Self { archive, replica, runtime, schedule, state, publish }
+    }
+
+    /// Starts the threads, which end when the replica stops.
+    ///
+    /// # Errors
+    /// If a thread cannot be started.
+    pub fn start(self) -> io::Result<()> {
+        let (log, name) = (Arc::new(self), |name: &str| thread::Builder::new().name(name.into()));
+        let snapshots = Arc::clone(&log);
+        name("backup-log").spawn(move || log.run_log())?;
+        name("backup-snapshot").spawn(move || snapshots.run_snapshots()).map(drop)
+    }
+
+    fn run_log(&self) {
+        loop {
+            let status = self.replica.status();
+            if status.role == Role::Stopped {
+                return;
+            }
+            let term = (status.role == Role::Leader && !status.diverged).then_some(status.term);
+            if self.state().term != term {
+                self.update(|state| *state = State { term, ..State::default() });
+            }
+            let started = Instant::now();
+            if term.is_some() {
+                let error = self.attempt(|| self.upload_log(self.replica.clock().now()));
+                self.update(|state| state.log_error = error);
+            }
+            while started.elapsed() < LOG_INTERVAL && !self.has_log_backlog() {
+                thread::sleep(POLL_INTERVAL);
+            }
+        }
+    }
+
+    fn has_log_backlog(&self) -> bool {
+        let State { log, log_error, .. } = self.state();
+        let applied = self.replica.applied_index();
+        log_error.is_none() && log.is_some_and(|log| applied >= log.end + LOG_BACKLOG_ENTRIES)
+    }
+
+    fn run_snapshots(&self) {
+        let mut delay = LOG_INTERVAL;
+        while self.replica.status().role != Role::Stopped {
+            let before = self.state();
+            // While the log cannot be uploaded, a snapshot would only load the node in vain.
+            let error = if before.term.is_some() && before.log_error.is_none() {
+                self.attempt(|| self.maintain_snapshots(self.replica.clock().now()))
+            } else {
+                None
+            };
+            let longer = (delay * 2).min(DESTINATION_CHECK_INTERVAL);
+            delay = if error.is_some() { longer } else { LOG_INTERVAL };
+            self.update_in_term(before.term, |state| state.snapshot_error = error);
+            thread::sleep(delay);
+        }
+    }
+
+    /// Runs one step and returns its error. A panic counts as an error, so the thread goes on.
+    fn attempt(&self, step: impl FnOnce() -> Result<(), ArchiveError>) -> Option<ArchiveError> {
+        let result = self.replica.failures().catch_panic("backup", String::new, step);
+        result.map_or_else(|| Some(ArchiveError::local("the uploader panicked")), Result::err)
+    }
+
+    fn state(&self) -> State {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Changes the state and publishes it. Logs when uploads start or stop failing.
+    fn update(&self, change: impl FnOnce(&mut State)) {
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let was_failing = state.progress().last_error.is_some();
+        change(&mut state);
+        let progress = state.progress();
+        match &progress.last_error {
+            Some(error) if !was_failing => {
+                tracing::warn!(%error, "backup: upload failed; retrying")
+            }
+            None if was_failing && progress.is_uploader => tracing::info!("backup: upload resumed"),
+            _ => {}
+        }
+        (self.publish)(progress);
+    }
+
+    /// Changes the state, unless leadership has changed since the work began in `term`.
+    fn update_in_term(&self, term: Option<u64>, change: impl FnOnce(&mut State)) {
+        self.update(|state| {
+            if state.term == term {
+                change(state);
+            }
+        });
+    }
+
+    /// Runs a call to the replica on its runtime, and waits up to `timeout` for the result.
+    fn call_replica<T: Send + 'static, F: Future<Output = T> + Send + 'static>(
+        &self,
+        timeout: Duration,
+        call: impl FnOnce(Replica) -> F,
+    ) -> Result<T, ArchiveError> {
+        let (sender, result) = std::sync::mpsc::channel();
+        let call = call(self.replica.clone());
+        let task = self.runtime.spawn(async move { drop(sender.send(call.await)) });
+        result.recv_timeout(timeout).inspect_err(|_| task.abort()).map_err(ArchiveError::local)
+    }
+
+    /// Returns what would be published now.
+    #[cfg(test)]
+    pub(crate) fn progress(&self) -> Progress {
+        self.state().progress()
+    }
+}

@@ -1,0 +1,144 @@
+//! Takes and uploads snapshots, and has expired objects deleted.
+
+use super::{State, Uploader, journal};
+use crate::archive::{transfer_each, unless_damaged};
+use crate::error::ArchiveError;
+use crate::limits::{
+    DESTINATION_CHECK_INTERVAL, REQUEST_TIMEOUT, SNAPSHOT_ENTRIES_MAX, SNAPSHOT_SECONDS_MAX,
+};
+use crate::objects::{ChainPosition, ChunkName, ChunkReference, Manifest, SnapshotName};
+use crate::retention;
+use ledger::model::Moment;
+use prost::Message;
+use replica::{CheckpointBackup, Role};
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+impl Uploader {
+    /// Uploads a snapshot if one is due at `now`, and then deletes what has expired.
+    pub(crate) fn maintain_snapshots(&self, now: Moment) -> Result<(), ArchiveError> {
+        let mut state = self.state();
+        let interval = DESTINATION_CHECK_INTERVAL.as_secs();
+        let is_checked = state.checked.is_some_and(|checked| now.seconds_since(checked) < interval);
+        // The log must be under way first, or it would not continue the snapshot.
+        if state.log.is_none() || (is_checked && !self.is_snapshot_due(&state, now)) {
+            return Ok(());
+        }
+        let term = state.term;
+        self.update_in_term(term, |shared| shared.checked = None);
+        let (newest, previous) = self.newest_snapshot()?.unzip();
+        state.snapshot = newest.filter(|name| name.timeline() == self.timeline());
+        self.update_in_term(term, |shared| shared.snapshot = state.snapshot);
+        if self.is_snapshot_due(&state, now) {
+            let name = self.upload_snapshot(&previous.unwrap_or_default(), now)?;
+            let (revision, bytes) = (name.revision, name.bytes);
+            tracing::debug!(revision, bytes, "backup: snapshot uploaded");
+            state.needs_cleanup = true;
+            self.update_in_term(term, |shared| {
+                (shared.snapshot, shared.needs_cleanup) = (Some(name), true);
+            });
+        }
+        if state.needs_cleanup {
+            let retention = self.schedule.retention_seconds;
+            let cutoff = Moment::from_seconds(now.seconds().saturating_sub(retention));
+            // As on the nodes, the journal expires by the log's time, not by a clock's.
+            let journal_cutoff = self.replica.with_latest_view(|view| {
+                view.policy()?.1.journal_days.retention_cutoff(view.moment())
+            });
+            retention::delete_expired(&self.archive, cutoff, journal_cutoff)?;
+        }
+        self.update_in_term(term, |shared| {
+            (shared.checked, shared.needs_cleanup) = (Some(now), false)
+        });
+        Ok(())
+    }
+
+    fn is_snapshot_due(&self, state: &State, now: Moment) -> bool {
+        state.restorable_snapshot().is_none_or(|newest| {
+            let age = now.seconds_since(Moment::from_micros(newest.taken_micros));
+            age >= self.schedule.snapshot_seconds
+                || self.replica.applied_index() >= newest.log_index + SNAPSHOT_ENTRIES_MAX
+        })
+    }
+
+    fn upload_snapshot(
+        &self,
+        previous: &Manifest,
+        now: Moment,
+    ) -> Result<SnapshotName, ArchiveError> {
+        let started = Instant::now();
+        let checkpoint = self.take_checkpoint()?;
+        journal::upload(&self.archive, &self.replica.journal_reader(), checkpoint.journal_end())?;
+        let manifest = Manifest {
+            meta: checkpoint.meta().to_vec(),
+            log_mark: checkpoint.log_mark(),
+            journal_head: ChainPosition::from(checkpoint.journal_end()).head,
+            chunks: self.upload_chunks(&checkpoint, previous, now)?,
+        };
+        if started.elapsed().as_secs() > SNAPSHOT_SECONDS_MAX {
+            return Err(ArchiveError::local("the snapshot took too long, and is taken again"));
+        }
+        let [incarnation, first_number] = self.timeline();
+        let name = SnapshotName {
+            incarnation,
+            first_number,
+            log_index: checkpoint.log_index(),
+            taken_micros: now.max(checkpoint.moment()).micros(),
+            revision: checkpoint.revision().0,
+            bytes: checkpoint.chunks().iter().map(|chunk| u64::from(chunk.length)).sum(),
+        };
+        self.archive.put(&name, manifest.encode_to_vec())?;
+        Ok(name)
+    }
+
+    /// Returns a checkpoint of everything that was applied before the call.
+    fn take_checkpoint(&self) -> Result<CheckpointBackup, ArchiveError> {
+        let wanted = self.replica.applied_index();
+        loop {
+            let status = self.replica.status();
+            if status.log.checkpointed >= wanted || status.role == Role::Stopped {
+                break;
+            }
+            // Ask again after a timeout: a request is ignored while another checkpoint is written.
+            let request = |replica: replica::Replica| async move { replica.checkpoint_now().await };
+            if let Ok(Err(error)) = self.call_replica(REQUEST_TIMEOUT, request) {
+                return Err(ArchiveError::local(error));
+            }
+        }
+        let export = |replica: replica::Replica| async move { replica.backup_checkpoint().await };
+        let checkpoint = self.call_replica(4 * REQUEST_TIMEOUT, export)?;
+        let checkpoint = checkpoint.map_err(ArchiveError::Local)?;
+        checkpoint.ok_or_else(|| ArchiveError::local("this node has no checkpoint yet"))
+    }
+
+    /// Uploads the chunks that the destination lacks. Those that it has are read back instead, so
+    /// that a damaged one does not spoil every later snapshot.
+    fn upload_chunks(
+        &self,
+        checkpoint: &CheckpointBackup,
+        previous: &Manifest,
+        now: Moment,
+    ) -> Result<Vec<ChunkReference>, ArchiveError> {
+        // Any other chunk could expire while this snapshot is being uploaded.
+        let recent = Moment::from_seconds(now.seconds().saturating_sub(SNAPSHOT_SECONDS_MAX));
+        let recent: Vec<ChunkName> = self.archive.list_range(&[recent.micros()], &[u64::MAX])?;
+        let reusable = recent.into_iter().chain(previous.chunks.iter().map(ChunkReference::object));
+        let reusable: BTreeMap<_, _> =
+            reusable.map(|name| ([name.id_high, name.id_low], name.created_micros)).collect();
+
+        let chunks: Vec<_> = checkpoint.chunks().iter().enumerate().collect();
+        let uploads = transfer_each(&chunks, |(index, chunk)| {
+            let id @ [id_high, id_low] = self.archive.cipher().chunk_id(&chunk.hash);
+            let existing = reusable.get(&id).copied();
+            let (name, created_micros) = (chunk.name.clone(), existing.unwrap_or(now.micros()));
+            let reference = ChunkReference { name, created_micros, id_high, id_low };
+            let object = reference.object();
+            if existing.is_none() || unless_damaged(self.archive.get_bytes(&object))?.is_none() {
+                let (_, bytes) = checkpoint.chunk(*index).expect("the index is in range")?;
+                self.archive.put(&object, bytes)?;
+            }
+            Ok(reference)
+        });
+        uploads.map(|(_, reference)| reference).collect()
+    }
+}

@@ -1,0 +1,84 @@
+//! `cupo snapshot status` and `cupo snapshot list`: the state of continuous backups.
+
+use super::error_text;
+use crate::commands::{CommandError, Context};
+use client::call;
+use configuration::NodeFlags;
+use i18n::t;
+use output::{Cell, sheet, tables};
+use prost_types::Timestamp;
+use std::path::Path;
+use wire::v1::backup_service_client::BackupServiceClient;
+use wire::v1::{Backup, GetBackupStatusRequest, GetBackupStatusResponse, ListBackupsRequest};
+
+sheet! {
+    /// A server's upload progress, or the error that prevented reading it.
+    STATUS status_row(address: &str, status: &GetBackupStatusResponse, problem: &str) {
+        "address" t!("column-snapshot-address") => Cell::text(address);
+        "uploader" t!("backup-column-uploader") => Cell::Flag(status.uploader);
+        "snapshot_time" t!("backup-column-snapshot-time") => time_cell(status.snapshot_time);
+        "complete_until_time" t!("backup-column-complete-until") =>
+            time_cell(status.complete_until_time);
+        "problem" t!("column-snapshot-problem") => Cell::text(problem);
+    }
+}
+
+sheet! {
+    /// A snapshot at the destination.
+    BACKUP backup_row(backup: &Backup) {
+        "create_time" t!("backup-column-create-time") => time_cell(backup.create_time);
+        "incarnation" t!("column-restored-incarnation") => Cell::Number(backup.incarnation);
+        "revision" t!("column-snapshot-revision") => Cell::Number(backup.revision);
+        "size_bytes" t!("backup-column-size") => Cell::Count(backup.size_bytes);
+    }
+}
+
+pub(super) fn time_cell(time: Option<Timestamp>) -> Cell {
+    tables::moment(time.as_ref(), tables::NO_FACILITY)
+}
+
+/// Prints each server's upload progress. Returns whether one of them keeps the backup complete.
+pub(super) async fn status(context: &Context) -> Result<bool, CommandError> {
+    let request = GetBackupStatusRequest {};
+    let responses =
+        context.session.broadcast(call!(BackupServiceClient::get_backup_status, request)).await;
+    let rows = responses.iter().map(|(address, response)| match response {
+        Ok(status) if status.enabled => status_row(address, status, &status.last_error),
+        Ok(status) => status_row(address, status, t!(context.language, "backup-not-configured")),
+        Err(_) => status_row(address, &Default::default(), &error_text(context, response)),
+    });
+    context.print_table(&STATUS, &rows.collect::<Vec<_>>())?;
+    let mut statuses = responses.iter().filter_map(|(_, response)| response.as_ref().ok());
+    let is_working =
+        statuses.any(|status| status.complete_until_time.is_some() && status.last_error.is_empty());
+    if !is_working {
+        context.print_notice(t!("backup-not-uploading").into());
+    }
+    Ok(is_working)
+}
+
+/// Prints the snapshots, as the cluster lists them or, with `config`, as that node would.
+pub(super) async fn list(context: &Context, config: Option<&Path>) -> Result<(), CommandError> {
+    let backups = match config {
+        Some(file) => {
+            node::backups::list(&configuration::read(file, None, &NodeFlags::default())?)?
+        }
+        None => list_from_cluster(context).await?,
+    };
+    context.print_table(&BACKUP, &backups.iter().map(backup_row).collect::<Vec<_>>())?;
+    context.print_list_footer(backups.len(), String::new());
+    Ok(())
+}
+
+async fn list_from_cluster(context: &Context) -> Result<Vec<Backup>, CommandError> {
+    let (mut backups, mut page_token) = (Vec::new(), String::new());
+    loop {
+        let request = ListBackupsRequest { page_size: i32::MAX, page_token };
+        let page = request!(context, read, BackupServiceClient::list_backups, request)?;
+        backups.extend(page.backups);
+        page_token = page.next_page_token;
+        if page_token.is_empty() {
+            return Ok(backups);
+        }
+    }
+}

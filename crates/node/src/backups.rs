@@ -1,0 +1,106 @@
+//! Connects the settings of `[backup]`, the uploader and the gateway.
+
+use super::error::StartError;
+use backup::{
+    Archive, ArchiveError, Cipher, Folder, ObjectName, Progress, S3Bucket, S3Settings, Schedule,
+    SnapshotName, Uploader,
+};
+use configuration::Configuration;
+use gateway::{BackupListing, BackupProgress};
+use i18n::t;
+use ledger::model::Moment;
+use replica::Replica;
+use std::sync::Arc;
+use tokio::runtime::Handle;
+use tokio::sync::watch;
+use wire::v1;
+
+/// Loads the settings of `[backup]`; `None` if no destination is set. Connects to nothing, so that
+/// a destination that is down never keeps a node from starting.
+///
+/// # Errors
+/// If a setting is invalid, or a secret is unreadable or readable by other users.
+pub(crate) fn open(config: &Configuration) -> Result<Option<Archive>, ArchiveError> {
+    let settings = &config.cluster.backup;
+    if !settings.is_enabled() {
+        return Ok(None);
+    }
+    let cipher = Cipher::from_file(&settings.key, &config.cluster.name)?;
+    let Some((bucket, prefix)) = settings.bucket_and_prefix() else {
+        return Ok(Some(Archive::new(Folder(settings.to.clone().into()), cipher)));
+    };
+    let authorities = settings.authorities.as_path();
+    let bucket = S3Bucket::new(&S3Settings {
+        endpoint: &settings.endpoint,
+        region: &settings.region,
+        bucket,
+        prefix,
+        credentials: &settings.credentials,
+        authorities: Some(authorities).filter(|file| !file.as_os_str().is_empty()),
+    })?;
+    Ok(Some(Archive::new(bucket, cipher)))
+}
+
+/// Like [`open`], for a command that needs a destination.
+pub(crate) fn open_required(config: &Configuration) -> Result<Archive, ArchiveError> {
+    let problem = t!("backup-not-configured").into();
+    open(config)?.ok_or(ArchiveError::InvalidSetting { key: "backup.to", problem })
+}
+
+/// Starts uploading to `archive`, if there is one, and adds it to the gateway's settings.
+pub(crate) fn start(
+    config: &Configuration,
+    archive: Option<Archive>,
+    replica: &Replica,
+    settings: gateway::Settings,
+) -> Result<gateway::Settings, StartError> {
+    let Some(archive) = archive.map(Arc::new) else { return Ok(settings) };
+    let schedule = Schedule {
+        snapshot_seconds: config.cluster.backup.snapshot_minutes * 60,
+        retention_seconds: config.cluster.backup.retention_days * 86_400,
+    };
+    let (sender, progress) = watch::channel(BackupProgress::default());
+    let publish = move |progress: Progress| {
+        let Progress { is_uploader, snapshot_time, complete_until, last_error } = progress;
+        let last_error = last_error.map(|error| error.to_string());
+        sender.send_replace(BackupProgress {
+            is_uploader,
+            snapshot_time,
+            complete_until,
+            last_error,
+        });
+    };
+    Uploader::new(Arc::clone(&archive), replica.clone(), Handle::current(), schedule, publish)
+        .start()
+        .map_err(StartError::ThreadSpawnFailed)?;
+    let backup_listing = Some(Arc::new(Listing(archive)) as Arc<dyn BackupListing>);
+    Ok(gateway::Settings { backup: Some(progress), backup_listing, ..settings })
+}
+
+/// Lists the snapshots at the configured destination, newest first, without a running node.
+///
+/// # Errors
+/// If no destination is configured, or it cannot be read.
+pub fn list(config: &Configuration) -> Result<Vec<v1::Backup>, StartError> {
+    Ok(list_snapshots(&open_required(config)?)?)
+}
+
+fn list_snapshots(archive: &Archive) -> Result<Vec<v1::Backup>, ArchiveError> {
+    let message = |name: &SnapshotName| v1::Backup {
+        name: name.path(),
+        create_time: wire::time::timestamp(Moment::from_micros(name.taken_micros)),
+        incarnation: name.incarnation,
+        revision: name.revision,
+        size_bytes: name.bytes,
+    };
+    Ok(archive.snapshots()?.iter().rev().map(message).collect())
+}
+
+#[derive(Debug)]
+struct Listing(Arc<Archive>);
+
+impl BackupListing for Listing {
+    fn list(&self) -> Result<Vec<v1::Backup>, String> {
+        list_snapshots(&self.0).map_err(|error| error.to_string())
+    }
+}

@@ -1,0 +1,178 @@
+//! Continuous backups: every disk is destroyed under load, and the cluster comes back from a folder
+//! or an S3 bucket with its bookings and its audit trail.
+
+use super::garage::{self, Garage};
+use super::lost_disks::{Scenario, client};
+use crate::support::terminal::Terminal;
+use crate::support::{Desk, Load};
+use serde_json::Value;
+use std::fs;
+use std::time::{Duration, Instant, SystemTime};
+use wire::v1::GetBackupStatusRequest;
+use wire::v1::backup_service_client::BackupServiceClient;
+
+const CONFIG: &str = "--config cluster/three/node-1.toml";
+/// The sample CURP that RENAPO publishes. It belongs to no real person.
+const CURP: &str = "HEGG560427MVZRRL04";
+const TIMEOUT: Duration = Duration::from_secs(90);
+
+/// Starts a cluster with these lines under `[backup]`, after running the command `prepare`.
+async fn start(settings: &str, prepare: &str) -> Scenario {
+    let mut terminal = Terminal::open().await;
+    let cluster = terminal.folder().join("cluster/three/cluster.toml");
+    let text = fs::read_to_string(&cluster).expect("the example exists");
+    let text = format!("{text}\n[backup]\nkey = 'backup.key'\n{settings}\n");
+    fs::write(cluster, text).expect("the file is writable");
+    let secret: String = (0..32).map(|byte| format!("{:02x}", byte * 7)).collect();
+    let keys = format!("current = 1\\n[[key]]\\nversion = 1\\nsecret = \"{secret}\"\\n");
+    let files = format!("printf '{keys}' > keys.toml; echo {secret} | rev > backup.key");
+    terminal.run(&format!("umask 077; {files}; echo {CURP} > curp; {prepare}")).expect_success();
+    terminal.run("export CUPO_NODE_IDENTITY_KEYS=keys.toml");
+    Scenario::start_in(terminal, 2).await
+}
+
+/// Waits until the leader reports that the backup has everything that was committed so far.
+async fn wait_until_backed_up(terminal: &Terminal) {
+    let (now, deadline) = (SystemTime::now(), Instant::now() + TIMEOUT);
+    for index in (0..3).cycle() {
+        let mut service = BackupServiceClient::new(client(terminal).channel(index));
+        let status = service.get_backup_status(GetBackupStatusRequest {}).await;
+        let until = status.ok().and_then(|status| status.into_inner().complete_until_time);
+        if until.and_then(|until| SystemTime::try_from(until).ok()) >= Some(now) {
+            return;
+        }
+        assert!(Instant::now() < deadline, "{}", terminal.log());
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Runs a command until its JSON output satisfies `condition`. The history is indexed with a delay.
+async fn poll(terminal: &mut Terminal, command: &str, condition: impl Fn(&Value) -> bool) -> Value {
+    let deadline = Instant::now() + TIMEOUT;
+    loop {
+        let output = terminal.run(&format!("{command} -o json"));
+        let json = serde_json::from_str(&output.out).ok().filter(|_| output.code == Some(0));
+        if let Some(json) = json.filter(&condition) {
+            return json;
+        }
+        assert!(Instant::now() < deadline, "{command}: {output:?}");
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
+}
+
+/// Returns the revisions of the events about a person, once there are at least `count`.
+async fn who_saw(terminal: &mut Terminal, person: &str, count: usize) -> Vec<Value> {
+    let command = format!("cupo audit who-saw {person} --author auditor:1");
+    let has_all = |rows: &Value| rows.as_array().is_some_and(|rows| rows.len() >= count);
+    let rows = poll(terminal, &command, has_all).await;
+    rows.as_array().expect("a list").iter().map(|row| row["revision"].clone()).collect()
+}
+
+/// Loses a leader and then every disk under load, and restores. Returns the registered person.
+async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
+    let registered = scenario.terminal.run("cupo person register --curp curp -o json").json();
+    let person = registered["number"].as_str().expect("a person has a number").to_owned();
+    // The load stays away from the first clinic, whose bookings are compared below.
+    let mut country = scenario.country.clone();
+    country.capacities.retain(|place, _| !place.starts_with(&scenario.country.facilities[0]));
+    let load = Load::start(&Desk::new(client(&scenario.terminal), country, TIMEOUT), 2, 5);
+    scenario.book(2);
+    wait_until_backed_up(&scenario.terminal).await;
+
+    let status = client(&scenario.terminal).status(0).await.expect("the node returns its status");
+    let leader = status.leader_id.map_or(1, |leader| leader as u16);
+    scenario.terminal.stop(leader);
+    scenario.terminal.run(&format!("cupo server run --config cluster/three/node-{leader}.toml &"));
+    scenario.book(2);
+    scenario.terminal.run("cupo person show --curp curp").expect_success();
+    scenario.export_bookings();
+    let trail = who_saw(&mut scenario.terminal, &person, 2).await;
+    let head = poll(&mut scenario.terminal, "cupo audit head", |_| true).await[0].clone();
+    wait_until_backed_up(&scenario.terminal).await;
+
+    scenario.terminal.run("cupo snapshot status").expect_success();
+    let listed = scenario.terminal.run("cupo snapshot list -o json").json();
+    assert_eq!(listed[0]["incarnation"], 1, "{listed}");
+    let drill = scenario.terminal.run(&format!("cupo snapshot drill {CONFIG} -o json")).json();
+    assert!(drill["passed"] == true && drill["matches_cluster"] == true, "{drill}");
+
+    (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
+    drop(load);
+    let restored = scenario.restore(2, "").await;
+    assert_eq!((&restored["has_history"], &restored["lost_events"]), (&true.into(), &0.into()));
+    scenario.assert_missing(&[]);
+    assert!(who_saw(&mut scenario.terminal, &person, trail.len()).await.ends_with(&trail));
+    let same_head = format!("cupo audit head --revision {}", head["revision"]);
+    assert_eq!(poll(&mut scenario.terminal, &same_head, |_| true).await[0]["root"], head["root"]);
+    let export = "cupo audit export journal.cupo --from 1 --author auditor:1";
+    scenario.terminal.run(export).expect_success();
+    let verified = scenario.terminal.run("cupo audit verify journal.cupo -o json").json();
+    assert_eq!(verified["first"], 1, "{verified}");
+    person
+}
+
+/// Books, reads and erases a person, and then restores the state from before that.
+async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
+    scenario.book(1);
+    wait_until_backed_up(&scenario.terminal).await;
+    let at = scenario.terminal.run("date -u +%FT%T.%6NZ").expect_success();
+    scenario.book(2);
+    let before = who_saw(&mut scenario.terminal, person, 0).await.len();
+    scenario.terminal.run("cupo person show --curp curp").expect_success();
+    scenario.terminal.run(&format!("cupo person erase --number {person}")).expect_success();
+    let trail = who_saw(&mut scenario.terminal, person, before + 2).await;
+    scenario.export_bookings();
+    wait_until_backed_up(&scenario.terminal).await;
+    (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
+
+    let restored = scenario.restore(3, &format!("--at {}", at.trim())).await;
+    assert_eq!(restored["reapplied"], serde_json::json!(["erasures=1"]), "{restored}");
+    let undone = scenario.booked[5..].to_vec();
+    scenario.assert_missing(&undone);
+    let shown = scenario.terminal.run(&format!("cupo person show --number {person}"));
+    assert_eq!(shown.stderr_field("reason"), Some("PERSON_ERASED"), "{shown:?}");
+    assert!(who_saw(&mut scenario.terminal, person, trail.len() + 1).await.ends_with(&trail));
+    for (booking, exists) in [(scenario.booked[4].clone(), true), (undone[0].clone(), false)] {
+        let history = scenario.terminal.run(&format!("cupo booking history {booking} -o json"));
+        assert_eq!(history.out.contains(&booking), exists, "{history:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn folder_restores_after_losing_all_disks_and_to_a_time() {
+    let mut scenario = start("to = 'backups'", "mkdir backups").await;
+    let person = lose_every_disk_under_load(&mut scenario).await;
+    restore_to_before_an_erasure(&mut scenario, &person).await;
+
+    let terminal = &mut scenario.terminal;
+    wait_until_backed_up(terminal).await;
+    let in_clear = terminal.run("grep -r -l -e OCIMB -e general-practice backups");
+    assert_eq!((in_clear.code, in_clear.out.as_str()), (Some(1), ""));
+    let drill = format!("cupo snapshot drill {CONFIG}");
+    terminal.run("truncate -s -1 $(ls backups/journal/* | tail -1)").expect_success();
+    assert_eq!(terminal.run(&drill).stderr_field("reason"), Some("COPY_DAMAGED"));
+    terminal.run("printf '%064d' 1 > backup.key").expect_success();
+    assert_eq!(terminal.run(&drill).stderr_field("reason"), Some("OTHER_BACKUP_KEY"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Garage"]
+async fn s3_bucket_restores_after_losing_all_disks() {
+    let store = Garage::start();
+    let settings = format!(
+        "to = 's3://{}/cupo/three'\nendpoint = '{}'\nregion = '{}'\ncredentials = 's3.key'",
+        garage::BUCKET,
+        store.endpoint,
+        garage::REGION
+    );
+    let mut scenario = start(&settings, &format!("echo {} > s3.key", store.credentials)).await;
+    lose_every_disk_under_load(&mut scenario).await;
+
+    let terminal = &mut scenario.terminal;
+    wait_until_backed_up(terminal).await;
+    let list = format!("cupo snapshot list {CONFIG} -o json");
+    assert_eq!(terminal.run(&list).json()[0]["incarnation"], 2);
+    terminal.run("sed -i 's/$/0/' s3.key").expect_success();
+    let rejected = terminal.run(&list);
+    assert!(rejected.err.contains("HTTP 403") && rejected.code == Some(1), "{rejected:?}");
+}
