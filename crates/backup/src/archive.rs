@@ -88,8 +88,8 @@ impl Archive {
 
     /// Deletes objects. Those that do not exist are skipped.
     pub(crate) fn delete(&self, names: &[impl ObjectName]) -> Result<(), ArchiveError> {
-        let deleted = transfer_each(names, |name| self.destination.delete(&name.path()));
-        deleted.map(|(_, result)| result.map_err(|problem| self.failure(problem))).collect()
+        transfer_each(names, |name| self.destination.delete(&name.path()))
+            .try_for_each(|(_, result)| result.map_err(|problem| self.failure(problem)))
     }
 
     fn failure(&self, problem: Texts<String>) -> ArchiveError {

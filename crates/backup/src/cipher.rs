@@ -1,8 +1,8 @@
 //! Encrypts and authenticates objects.
 //!
-//! An object is a header, a random salt, and ChaCha20-Poly1305 ciphertext. Its key is an HMAC of the
-//! salt, the cluster's name and the object's name, so each key is used once, and an object that was
-//! renamed or comes from another cluster does not decrypt. The header only tells why it did not.
+//! An object is a header, a random salt, and ChaCha20-Poly1305 ciphertext. Its key is an HMAC of
+//! the salt, the cluster's name and the object's name, so each key is used once, and an object that
+//! was renamed or comes from another cluster does not decrypt. The header only tells why not.
 
 use crate::error::ArchiveError;
 use i18n::t;

@@ -1,6 +1,6 @@
 //! The objects of a backup: their names and their contents.
 //!
-//! A name is a folder and a list of zero-padded numbers, so a listing is in the order of the fields.
+//! A name is a folder and a list of zero-padded numbers, so a listing is sorted by those numbers.
 //! Field numbers and names are a stored format, and must never change.
 
 use prost::Message;

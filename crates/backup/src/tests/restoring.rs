@@ -85,7 +85,7 @@ fn restore_to_a_time_keeps_later_withdrawals_and_the_journal() {
         let new = Node::restore(restored, incarnation);
         let view = new.replica.view();
         let (_, institution) = view.institutions().next().unwrap();
-        assert_eq!(institution.name.as_str(), format!("Sample {}", revision.0 - 1));
+        assert_eq!(&*institution.name, format!("Sample {}", revision.0 - 1));
         assert!(view.restoration_that_lost(revision.next()).is_some());
         let kinds = event_kinds(&new);
         assert!(kinds.starts_with(&journal) && kinds[journal.len()..].starts_with(&withdrawals));

@@ -1,5 +1,5 @@
-//! The uploader: one thread for the log, and one for snapshots, so that a long snapshot never delays
-//! the log. Both run on every node, and work only while that node leads.
+//! The uploader: one thread for the log, and one for snapshots, so that a long snapshot never
+//! delays the log. Both run on every node, and work only while that node leads.
 
 mod journal;
 mod lineage;
