@@ -134,7 +134,7 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     assert!(who_saw(&mut scenario.terminal, person, trail.len() + 1).await.ends_with(&trail));
     for (booking, exists) in [(scenario.booked[4].clone(), true), (undone[0].clone(), false)] {
         let history = scenario.terminal.run(&format!("cupo booking history {booking} -o json"));
-        assert_eq!(history.out.contains(&booking), exists, "{history:?}");
+        assert_eq!(history.out.contains("revision"), exists, "{history:?}");
     }
 }
 

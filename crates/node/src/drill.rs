@@ -58,7 +58,7 @@ pub fn run(config: &Configuration, parent: &Path) -> Result<DrillReport, Restore
         check_data(&config.node.data, &mut problems).map_err(StartError::from)?;
     let state = VerifyBackupRequest {
         revision: ledger.revision().0,
-        journal_head: ledger.journal().head.to_vec(),
+        journal_head: ledger.journal().head.to_vec().into(),
         digest: ledger.digest().0,
     };
     Ok(DrillReport { restored, state, journal_first_revision, duration, problems })

@@ -14,7 +14,7 @@ fn damage_is_named_and_the_rest_is_restored() {
     let [.., log, last_log] = &logs[..] else { panic!("{logs:?}") };
     let (snapshot, chunk) = (&store.files::<SnapshotName>()[2], &store.files::<ChunkName>()[2]);
     let remove = |file: &PathBuf| fs::remove_file(file).unwrap();
-    let replace_with_next = |file: &PathBuf| drop(fs::copy(last_log, file).unwrap());
+    let replace_with_next = |file: &PathBuf| fs::write(file, fs::read(last_log).unwrap()).unwrap();
     let replace_with_text = |file: &PathBuf| fs::write(file, "not a backup").unwrap();
     // The file, what happens to it, the message, the revisions lost and whether a journal remains.
     type Row<'a> = (&'a PathBuf, &'a dyn Fn(&PathBuf), &'a str, u64, bool);

@@ -61,8 +61,7 @@ fn backup_with_later_withdrawals() -> (Node, Store, Moment, Revision) {
 }
 
 fn event_kinds(node: &Node) -> Vec<EventKind> {
-    let revision = node.replica.view().revision();
-    node.runtime.block_on(node.replica.journal_head_at(revision)).unwrap();
+    assert!(node.runtime.block_on(node.replica.sync_journal()));
     let batches = node.replica.journal_leaves(Revision(1));
     batches.flat_map(|batch| batch.unwrap().events().unwrap()).map(|event| event.kind).collect()
 }

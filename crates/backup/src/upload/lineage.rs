@@ -7,7 +7,6 @@ use crate::archive::unless_damaged;
 use crate::error::ArchiveError;
 use crate::limits::REQUEST_TIMEOUT;
 use crate::objects::{ChainPosition, Manifest, ObjectName, SnapshotName, Timeline};
-use ledger::model::Revision;
 use replica::{Consistency, Instant};
 use store::journal::JournalEnd;
 
@@ -46,12 +45,14 @@ impl Uploader {
         object: &impl ObjectName,
     ) -> Result<(), ArchiveError> {
         let revision = position.revision;
-        let head = self.call_replica(2 * REQUEST_TIMEOUT, |replica| async move {
+        self.call_replica(2 * REQUEST_TIMEOUT, |replica| async move {
             // A new leader may not have applied what its predecessor uploaded yet.
             let read = replica.read(Consistency::Linearizable, Instant::now() + REQUEST_TIMEOUT);
             read.await.map_err(ArchiveError::local)?;
-            Ok::<_, ArchiveError>(replica.journal_head_at(Revision(revision)).await)
+            let is_synced = replica.sync_journal().await;
+            is_synced.then_some(()).ok_or_else(|| ArchiveError::local("the node is stopping"))
         })??;
+        let head = self.replica.journal_reader().head_at(revision);
         let own = head.map(|head| ChainPosition::from(JournalEnd { revision, head }));
         let is_pruned = revision + 1 < self.replica.first_retained().0;
         if is_pruned || own == Some(position) {

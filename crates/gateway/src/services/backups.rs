@@ -74,10 +74,15 @@ async fn verify(
     let revision = Revision(input.revision);
     let equal = if revision >= view.revision() {
         (revision, input.digest) == (view.revision(), view.digest().0)
-            && input.journal_head == view.journal().head
+            && input.journal_head[..] == view.journal().head
     } else {
-        let head = gateway.replica.journal_head_at(revision).await;
-        head.is_some_and(|head| input.journal_head == head)
+        if !gateway.replica.sync_journal().await {
+            return Err(ErrorReason::Stopping.into());
+        }
+        let journal = gateway.replica.journal_reader();
+        let head = tokio::task::spawn_blocking(move || journal.head_at(revision.0));
+        let head = head.await.map_err(|_| ErrorReason::Stopping)?;
+        head.is_some_and(|head| input.journal_head[..] == head)
     };
     Ok(v1::VerifyBackupResponse { equal, revision: view.revision().0 })
 }

@@ -2,9 +2,8 @@
 
 use super::Replica;
 use crate::journal;
-use ledger::model::Revision;
 use store::StoreError;
-use store::journal::{Head, JournalReader};
+use store::journal::JournalReader;
 use store::log::Payload;
 use tokio::sync::oneshot;
 
@@ -31,16 +30,11 @@ impl Replica {
         self.inner.readers.journal.clone()
     }
 
-    /// Returns the head of the journal's hash chain at `revision`, or `None` unless this node has
-    /// applied a batch that ends there and still retains it.
-    pub async fn journal_head_at(&self, revision: Revision) -> Option<Head> {
-        let journal = &self.inner.readers.journal;
-        if journal.end().revision < revision.0 {
-            // Readers see only the batches that were synced.
-            let (done, synced) = oneshot::channel();
-            self.inner.journal.send(journal::Request::Sync(done)).await.ok()?;
-            synced.await.ok()?.ok()?;
-        }
-        journal.head_at(revision.0)
+    /// Waits until the journal is durable up to the last applied entry, so that readers see all of
+    /// it. Returns false if the node is stopping or its disk has failed.
+    pub async fn sync_journal(&self) -> bool {
+        let (done, synced) = oneshot::channel();
+        let sent = self.inner.journal.send(journal::Request::Sync(done)).await;
+        sent.is_ok() && matches!(synced.await, Ok(Ok(_)))
     }
 }

@@ -29,7 +29,7 @@ pub struct SnapshotRestore {
     #[arg(long, value_name = "DIRECTORY",
         help = localize(t!("help-snapshot-restore-from")))]
     pub from: Vec<PathBuf>,
-    #[arg(long, value_name = "TIME", value_parser = values::parse_moment,
+    #[arg(long, value_name = "TIME", value_parser = values::time::parse_moment,
         help = localize(t!("backup-help-restore-at")))]
     pub at: Option<Moment>,
     #[arg(long, requires = "from", help = localize(t!("backup-help-restore-skip-continuous")))]
