@@ -3,6 +3,7 @@
 //! variables and flags override.
 
 mod address;
+mod backup;
 mod cluster;
 mod error;
 mod explain;
@@ -15,6 +16,7 @@ mod rates;
 mod variables;
 
 pub use address::{Address, AddressError};
+pub use backup::Backup;
 pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use load::{CLUSTER_FILE, Configuration, read};

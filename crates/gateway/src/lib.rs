@@ -14,6 +14,7 @@
 
 mod admission;
 mod background;
+mod backup_listing;
 mod backup_progress;
 mod bed_monitor;
 mod changes;
@@ -34,7 +35,6 @@ mod monitoring;
 mod ownership;
 mod pagination;
 mod read_audit;
-mod reload_status;
 mod search;
 mod serve;
 mod services;
@@ -45,6 +45,7 @@ mod streams;
 mod tree_head;
 
 pub use admission::ReloadableLimiters;
+pub use backup_listing::BackupListing;
 pub use backup_progress::BackupProgress;
 pub use changes::Changes;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
@@ -54,7 +55,6 @@ pub use diagnostics::{Diagnostics, LogLevel};
 // Public only for the benchmark.
 #[doc(hidden)]
 pub use monitoring::requests::MetricsLayer;
-pub use reload_status::ReloadStatus;
 pub use serve::{Gateway, ServeError};
 pub use settings::{RateLimit, RateLimits, Settings, SigningIdentity};
 pub use site::Site;

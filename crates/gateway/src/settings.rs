@@ -1,11 +1,11 @@
 //! The gateway's settings; plain data.
 
+use crate::backup_listing::BackupListing;
 use crate::backup_progress::BackupProgress;
 use crate::control::ReloadStatus;
 use crate::key_ring::KeyRing;
 use crate::diagnostics::Diagnostics;
 use crate::limits::BATCH_MAX;
-use crate::reload_status::ReloadStatus;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
 use router::MeasuredTravelTimes;
@@ -76,8 +76,8 @@ pub struct Settings {
     pub attestation: Option<SigningIdentity>,
     /// The progress of continuous backups; `None` if they are not configured.
     pub backup: Option<watch::Receiver<BackupProgress>>,
-    /// The result of the last reload of the settings; `None` if nothing reloads them.
-    pub reload: Option<watch::Receiver<ReloadStatus>>,
+    /// The list of continuous backups; `None` if they are not configured.
+    pub backup_listing: Option<Arc<dyn BackupListing>>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
@@ -182,7 +182,7 @@ impl Default for Settings {
             diagnostics: None,
             attestation: None,
             backup: None,
-            reload: None,
+            backup_listing: None,
             acceptor: None,
         }
     }

@@ -2,11 +2,13 @@
 //!
 //! Start at [`run`]; for disaster recovery, at [`restore::plan`].
 
+pub mod backups;
 mod check;
 mod cluster_events;
 mod data;
 mod descriptors;
 mod diagnostics;
+pub mod drill;
 mod error;
 mod key_check;
 mod key_mismatch;

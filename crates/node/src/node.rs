@@ -7,7 +7,7 @@ use super::servers::Server;
 use super::settings::{self, Controller};
 use super::shared_record::{self, SharedRecord};
 use super::shutdown::{self, ShutdownSignal};
-use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
+use super::{backups, descriptors, keys, messages, rate_limits, travel_times, web_ui};
 use crate::diagnostics::ProcessDiagnostics;
 use crate::limits;
 use crate::notice::Notice;
@@ -38,6 +38,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
     let identity_keys = KeyRing::new(keys::read(&loaded.node.identity_keys)?);
     let messenger = watch::Sender::new(messages::load(loaded)?);
+    let archive = backups::open(loaded)?;
     let (travel_times, authenticator) =
         (travel_times::read(&loaded.node.measured_ways)?, keys::load_authenticator(loaded)?);
     let (web_settings, public) =
@@ -73,7 +74,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
         travel_times,
         authenticator: authenticator.clone(),
         acceptor,
-        ..gateway_settings(config, signer)
+        ..backups::start(config, archive, &replica, gateway_settings(config, signer))?
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
     let gateway = gateway.with_metrics_listener(metrics_listener);

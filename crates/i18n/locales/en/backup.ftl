@@ -1,1 +1,74 @@
 ### Continuous backups, point-in-time restores and drills.
+
+backup-setting-to = a folder, or s3://BUCKET/PREFIX with letters, digits and - _ .
+backup-setting-key = a file of 64 hexadecimal digits; create it with: (umask 077; openssl rand -hex 32 > backup.key)
+backup-setting-jurisdiction = { $allowed }; store the backups in a country that jurisdictions allows
+backup-setting-endpoint = the store's URL, such as https://s3.example.mx
+backup-setting-region = the store's region, such as mx-central-1
+backup-setting-credentials = a file that contains ACCESS_KEY_ID:SECRET_ACCESS_KEY
+
+backup-setting-invalid = { $key } is not valid: { $problem }
+backup-setting-invalid-hint = fix [backup] in cluster.toml, or the file that it names; see cluster/docs/backup.md
+backup-key-invalid = { $file } must contain exactly 64 hexadecimal digits
+backup-credentials-invalid = { $file } must contain one line: ACCESS_KEY_ID:SECRET_ACCESS_KEY
+backup-not-configured = continuous backups are not configured
+backup-not-configured-hint = set to and key under [backup] in cluster.toml, and restart the nodes one at a time
+backup-not-uploading = none of these servers is keeping the backup up to date; only the leader uploads
+
+backup-unreadable = the backups cannot be listed: { $problem }
+backup-store-failed = the backup destination failed: { $problem }
+backup-store-failed-hint = check that the folder or bucket exists, and its permissions and credentials; if it is lost, restore with --from and --skip-continuous
+backup-listing-invalid = the response is not an S3 listing
+backup-empty = { $destination } has no snapshot
+backup-empty-hint = check backup.to in cluster.toml, or name another source with --from
+backup-missing = the backup lacks { $object }
+backup-corrupt = the backup's object { $object } was modified, truncated or renamed, or is not from cupo
+backup-damage-hint = put the object back from a copy, or restore what is left with --accept-damage; if the cluster is running, delete the object and wait for the next snapshot
+backup-wrong-key = the backup's object { $object } was encrypted with another key
+backup-wrong-key-hint = set backup.key to the key that this backup was made with; a new key needs a new destination
+backup-other-cluster = the backup's object { $object } belongs to a cluster with another name
+backup-other-history = the backup's object { $object } is from an earlier cluster of this name, and this one was not restored from it
+backup-superseded = the backup's object { $object } is from a later restore of this cluster
+backup-other-cluster-hint = check name and backup.to in cluster.toml; each cluster needs its own destination
+backup-newer-format = the backup's object { $object } was written by a newer version of the program
+backup-local = the backup failed on this machine: { $problem }
+backup-local-hint = check the free space and the permissions on this machine, and try again
+backup-nothing-that-old = there is no backup from before that time
+backup-nothing-that-old-hint = choose a time after the oldest snapshot in cupo snapshot list --config FILE, or add an older backup with --from
+backup-withdrawals-unknown = the erasures and withdrawals after that time cannot be applied again
+backup-withdrawals-unknown-hint = add a node's data with --from, for its journal, or choose a later time
+backup-member-still-running = warning: { $address } is running but does not tell its status; stop every node of the old cluster before you start the restored one
+backup-drill-not-compared = warning: the backup was not compared with the cluster: { $problem }
+
+backup-reapplied = not undone: { $kind }: { $count }
+backup-reapplied-erasures = erasures
+backup-reapplied-consents = withdrawn, disputed or refused consents
+backup-reapplied-orders = ended judicial orders
+backup-reapplied-logins = ended logins
+backup-reapplied-representations = ended representations
+backup-reapplied-calendars = removed or replaced calendar subscriptions
+backup-reapplied-credentials = changes to credentials
+backup-reapplied-identifiers = unlinked identifiers
+backup-reapplied-personal-data = corrections and removals of personal data
+backup-reapplied-deaths = records of deaths
+
+backup-help-status = Show how current the continuous backup is
+backup-help-list = List the continuous backup's snapshots
+backup-help-list-config = Read the destination directly, with this node's file, instead of asking the cluster
+backup-help-drill = Restore the newest backup in a temporary folder, check it, and report the time taken
+backup-help-drill-in = Where to create the temporary folder; by default, the system's place for them
+backup-help-restore-at = Restore the state at this time, such as 2027-01-05T09:00:00-06:00; later erasures and withdrawals stay in force
+backup-help-restore-skip-continuous = Use only the sources in --from, not the continuous backup
+backup-help-restore-accept-damage = Go on without the continuous backup's missing or corrupt objects
+
+backup-column-uploader = uploads
+backup-column-snapshot-time = newest snapshot
+backup-column-complete-until = complete until
+backup-column-create-time = taken
+backup-column-size = bytes
+backup-column-passed = passed
+backup-column-seconds = seconds to restore
+backup-column-journal-first = journal from revision
+backup-column-matches-cluster = matches the cluster
+backup-column-undone-until = changes undone until
+backup-column-reapplied = applied again
