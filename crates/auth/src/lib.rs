@@ -2,6 +2,7 @@
 //!
 //! Start at [`Caller`], which is all that the rest of cupo knows about an authenticated caller.
 
+pub mod accounts;
 mod caller;
 pub mod http_client;
 pub mod limits;

@@ -56,7 +56,12 @@ impl Logins {
         let callers = directory.join(TOKEN_ISSUERS_FILE);
         let name = issuer.name();
         let issuers = format!("[[issuer]]\nissuer = \"{name}\"\nkeys = {published:?}\n");
-        write_private(&callers, &format!("trust_loopback = true\n\n{issuers}"))?;
+        let account_keys = directory.join("accounts.toml");
+        let keys = BuiltInIssuer::generate(&cluster).map_err(io::Error::other)?;
+        write_private(&account_keys, &keys.to_text())?;
+        // The demo is often an unoptimised build, in which the default hashing takes seconds.
+        let accounts = format!("[accounts]\nkeys = {account_keys:?}\npassword_iterations = 10000");
+        write_private(&callers, &format!("trust_loopback = true\n\n{issuers}\n{accounts}\n"))?;
         let web_settings = write_web_settings(&directory)?;
         for node in layout.nodes() {
             let certified = Subject::Node { cluster: cluster.clone(), node: node.number };

@@ -242,6 +242,12 @@ pub const DISPLAY_NAMES_PER_CALL_MAX: usize = 256;
 /// The maximum display names per response, so that it fits a gRPC client's default size limit.
 pub const DISPLAY_NAMES_RETURNED_MAX: usize = 16_384;
 
+/// The maximum accounts that one call invites or lists: the staff of a large hospital's shift.
+pub const ACCOUNTS_PER_CALL_MAX: usize = 1_000;
+
+/// The maximum size of a request about accounts: `ACCOUNTS_PER_CALL_MAX` with the longest names.
+pub const ACCOUNT_BYTES_MAX: usize = 256 << 10;
+
 /// The maximum pages of a citizen's access log that are searched for a login. A citizen may read
 /// the display name only of a login that appears in that log.
 pub const ACCESS_LOG_PAGES_MAX: usize = 20;

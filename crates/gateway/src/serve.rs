@@ -7,15 +7,15 @@ use crate::connections::accept_connections;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::ProtocolRouter;
 use crate::limits::{
-    BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
-    HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT, LOCAL_RESETS_MAX,
-    PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
-    REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
+    ACCOUNT_BYTES_MAX, BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX,
+    CLUSTER_BYTES_MAX, HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT,
+    LOCAL_RESETS_MAX, PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX,
+    READINESS_INTERVAL, REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
-    People, Policies, Referrals, Staff,
+    Access, Accounts, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages,
+    Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -35,6 +35,7 @@ use tonic_health::server::HealthReporter;
 use tower::ServiceBuilder;
 use wire::v1;
 use wire::v1::access_service_server::AccessServiceServer;
+use wire::v1::account_service_server::AccountServiceServer;
 use wire::v1::audit_service_server::AuditServiceServer;
 use wire::v1::booking_service_server::BookingServiceServer;
 use wire::v1::capacity_service_server::CapacityServiceServer;
@@ -154,6 +155,7 @@ impl Gateway {
             .add_service(admitted!(PeopleServiceServer(People), PEOPLE_BYTES_MAX))
             .add_service(admitted!(PolicyServiceServer(Policies), PERMISSION_BYTES_MAX))
             .add_service(admitted!(ReferralServiceServer(Referrals), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(AccountServiceServer(Accounts), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(Staff), PEOPLE_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)

@@ -331,7 +331,7 @@ fn parse_minutes<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
         .map_or_else(|| parse_number::<MIN>(text), Ok)
 }
 
-fn parse_bool(text: &str) -> Result<bool, ValueError> {
+pub(crate) fn parse_bool(text: &str) -> Result<bool, ValueError> {
     match normalize(text).as_str() {
         "SI" | "S" | "YES" | "Y" | "X" | "1" | "TRUE" | "VERDADERO" => Ok(true),
         "NO" | "N" | "0" | "FALSE" | "FALSO" => Ok(false),

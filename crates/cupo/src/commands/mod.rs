@@ -12,6 +12,7 @@ macro_rules! request {
     }};
 }
 
+mod account;
 mod affiliation;
 mod audit;
 mod booking;
@@ -138,6 +139,8 @@ pub enum OnlineCommand {
     Access(AccessCommand),
     #[command(subcommand, about = localize(t!("staff-help-about")))]
     Staff(staff::StaffCommand),
+    #[command(subcommand, about = localize(t!("account-help-about")))]
+    Account(account::AccountCommand),
     #[command(subcommand, about = localize(t!("help-cluster-about")))]
     Cluster(ClusterCommand),
     #[command(subcommand, about = localize(t!("help-facility-about")))]
@@ -249,6 +252,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Whoami => whoami::whoami(context).await,
         OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,
         OnlineCommand::Staff(subcommand) => staff::run(context, subcommand).await,
+        OnlineCommand::Account(subcommand) => account::run(context, subcommand).await,
         OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
         OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
         OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,

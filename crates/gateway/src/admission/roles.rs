@@ -100,6 +100,12 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (PUBLIC, &["GetCalendar"]),
         (READ_RECORDS, &["GetCalendarEntry"]),
     ]),
+    ("AccountService", &[
+        (STAFF_ACTIONS, &["InviteAccounts", "ReinviteAccount", "RevokeAccount"]),
+        (STAFF_READS, &["ListAccounts"]),
+        // These requests carry their own proof: an invitation's secret, or a password and a code.
+        (PUBLIC, &["GetInvitation", "AcceptInvitation", "SignInToAccount"]),
+    ]),
     ("AuditService", &[
         (PUBLIC, &["GetHead", "Prove"]),
         (BULK_EXPORT, &["Export", "SearchEvents"]),

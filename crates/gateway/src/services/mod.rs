@@ -26,6 +26,7 @@ macro_rules! unary {
 
 mod access;
 mod accesses;
+mod accounts;
 mod appointments;
 mod audit;
 mod booking;
@@ -51,6 +52,7 @@ mod teleconsultations;
 mod verify;
 
 pub(crate) use access::Access;
+pub(crate) use accounts::Accounts;
 pub(crate) use audit::Audit;
 pub(crate) use booking::Booking;
 pub(crate) use capacity::Capacity;

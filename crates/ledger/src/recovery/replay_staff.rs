@@ -18,6 +18,9 @@ impl ApplyContext<'_> {
                 let service = PutService { code, profile, beds: None, confirmed: false };
                 is_next && AddService { facility, service }.apply(self).is_ok()
             }
+            StaffEvent::AccountChanged { account, profile, change } => {
+                self.replay_account_change(account, profile, change)
+            }
             // There is nothing to replay, because reviews are stored only in the journal.
             StaffEvent::FindingReviewed { .. } => true,
         }

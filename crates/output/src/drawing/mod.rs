@@ -52,6 +52,12 @@ impl QrImage {
         Self::from_code(&code.expect("twenty digits fit in a QR code"))
     }
 
+    /// Encodes a URI. Returns `None` if it is too long for a QR code.
+    #[must_use]
+    pub fn encode_uri(uri: &str) -> Option<Self> {
+        QrCode::with_error_correction_level(uri, EcLevel::M).ok().map(|code| Self::from_code(&code))
+    }
+
     fn from_code(code: &QrCode) -> Self {
         let modules =
             u32::try_from(code.width()).expect("a QR code has at most 177 modules per side");

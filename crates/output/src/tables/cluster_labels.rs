@@ -19,6 +19,12 @@ enum_labels! {
         FindingReviewed: "finding_reviewed", t!("staff-event-finding-reviewed");
         FindingReopened: "finding_reopened", t!("staff-event-finding-reopened");
         ReportExported: "report_exported", t!("staff-event-report-exported");
+        AccountInvited: "account_invited", t!("account-event-invited");
+        AccountReinvited: "account_reinvited", t!("account-event-reinvited");
+        AccountRegistered: "account_registered", t!("account-event-registered");
+        AccountSignedIn: "account_signed_in", t!("account-event-signed-in");
+        AccountLocked: "account_locked", t!("account-event-locked");
+        AccountRevoked: "account_revoked", t!("account-event-revoked");
         ListRead: "list_read", t!("word-cluster-change-list-read");
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");

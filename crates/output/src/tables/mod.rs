@@ -1,6 +1,7 @@
 //! Table definitions for API messages: the columns, and one row per message.
 
 pub mod accesses;
+pub mod accounts;
 mod audit;
 mod bookings;
 mod cluster;

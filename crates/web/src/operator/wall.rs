@@ -46,6 +46,9 @@ pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageRe
             }
             a.end href="holidays" { (t!(context, "web-operator-holidays")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
+            @if context.caller.manages_accounts {
+                a href="accounts" { (t!(context, "web-account-title")) }
+            }
         }
         section.card id="beds" data-live {
             h2 { (area_label(context, area)) }

@@ -1,5 +1,6 @@
 //! Conversions between API messages and ledger types.
 
+pub mod account;
 pub mod agenda;
 pub mod booking;
 pub mod bulk;

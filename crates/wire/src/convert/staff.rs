@@ -3,7 +3,9 @@
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;
-use ledger::model::{Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember, Text};
+use ledger::model::{
+    AccountChange, Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember, Text,
+};
 use ledger::{StaffEvent, View};
 use v1::cluster_change::Kind;
 
@@ -66,7 +68,13 @@ pub fn display_name(
 
 /// Parses and trims text, disallowing invisible characters. They could make a name look blank, or
 /// visually reorder the login that is displayed next to it.
-fn parse_visible_text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+///
+/// # Errors
+/// Fails if the text is too long or has such a character.
+pub fn parse_visible_text<const MAX: usize>(
+    field: &str,
+    input: &str,
+) -> Result<Text<MAX>, FieldError> {
     let is_invisible = |letter| {
         matches!(letter,
             '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
@@ -119,7 +127,7 @@ pub fn parse_finding(field: &str, name: &str) -> Result<FindingId, FieldError> {
         .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: FINDING_PATTERN }))
 }
 
-/// Converts an event about a display name or a finding to a message.
+/// Converts an event about a display name, an account or a finding to a message.
 pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::ClusterChange> {
     let (kind, name, text) = match event {
         StaffEvent::NamePut { member, name: Some(DisplayName { text, room }) } => {
@@ -132,6 +140,20 @@ pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::Clus
         StaffEvent::FindingReviewed { finding, note, reopened } => {
             let kind = if *reopened { Kind::FindingReopened } else { Kind::FindingReviewed };
             (kind, finding_name(*finding), note.to_string())
+        }
+        StaffEvent::AccountChanged { account, profile, change } => {
+            let kind = match change {
+                AccountChange::Invited => Kind::AccountInvited,
+                AccountChange::Reinvited => Kind::AccountReinvited,
+                AccountChange::Registered => Kind::AccountRegistered,
+                AccountChange::SignedIn => Kind::AccountSignedIn,
+                AccountChange::Locked => Kind::AccountLocked,
+                AccountChange::Revoked => Kind::AccountRevoked,
+            };
+            let facility = names::facility_name(view, profile.facility);
+            let manager = if profile.manager { ", manager" } else { "" };
+            let text = format!("{}, {}{manager}", profile.username, names::last_segment(&facility));
+            (kind, login_name(profile.login(*account)), text)
         }
         StaffEvent::ServiceAdded { .. } => return None,
     };

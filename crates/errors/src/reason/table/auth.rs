@@ -33,6 +33,24 @@ rows! {
     258 SIGN_IN_SILENT: Unavailable, RateLimited, again 5_000,
         t!("reason-sign-in-silent"),
         t!("reason-sign-in-silent-hint");
+    176 UNKNOWN_ACCOUNT: NotFound, NotFound,
+        t!("account-reason-unknown"),
+        t!("account-reason-unknown-hint"), "cupo account list";
+    177 USERNAME_TAKEN: AlreadyExists, Conflict,
+        t!("account-reason-username-taken"),
+        t!("account-reason-username-taken-hint");
+    178 NOT_ACCOUNT_MANAGER: PermissionDenied, Denied,
+        t!("account-reason-not-manager"),
+        t!("account-reason-not-manager-hint");
+    179 INVITATION_INVALID: NotFound, NotFound,
+        t!("account-reason-invitation-invalid"),
+        t!("account-reason-invitation-invalid-hint");
+    180 SIGN_IN_REJECTED: Unauthenticated, Denied,
+        t!("account-reason-sign-in-rejected"),
+        t!("account-reason-sign-in-rejected-hint");
+    380 ACCOUNTS_DISABLED: FailedPrecondition, Denied,
+        t!("account-reason-disabled"),
+        t!("account-reason-disabled-hint");
     310 UNKNOWN_LINK: NotFound, NotFound,
         t!("message-reason-unknown-link"),
         t!("message-reason-unknown-link-hint");

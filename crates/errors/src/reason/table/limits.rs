@@ -110,6 +110,8 @@ phrases! {
         t!("fact-bound-weights");
     "bound" "displayNames":
         t!("fact-bound-display-names");
+    "bound" "accounts":
+        t!("account-bound-count");
     "bound" "codes":
         t!("message-bound-codes");
     "bound" "loginsEnded":

@@ -29,6 +29,7 @@ phrases! {
     "cause" "PATIENT_BUSY": t!("fact-cause-patient-busy");
     "cause" "TOO_MANY_VISITS": t!("fact-cause-too-many-visits");
     "hold" "": t!("fact-hold-none");
+    "username" "": t!("account-fact-username-none");
     "opens" "": t!("fact-opens-none");
     "purpose" "AVAILABILITY": t!("fact-purpose-availability");
     "purpose" "BOOKING": t!("fact-purpose-booking");

@@ -283,15 +283,16 @@ impl<'a> Viewer<'a> {
     }
 
     /// Whether the caller alone created this legal basis, by declaring the emergency or by
-    /// recording a consent with no other evidence.
+    /// recording a consent with no other evidence. An account that the caller may hold counts too.
     fn is_self_declared(&self, basis: AccessGrounds, case: CaseRecords<'_>) -> bool {
         // A ward that accepts an offer may be the booking's author, but did not set the triage.
         let was_offered = case.referral.is_some_and(|referral| !referral.offers.is_empty());
         let booker = case.commitment.and_then(|booking| booking.author).filter(|_| !was_offered);
+        let is_caller = |author| self.view.may_be_same_person(author, self.author);
         let declared =
-            [booker, case.referral.map(Referral::triaged_by)].contains(&Some(self.author));
+            [booker, case.referral.map(Referral::triaged_by)].into_iter().flatten().any(is_caller);
         (declared && basis.as_ref().is_some_and(is_emergency))
-            || self.sole_consent_witness(basis) == Some(self.author)
+            || self.sole_consent_witness(basis).is_some_and(is_caller)
     }
 
     /// Returns the staff member whose statement is the only evidence of a consent.

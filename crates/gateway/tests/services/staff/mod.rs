@@ -1,6 +1,7 @@
 //! Staff: their names, the services that they add, and reports of their accesses.
 
 mod accesses;
+mod accounts;
 mod added_services;
 mod names;
 
