@@ -183,13 +183,13 @@ fn absences_and_holidays_remove_only_affected_shifts() {
         starts.sort_unstable();
         starts
     };
-    assert_eq!(schedule_with(None, &[]), [8, 23, 25, 32]);
-    assert_eq!(schedule_with(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
-    assert_eq!(schedule_with(Some((2, first, [0, 0])), &[]), [8, 32]);
-    assert_eq!(schedule_with(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
-    assert_eq!(schedule_with(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
+    assert_eq!(hours(None, &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
+    assert_eq!(hours(Some((2, first, [0, 0])), &[]), [8, 32]);
+    assert_eq!(hours(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
     let holidays_list = [Holiday { day: first, name: Text::default(), source: Text::default() }];
-    assert_eq!(schedule_with(None, &holidays_list), [23, 25, 32]);
+    assert_eq!(hours(None, &holidays_list), [23, 25, 32]);
 }
 
 #[test]

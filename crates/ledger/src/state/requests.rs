@@ -269,7 +269,7 @@ impl Requests {
 
     /// Creates an empty table, to be filled from a checkpoint. The arguments are the creation times
     /// before which unique requests and unknown streams are rejected.
-    pub(crate) fn with_creation_time_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
+    pub(crate) fn with_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }
 

@@ -114,10 +114,7 @@ impl Restorer {
             next_agenda: meta.next_agenda,
             next_commitment: meta.next_commitment,
             next_ended: meta.next_ended,
-            requests: Requests::with_creation_time_floors(
-                meta.request_floor_millis,
-                meta.stream_floor_millis,
-            ),
+            requests: Requests::with_floors(meta.request_floor_millis, meta.stream_floor_millis),
             legal_bases: LegalBases {
                 next_consent: meta.next_consent,
                 next_order: meta.next_order,
@@ -348,6 +345,11 @@ impl Restorer {
     /// Loads a display name.
     pub fn load_display_name(&mut self, member: StaffMember, name: DisplayName) {
         self.state.display_names.put(member, Some(name));
+    }
+
+    /// Loads a staff account.
+    pub fn load_account(&mut self, id: crate::model::AccountId, account: crate::model::Account) {
+        self.state.accounts.insert(id, account);
     }
 
     /// Loads a person's one-time code.

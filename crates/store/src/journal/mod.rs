@@ -75,7 +75,7 @@ impl Journal {
         let stream = StreamConfig {
             name: STREAM_NAME,
             directory: directory.to_owned(),
-            extra_file: start::FILE,
+            extra_file: start::START_FILE,
             segment_bytes: options.segment_bytes,
             hashed: true,
             preallocate_bytes: 0,

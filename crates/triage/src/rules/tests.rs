@@ -249,7 +249,7 @@ fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> 
     let mut unmatched: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
     for &(citation, cell, colour, case) in rows {
         let (Meets(findings, expected) | Below(findings, expected)) = case else { continue };
-        let suggestion = suggest(&findings.iter().fold(patient.clone(), with));
+        let suggestion = suggest(&findings.iter().fold(patient.clone(), add_finding));
         let level = suggestion.map(|suggestion| suggestion.triage);
         assert_eq!(level, expected, "{citation}: {cell}: {findings:?}");
         let suggested_colour = colour_of(level);

@@ -160,9 +160,7 @@ impl Hold {
             Some(person) => {
                 let declared = referral.and_then(|id| context.state.referrals.find_open(id).ok());
                 let declarer = declared.map(Referral::triaged_by).or(context.author);
-                self.require_consent_or_justification(
-                    context, first, person, declarer, &choices, &mut bases,
-                )?
+                self.authorize_crossing(context, first, person, declarer, &choices, &mut bases)?
             }
             None => None,
         };
@@ -283,7 +281,7 @@ impl Hold {
     /// Handles the side effects of cross-institution care: one consent request for all items, and
     /// one justification for an emergency. Returns the consent request's deadline, if one was
     /// created.
-    fn require_consent_or_justification(
+    fn authorize_crossing(
         &self,
         context: &mut ApplyContext<'_>,
         first: CommitmentId,
@@ -435,10 +433,8 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
             match self.check_candidate(*place) {
                 Ok(basis) => return Ok((at as u8, basis)),
                 Err(rejection) => {
-                    let more_actionable = best_rejection.as_ref().is_none_or(|best| {
-                        rejection_priority(&rejection) > rejection_priority(best)
-                    });
-                    if more_actionable {
+                    let rank = rejection_rank(&rejection);
+                    if best_rejection.as_ref().is_none_or(|best| rank > rejection_rank(best)) {
                         best_rejection = Some(rejection);
                     }
                 }
@@ -488,7 +484,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
 
 /// Ranks a rejection by how much the caller can do about it; higher is more useful. Missing consent
 /// can be requested, a conflicting hold can be released, and a full place may be free soon.
-const fn rejection_priority(rejection: &Rejection) -> u8 {
+const fn rejection_rank(rejection: &Rejection) -> u8 {
     match rejection {
         _ if rejection.denial().is_some() => 5,
         Rejection::HoldsAnother { .. }

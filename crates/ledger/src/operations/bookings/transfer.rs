@@ -1,6 +1,6 @@
 //! Move a booking to another place in one commit.
 
-use super::hold::Search;
+use super::hold::PlaceSearch;
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use crate::model::{
@@ -75,7 +75,7 @@ impl Transfer {
         let triage = if is_emergency { Triage::Red } else { Triage::Blue };
         let requester =
             context.queued_requester(None, person, QueuePriority::new(triage, booking.granted));
-        let search = Search {
+        let search = PlaceSearch {
             state: context.state,
             now: context.moment,
             booker,
