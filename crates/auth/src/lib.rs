@@ -2,7 +2,6 @@
 //!
 //! Start at [`Caller`], which is all that the rest of cupo knows about an authenticated caller.
 
-pub mod accounts;
 mod caller;
 pub mod http_client;
 pub mod limits;
@@ -27,6 +26,7 @@ pub use tls::files::{FileError, FileProblem, TlsFiles, secret_text};
 pub use tls::public_certificate::PublicCertificate;
 pub use tls::stream::{Stream, TlsError};
 pub use tls::subject::{Certificate, Subject};
+pub use tokens::accounts;
 pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::CitizenSignIn;
 pub use tokens::dpop::{Binding, RequestTarget};

@@ -201,6 +201,14 @@ impl Session {
         })
     }
 
+    /// Returns the URL of the server that answered last.
+    #[must_use]
+    pub fn server_url(&self) -> String {
+        let index = self.preferred_server.load(Ordering::Relaxed) % self.servers.len();
+        let scheme = if self.tls.is_some() { "https" } else { "http" };
+        format!("{scheme}://{}", self.servers[index].address)
+    }
+
     /// Returns this command's request ID, which is the same for every attempt.
     #[must_use]
     pub const fn request_id(&self) -> Uuid {
