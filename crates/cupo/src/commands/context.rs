@@ -148,6 +148,22 @@ impl Context {
     pub fn new(common: &GlobalOptions) -> Result<Self, CommandError> {
         let name = common.context.as_deref();
         let saved = Contexts::load()?.get(name)?.with_fresh_token(name, tables::now().seconds());
+        Self::from_saved(common, saved)
+    }
+
+    /// Builds a context that connects like the named one, but presents no identity. It is for
+    /// signing in, so the named context need not exist yet.
+    ///
+    /// # Errors
+    /// Fails if the saved contexts or the connection settings are invalid.
+    pub fn without_login(common: &GlobalOptions) -> Result<Self, CommandError> {
+        let saved = Contexts::load()?.get(common.context.as_deref()).unwrap_or_default();
+        let SavedContext { cluster, authority, .. } = saved;
+        let common = GlobalOptions { author: None, at_facility: None, ..common.clone() };
+        Self::from_saved(&common, SavedContext { cluster, authority, ..SavedContext::default() })
+    }
+
+    fn from_saved(common: &GlobalOptions, saved: SavedContext) -> Result<Self, CommandError> {
         let saved_cluster = saved.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
         let cluster = common.cluster.as_deref().unwrap_or(saved_cluster);
         let request_id = common.request_id.unwrap_or_else(Uuid::now_v7);
