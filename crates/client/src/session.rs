@@ -202,11 +202,9 @@ impl Session {
     }
 
     /// Returns the URL of the server that answered last.
-    #[must_use]
     pub fn server_url(&self) -> String {
-        let index = self.preferred_server.load(Ordering::Relaxed) % self.servers.len();
-        let scheme = if self.tls.is_some() { "https" } else { "http" };
-        format!("{scheme}://{}", self.servers[index].address)
+        let at = &self.servers[self.preferred_server.load(Ordering::Relaxed) % self.servers.len()];
+        format!("{}://{}", if self.tls.is_some() { "https" } else { "http" }, at.address)
     }
 
     /// Returns this command's request ID, which is the same for every attempt.
