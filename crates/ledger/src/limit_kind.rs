@@ -121,6 +121,8 @@ pub enum Limit {
     LoginsEnded = 50,
     /// The number of display names, in total or at one facility.
     DisplayNames = 160,
+    /// The number of staff accounts, in total or at one facility.
+    Accounts = 161,
     /// The number or order of a schedule's shifts, exceptions or slots.
     Schedule = 51,
     /// The number of entries on a service's waiting list.
@@ -140,7 +142,7 @@ numbered!(Limit:
     Institutions, Facilities, Services, Aliases, Position, Municipality, Beds, Exceptions,
     BedTotals, Available, Slots, SlotLength, RowLength, AgendaTime, SlotCapacity, Agendas, Legs,
     Candidates, HoldSeconds, ArrivalSeconds, WardCommitments, People, Affiliations, Links, Merges,
-    Representatives, RepresentationDays, DisplayNames, Codes,
+    Representatives, RepresentationDays, DisplayNames, Accounts, Codes,
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,

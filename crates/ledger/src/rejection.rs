@@ -414,6 +414,18 @@ pub enum Rejection {
     171 TooManyReferrals,
     /// A return visit must be at the referring facility.
     172 NotTheOrigin,
+
+    // Staff accounts.
+    /// No such account.
+    176 UnknownAccount,
+    /// The username belongs to another person's account.
+    177 UsernameTaken,
+    /// The caller may not manage this account.
+    178 NotAccountManager,
+    /// The invitation is unknown, or was used, replaced or revoked, or has expired.
+    179 InvitationInvalid,
+    /// The sign-in failed. The cause is withheld, because it would help an attacker.
+    180 SignInRejected,
 }
     } };
 }

@@ -4,6 +4,7 @@
 //! Start at [`Generator::next_entry`]. The generator reads the model to know what exists. The
 //! caller records the entries, so that a scenario can be replayed without the generator.
 
+mod accounts;
 mod agendas;
 mod bookings;
 mod catalogue;
@@ -90,6 +91,7 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (14, |draft| draft.add_service()),
     (14, |draft| draft.put_display_name()),
     (8, |draft| draft.review_finding()),
+    (80, |draft| draft.account_operation()),
     (14, |draft| draft.confirm_capacity()),
     (90, |draft| draft.report()),
     (30, |draft| draft.heartbeat()),

@@ -3,6 +3,7 @@
 //!
 //! Start at [`Model::apply`].
 
+mod accounts;
 mod bookings;
 mod catalogue;
 pub(crate) mod consent;
@@ -27,6 +28,7 @@ pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
 pub use requests::{CachedRequest, RequestCache, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
+use ledger::model::{Account, AccountId, DisplayName, StaffMember};
 use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Case, CaseSummary, Clues,
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
@@ -34,7 +36,6 @@ use ledger::model::{
     Order, OrderId, PersonDetails, PersonId, Policy, Referral, ReferralId, Representation,
     Revision, Role, ServiceId,
 };
-use ledger::model::{DisplayName, StaffMember};
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,6 +63,8 @@ pub struct Model {
     pub facilities: BTreeMap<FacilityId, Facility>,
     /// The display names of logins and practitioners.
     pub display_names: BTreeMap<StaffMember, DisplayName>,
+    /// Staff accounts by ID.
+    pub accounts: BTreeMap<AccountId, Account>,
     /// Services by ID.
     pub services: BTreeMap<ServiceId, Service>,
     /// Agendas by ID.
@@ -205,6 +208,9 @@ impl Model {
             MergeFacility merge_facility, CloseService close_service,
             ReopenFacility reopen_facility, ReopenService reopen_service,
             AddService add_service, PutDisplayName put_display_name, ReviewFinding review_finding,
+            InviteAccount invite_account, ReinviteAccount reinvite_account,
+            RevokeAccount revoke_account, AcceptInvitation accept_invitation, SignIn sign_in,
+            RecordSignInFailure record_sign_in_failure,
             ConfirmCapacity confirm_capacity, Report report, Heartbeat heartbeat,
             Acknowledge acknowledge, CountBeds count_beds, PublishAgenda publish_agenda,
             BlockSlots block_slots, WithdrawAgenda withdraw_agenda, Hold hold, Confirm confirm,
@@ -322,6 +328,12 @@ const fn required_level(operation: &Operation) -> u16 {
         Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
         Operation::AddService(_) | Operation::PutDisplayName(_) | Operation::ReviewFinding(_) => 9,
         Operation::RecordExport(operation) if matches!(operation.kind, ExportKind::Report) => 9,
+        Operation::InviteAccount(_)
+        | Operation::ReinviteAccount(_)
+        | Operation::RevokeAccount(_)
+        | Operation::AcceptInvitation(_)
+        | Operation::SignIn(_)
+        | Operation::RecordSignInFailure(_) => 9,
         Operation::CountBeds(_) => 3,
         Operation::QueueMessage(_)
         | Operation::RecordDelivery(_)

@@ -58,6 +58,9 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (until, person, generation) in ledger.revoked_credentials() {
         restorer.load_revoked_credential(until, person, generation);
     }
+    for (id, account) in ledger.accounts() {
+        restorer.load_account(id, account.clone());
+    }
     for (member, name) in ledger.display_names() {
         restorer.load_display_name(member, name.clone());
     }

@@ -85,6 +85,18 @@ const OPERATIONS: &[(&str, &[&str])] = &[
     ),
     ("PutDisplayName", &["Plain UpgradeUnfinished RoleMissing UnknownFacility FacilityClosed"]),
     ("ReviewFinding", &["Plain UpgradeUnfinished RoleMissing"]),
+    (
+        "InviteAccount",
+        &[
+            "Plain UpgradeUnfinished RoleMissing UnknownFacility FacilityClosed",
+            "NotAccountManager UsernameTaken",
+        ],
+    ),
+    ("ReinviteAccount", &["Plain UpgradeUnfinished RoleMissing UnknownAccount NotAccountManager"]),
+    ("RevokeAccount", &["Plain UpgradeUnfinished RoleMissing UnknownAccount"]),
+    ("AcceptInvitation", &["Plain UpgradeUnfinished InvitationInvalid"]),
+    ("SignIn", &["Plain UpgradeUnfinished SignInRejected"]),
+    ("RecordSignInFailure", &["Plain UpgradeUnfinished SignInRejected"]),
     ("CloseFacility", &["Plain UnknownFacility FacilityClosed HasCommitments"]),
     (
         "MergeFacility",
@@ -378,6 +390,7 @@ pub const UNREACHABLE_OUTCOMES: &[(&str, &str, &str)] = &[
     ),
     ("PutFacility", "CatalogueFull Facilities", "needs 131,072 facilities, which takes minutes"),
     ("PutDisplayName", "CatalogueFull DisplayNames", "needs 2,048 names at one facility"),
+    ("InviteAccount", "CatalogueFull Accounts", "needs 4,096 accounts at one facility"),
     ("Hold", "TooManyCommitments", "needs fifty million commitments"),
     ("Hold", "Taken at 20,000 in a ward", "has the same outcome as a full ward"),
     ("(each)", "CatalogueFull People, Consents, Orders", "needs a million records or more"),

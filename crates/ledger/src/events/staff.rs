@@ -1,12 +1,13 @@
-//! Events about staff: display names, services that staff add to a facility, and auditors' reviews
-//! of unusual access by staff.
+//! Events about staff: display names, accounts, services that staff add to a facility, and
+//! auditors' reviews of unusual access by staff.
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{
-    DisplayName, FacilityId, FindingId, ServiceCode, ServiceId, ServiceProfile, StaffMember, Text,
+    AccountChange, AccountId, AccountProfile, DisplayName, FacilityId, FindingId, ServiceCode,
+    ServiceId, ServiceProfile, StaffMember, Text,
 };
 
-/// A change to a display name, an added service, or an auditor's review.
+/// A change to a display name or an account, an added service, or an auditor's review.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum StaffEvent {
     /// A display name was set or removed.
@@ -35,5 +36,14 @@ pub enum StaffEvent {
         note: Text<REASON_BYTES_MAX>,
         /// Whether the finding was reopened.
         reopened: bool,
+    },
+    /// An account changed. The event holds none of the account's secrets.
+    AccountChanged {
+        /// The account.
+        account: AccountId,
+        /// Its profile after the change.
+        profile: AccountProfile,
+        /// The change.
+        change: AccountChange,
     },
 }

@@ -52,6 +52,8 @@ pub enum Violation {
     ReferralIndexMismatch,
     /// The index that orders token revocations for eviction does not match the stored revocations.
     RevocationIndexMismatch,
+    /// The indexes of accounts by username and by facility do not match the accounts.
+    AccountIndexMismatch,
     /// The incrementally maintained digest differs from the recomputed one.
     DigestMismatch {
         /// The incrementally maintained digest.
@@ -107,6 +109,7 @@ impl fmt::Display for Violation {
             Self::RevocationIndexMismatch => {
                 f.write_str("the index of token revocations is inconsistent")
             }
+            Self::AccountIndexMismatch => f.write_str("the index of accounts is inconsistent"),
             Self::DigestMismatch { incremental, recomputed } => {
                 write!(
                     f,
@@ -131,6 +134,7 @@ pub(crate) fn first_violation(state: &State) -> Option<Violation> {
         .or_else(|| {
             (!state.revocations.is_consistent()).then_some(Violation::RevocationIndexMismatch)
         })
+        .or_else(|| (!state.accounts.is_consistent()).then_some(Violation::AccountIndexMismatch))
         .or_else(|| {
             let (incremental, recomputed) = (state.digest(), state.recomputed_digest());
             (incremental != recomputed)

@@ -1,5 +1,6 @@
 //! The domain model: plain data types, one concept per file.
 
+mod account;
 mod added_field;
 pub(crate) mod beds;
 pub(crate) mod catalogue;
@@ -17,6 +18,7 @@ pub(crate) mod schedules;
 mod staff;
 mod text;
 
+pub use account::{Account, AccountChange, AccountId, AccountProfile, AccountStatus, Username};
 pub use added_field::AddedField;
 pub use beds::availability::AvailabilitySummary;
 pub use beds::need::{Need, NeedKind};

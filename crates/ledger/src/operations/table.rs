@@ -138,6 +138,18 @@ macro_rules! each_operation {
     161 AddService: ANY, AddedServices;
     /// Review or reopen a finding of unusual access.
     162 ReviewFinding: AUDITORS, AccessReviews;
+    /// Create a staff account with an invitation.
+    163 InviteAccount: STAFF, StaffAccounts;
+    /// Replace an account's password and authenticator with a new invitation.
+    164 ReinviteAccount: STAFF, StaffAccounts;
+    /// Revoke an account.
+    165 RevokeAccount: STAFF, StaffAccounts;
+    /// Register an account's password and authenticator.
+    166 AcceptInvitation: ANY, StaffAccounts;
+    /// Sign in to an account.
+    167 SignIn: ANY, StaffAccounts;
+    /// Count a failed sign-in.
+    168 RecordSignInFailure: ANY, StaffAccounts;
     /// Attach a patient's encrypted identity to a booking.
     90 AttachEnvelope: ANY, Base;
     /// Give a facility access to a booking's envelope (the patient's encrypted identity).

@@ -1,5 +1,6 @@
 //! Read-only queries on a view of the ledger.
 
+mod accounts;
 pub(crate) mod codes;
 pub(crate) mod details;
 pub(crate) mod people;

@@ -184,9 +184,13 @@ impl Ledger {
 
     /// Returns the time before which all tokens issued to `author` are revoked. Returns `None` if
     /// there was no revocation, or it was evicted because all the revoked tokens have expired.
+    /// Revoking or re-inviting an account revokes its tokens too.
     #[must_use]
     pub fn tokens_revoked_at(&self, author: Author) -> Option<Moment> {
-        self.state().revocations.revoked_at(author)
+        let account = self.account_by_login(author);
+        // A node whose clock is ahead may have issued a token dated after the revocation.
+        let ended = account.map(|it| if it.revoked { Moment::MAX } else { it.sessions_ended });
+        self.state().revocations.revoked_at(author).max(ended.filter(|at| *at > Moment::ZERO))
     }
 
     /// Returns the calendar feed whose secret has this hash. A feed whose owner was merged into

@@ -1,5 +1,6 @@
 //! The ledger's records, and the primitives with which operations change them.
 
+mod accounts;
 mod availability;
 pub(crate) mod bookings;
 mod catalogue;
@@ -7,6 +8,7 @@ mod codes;
 pub(crate) mod consent;
 mod display_names;
 mod expiry;
+mod meta;
 mod people;
 mod places;
 mod referrals;
@@ -21,6 +23,7 @@ pub(crate) use consent::basis_index::BasisRecord;
 pub(crate) use consent::legal_check::{AccessRequest, Patient};
 pub(crate) use consent::permissions::LegalBases;
 pub(crate) use expiry::Timer;
+pub use meta::Meta;
 pub use people::Feed;
 pub(crate) use people::People;
 pub(crate) use people::revocations::Revocations;
@@ -28,7 +31,7 @@ pub(crate) use referrals::Referrals;
 pub(crate) use referrals::invitations::QueuedRequester;
 pub(crate) use requests::{CacheLookup, Requests};
 pub use requests::{CachedOutcome, Stream};
-pub use restore::{Meta, RestoreError, Restorer};
+pub use restore::{RestoreError, Restorer};
 
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
@@ -58,6 +61,7 @@ pub(crate) struct State {
     /// Maps every current and former code to its facility.
     pub directory: OrdMap<Clues, FacilityId>,
     pub display_names: display_names::DisplayNames,
+    pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
@@ -152,6 +156,7 @@ impl State {
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
         .plus_if_nonempty(self.details.digest())
+        .plus_if_nonempty(self.accounts.digest())
     }
 
     /// Recomputes the digest from all records.
@@ -173,6 +178,7 @@ impl State {
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
         .plus_if_nonempty(self.details.recomputed_digest())
+        .plus_if_nonempty(self.accounts.recomputed_digest())
     }
 
     fn combine_digests(&self, tables: [Digest; 10]) -> Digest {

@@ -1,62 +1,21 @@
 //! Building a ledger from the records of a checkpoint.
 
 use super::{
-    BasisRecord, CachedOutcome, Feed, Journal, LegalBases, Referrals, Requests, State, Timer,
+    BasisRecord, CachedOutcome, Feed, LegalBases, Meta, Referrals, Requests, State, Timer,
 };
 use crate::digest::Digest;
+use crate::model::{Account, AccountId, DisplayName, StaffMember};
 use crate::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Clues, Commitment,
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility,
-    FacilityId, FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment,
-    Occupancy, Order, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
-    Referral, ReferralId, Restoration, Revision, Service, ServiceId, Status,
+    FacilityId, Institution, InstitutionCode, Justification, JustificationId, Moment, Occupancy,
+    Order, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion, Referral,
+    ReferralId, Service, ServiceId, Status,
 };
-use crate::model::{DisplayName, StaffMember};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
-
-/// The counters and other checkpoint data that belong to no record.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Meta {
-    /// The timestamp of the last log entry.
-    pub moment: Moment,
-    /// The revision of the last command.
-    pub revision: Revision,
-    /// The cluster's incarnation.
-    pub incarnation: u64,
-    /// The feature level in force.
-    pub level: FeatureLevel,
-    /// The head of the journal.
-    pub journal: Journal,
-    /// The revision at which the catalogue last changed.
-    pub catalogue_revision: Revision,
-    /// The next agenda ID.
-    pub next_agenda: u32,
-    /// The next commitment ID.
-    pub next_commitment: u64,
-    /// The next position in the eviction queue of ended commitments.
-    pub next_ended: u64,
-    /// Unique requests created before this time, in milliseconds since 1970, are rejected.
-    pub request_floor_millis: u64,
-    /// Streams created before this time, in milliseconds since 1970, are rejected.
-    pub stream_floor_millis: u64,
-    /// The next consent ID.
-    pub next_consent: u64,
-    /// The next judicial order ID.
-    pub next_order: u64,
-    /// The next consent request ID.
-    pub next_consent_request: u64,
-    /// The next justification ID.
-    pub next_justification: u64,
-    /// The next referral ID.
-    pub next_referral: u64,
-    /// The cluster's restorations, oldest first.
-    pub restorations: Vec<Restoration>,
-    /// The digest of the whole state.
-    pub digest: Digest,
-}
 
 /// An error from loading a checkpoint's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -348,7 +307,7 @@ impl Restorer {
     }
 
     /// Loads a staff account.
-    pub fn load_account(&mut self, id: crate::model::AccountId, account: crate::model::Account) {
+    pub fn load_account(&mut self, id: AccountId, account: Account) {
         self.state.accounts.insert(id, account);
     }
 

@@ -1,5 +1,6 @@
 //! Table-driven and property tests of the ledger's public interface.
 
+mod accounts;
 mod authorization;
 pub(crate) mod beds;
 pub(crate) mod bookings;

@@ -21,8 +21,8 @@ use crate::codec::{
 };
 use ledger::model::StaffMember;
 use ledger::model::{
-    AgendaId, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId, FacilityId,
-    JustificationId, OrderId, ReferralId, ServiceId,
+    AccountId, AgendaId, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId,
+    FacilityId, JustificationId, OrderId, ReferralId, ServiceId,
 };
 use ledger::{Ledger, Meta, RestoreError, Restorer};
 
@@ -244,6 +244,7 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Envelope { .. } => "envelopes",
         Record::Referral { .. } => "referrals",
         Record::DisplayName { .. } => "names",
+        Record::Account { .. } => "accounts",
         Record::LoginsEnded { .. } => "logins",
         Record::Calendar { .. } => "calendars",
     }
@@ -284,7 +285,8 @@ fn chunk_name_of(record: &Record) -> String {
             CalendarOwner::OfPerson { person } => format!("{table}-p{:032x}", person.key()),
         },
         Record::Policy { version, .. } => dense(u64::from(version.0)),
-        Record::Consent { number: ConsentId(number), .. }
+        Record::Account { number: AccountId(number), .. }
+        | Record::Consent { number: ConsentId(number), .. }
         | Record::Order { number: OrderId(number), .. }
         | Record::ConsentRequest { number: ConsentRequestId(number), .. }
         | Record::Justification { number: JustificationId(number), .. }
@@ -390,6 +392,7 @@ impl Restoration {
             Record::Envelope { number, envelope } => restorer.load_envelope(number, envelope)?,
             Record::Referral { number, referral } => restorer.load_referral(number, referral)?,
             Record::DisplayName { member, name } => restorer.load_display_name(member, name),
+            Record::Account { number, account } => restorer.load_account(number, account),
             Record::LoginsEnded { author, at } => restorer.load_revocation(author, at),
             Record::Calendar { owner, calendar } => restorer.load_calendar(owner, calendar),
         }

@@ -53,6 +53,9 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (member, name) in ledger.display_names() {
         chunker.put(0, &Record::DisplayName { member, name: name.clone() })?;
     }
+    for (number, account) in ledger.accounts() {
+        chunker.put(0, &Record::Account { number, account: account.clone() })?;
+    }
     for (person, code) in ledger.one_time_codes() {
         chunker.put(0, &Record::Code { person, code })?;
     }

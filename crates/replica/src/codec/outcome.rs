@@ -148,7 +148,7 @@ bounds! {
     34 PerBasis, 35 Policies, 36 Rules, 37 Cohorts, 38 PolicySeconds, 39 CredentialDays, 40
     Generations, 41 Envelopes, 42 Weights, 43 ReferralTimes, 44 Need, 45 Referrals, 46 Decision,
     70 Representatives, 71 RepresentationDays, 140 Details, 141 DetailsDays, 160 DisplayNames,
-    150 Codes,
+    150 Codes, 161 Accounts,
     47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded,
     51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits
 }

@@ -6,6 +6,7 @@ use super::limits::CHUNK_BYTES_MAX;
 use super::message::{Message, Oneof, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip_unknown_field};
+use ledger::model::{Account, AccountId, DisplayName, StaffMember};
 use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Commitment,
     CommitmentExtras, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day,
@@ -14,7 +15,6 @@ use ledger::model::{
     Person, PersonDetails, PersonId, Policy, PolicyVersion, Referral, ReferralId, Restoration,
     Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
 };
-use ledger::model::{DisplayName, StaffMember};
 use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
 
@@ -48,6 +48,7 @@ pub(crate) enum Record {
     Envelope { number: CommitmentId, envelope: Envelope },
     Referral { number: ReferralId, referral: Referral },
     DisplayName { member: StaffMember, name: DisplayName },
+    Account { number: AccountId, account: Account },
     LoginsEnded { author: Author, at: Moment },
     Calendar { owner: CalendarOwner, calendar: Calendar },
 }
@@ -81,6 +82,7 @@ choices! {
         19 Envelope { 1 one number, 2 one envelope },
         20 Referral { 1 one number, 2 one referral },
         60 DisplayName { 1 one member, 2 one name },
+        61 Account { 1 one number, 2 one account },
         21 LoginsEnded { 1 one author, 2 one at },
         40 Calendar { 1 one owner, 2 one calendar },
         50 Details { 1 one person, 2 one details },

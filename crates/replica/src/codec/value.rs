@@ -7,7 +7,7 @@ use super::wire::{
 };
 use ledger::Digest;
 use ledger::model::{
-    Actions, AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, Encrypted,
+    AccountId, Actions, AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, Encrypted,
     FacilityId, FeatureLevel, Fingerprint, InstitutionCode, JournalDays, JustificationId, Moment,
     OrderId, PersonId, PolicyVersion, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode,
     ServiceId, Specialty, Text,
@@ -100,6 +100,7 @@ numbers! {
     OrderId: n => n.0, Some(OrderId(n));
     ConsentRequestId: n => n.0, Some(ConsentRequestId(n));
     JustificationId: n => n.0, Some(JustificationId(n));
+    AccountId: n => n.0, Some(AccountId(n));
     ReferralId: n => n.0, Some(ReferralId(n));
     Specialty: n => u64::from(n.0), u16::try_from(n).ok().map(Specialty);
 }

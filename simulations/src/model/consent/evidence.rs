@@ -76,16 +76,16 @@ impl Model {
     ) -> Result<Done, Rejection> {
         let signer = self.author.filter(|item| !matches!(item.role, Role::Citizen | Role::Auditor));
         let signer = signer.ok_or(Rejection::RoleMissing)?;
-        let consent = self.consents.get_mut(&operation.consent).ok_or(Rejection::UnknownConsent)?;
+        let consent = self.consents.get(&operation.consent).ok_or(Rejection::UnknownConsent)?;
         if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
             return Err(Rejection::ConsentOver);
         }
         if let Some(statement) = sole_attestation(consent) {
-            if signer.principal == statement.recorded_by.principal {
+            if self.may_be_same_person(statement.recorded_by, signer) {
                 return Err(Rejection::SameOfficer);
             }
-            consent.attestation.0 =
-                Some(Attestation { countersigned_by: Some(signer), ..statement });
+            let signed = Attestation { countersigned_by: Some(signer), ..statement };
+            self.consents.entry(operation.consent).and_modify(|it| it.attestation.0 = Some(signed));
         }
         Ok(Done::Plain)
     }

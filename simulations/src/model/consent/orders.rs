@@ -57,7 +57,7 @@ impl Model {
         operation: &CountersignOrder,
     ) -> Result<Done, Rejection> {
         let (officer, order) = self.order_in_force(operation.order)?;
-        if order.entered_by.principal == officer.principal {
+        if self.may_be_same_person(order.entered_by, officer) {
             return Err(Rejection::SameOfficer);
         }
 

@@ -96,6 +96,8 @@ fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Differenc
     let names = ledger.display_names().map(|(member, name)| (member, name.clone())).collect();
     expect_equal("display names", &names, &model.display_names)?;
     expect_equal("one-time codes", &ledger.one_time_codes().collect(), &model.codes)?;
+    let accounts = ledger.accounts().map(|(id, account)| (id, account.clone())).collect();
+    expect_equal("accounts", &accounts, &model.accounts)?;
     let logins = ledger.token_revocations().collect();
     expect_equal("token revocations", &logins, &model.logins_ended_at)?;
     expect_equal("calendars", &ledger.calendars().collect(), &model.calendars)?;

@@ -125,6 +125,8 @@ features! {
     /// The ledger stores encrypted names and contact details of people, and encrypted summaries of
     /// referrals and bookings.
     PatientDetails = 9,
+    /// Staff have accounts, with which they sign in without an identity provider.
+    StaffAccounts = 9,
 }
 
 impl Default for FeatureLevel {

@@ -8,8 +8,8 @@ use crate::model::numbered::numbered;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A value that the gateway encrypted with one of its identity keys. The bytes are the key's
-/// version, followed by the ciphertext.
+/// A value that the gateway encrypted with one of its keys. The bytes are the key's version,
+/// followed by the ciphertext.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Encrypted(Arc<[u8]>);
 
@@ -26,7 +26,7 @@ impl Encrypted {
         &self.0
     }
 
-    /// Returns the version of the identity key that decrypts the value.
+    /// Returns the version of the key that decrypts the value.
     #[must_use]
     pub fn key_version(&self) -> u8 {
         self.0[0]

@@ -24,7 +24,9 @@ impl CountersignOrder {
         if has_ended(order, context.moment) {
             return Err(Rejection::OrderOver);
         }
-        if order.entered_by.principal == officer.principal {
+        if order.entered_by.principal == officer.principal
+            || context.state.accounts.may_share_holder(order.entered_by, officer)
+        {
             return Err(Rejection::SameOfficer);
         }
         if order.countersigned_by.is_some() {

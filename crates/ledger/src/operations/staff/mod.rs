@@ -1,4 +1,6 @@
 //! Operations about staff.
 
+pub(crate) mod manage_account;
 pub(crate) mod put_display_name;
 pub(crate) mod review_finding;
+pub(crate) mod sign_in;

@@ -1,6 +1,10 @@
 //! All limits of the ledger, with their rationale. Reaching a limit causes a clear rejection, never
 //! a crash.
 
+mod staff;
+
+pub use staff::*;
+
 /// Maximum bytes of a name. The longest name in the published catalogue has 164.
 pub const NAME_BYTES_MAX: usize = 200;
 
@@ -13,18 +17,6 @@ pub const SERVICE_CODE_BYTES_MAX: usize = 48;
 
 /// Maximum bytes of a free-text reason: enough for a sentence, but not for a clinical note.
 pub const REASON_BYTES_MAX: usize = 200;
-
-/// Maximum bytes of a display name: a title, two given names and two surnames.
-pub const DISPLAY_NAME_BYTES_MAX: usize = 120;
-
-/// Maximum bytes of a consulting room's name.
-pub const ROOM_BYTES_MAX: usize = 40;
-
-/// Maximum number of display names: about sixty per operating facility.
-pub const DISPLAY_NAMES_MAX: usize = 1 << 21;
-
-/// Maximum number of named practitioners per facility, so that one facility cannot fill the table.
-pub const PRACTITIONER_NAMES_PER_FACILITY_MAX: usize = 2_048;
 
 /// Maximum number of institutions. The CLUES catalogue has about twenty.
 pub const INSTITUTIONS_MAX: usize = 256;

@@ -1,0 +1,149 @@
+//! Invite, re-invite and revoke staff accounts.
+
+use crate::model::{
+    AccountId, AccountProfile, AccountStatus, Author, DisplayName, FacilityId, Moment, Role,
+    StaffMember, Username,
+};
+use crate::state::{ApplyContext, State};
+use crate::{Done, EventKind, Rejection, StaffEvent};
+
+/// Creates an account with an invitation. Repeating it changes nothing, except that it renews an
+/// expired invitation, so a table of staff can be sent again.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct InviteAccount {
+    /// The ID that a new account gets.
+    pub account: AccountId,
+    /// Whose account it is.
+    pub profile: AccountProfile,
+    /// The holder's display name.
+    pub name: DisplayName,
+}
+
+impl InviteAccount {
+    /// Runs every check but the limit on accounts. Returns the existing account, if there is one.
+    pub(crate) fn check(
+        &self,
+        state: &State,
+        (caller, works_at): (Author, Option<FacilityId>),
+        now: Moment,
+    ) -> Result<Option<(AccountId, AccountStatus)>, Rejection> {
+        state.require_open_facility(self.profile.facility)?;
+        let existing = state.accounts.by_username(&self.profile.username);
+        let id = existing.map_or(self.account, |(id, _)| id);
+        if !state.may_invite(caller, works_at, (id, &self.profile)) {
+            return Err(Rejection::NotAccountManager);
+        }
+        let Some((_, existing)) = existing else {
+            let is_free = state.accounts.get(self.account).is_none();
+            return if is_free { Ok(None) } else { Err(Rejection::UsernameTaken) };
+        };
+        let facility = state.surviving_facility(existing.profile.facility);
+        let is_same_profile =
+            AccountProfile { facility, ..existing.profile.clone() } == self.profile;
+        // A namesake must not get the link of another person's invitation. Holders who have signed
+        // in may have changed their display name since.
+        let member = StaffMember::Login { author: existing.profile.login(id) };
+        let is_same_name = existing.last_sign_in > Moment::ZERO
+            || state.display_names.get(member).is_none_or(|name| *name == self.name);
+        if !(is_same_profile && is_same_name) {
+            return Err(Rejection::UsernameTaken);
+        }
+        Ok(Some((id, existing.status(now))))
+    }
+
+    /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::NotAccountManager`], [`Rejection::UsernameTaken`],
+    /// [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let caller = (context.author.ok_or(Rejection::RoleMissing)?, context.caller.facility.0);
+        match self.check(context.state, caller, context.moment)? {
+            None => {
+                context.state.accounts.make_room(self.profile.facility, context.moment)?;
+                context.invite_account(self.account, self.profile.clone());
+                name_login(context, self.profile.login(self.account), self.name.clone());
+            }
+            Some((id, AccountStatus::Expired)) => context.invite_account(id, self.profile.clone()),
+            Some(_) => {}
+        }
+        Ok(Done::Plain)
+    }
+}
+
+/// Gives an account a new invitation, for example after a lost phone. Its password, authenticator,
+/// sessions and earlier link stop working. This also reinstates a revoked account.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct ReinviteAccount {
+    /// The account's username.
+    pub username: Username,
+    /// The new role; `None` keeps it.
+    pub role: Option<Role>,
+    /// Whether the holder becomes a manager; `None` changes nothing.
+    pub manager: Option<bool>,
+}
+
+impl ReinviteAccount {
+    /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::NotAccountManager`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (caller, id, former) = find_managed(context, &self.username)?;
+        let profile = AccountProfile {
+            role: self.role.unwrap_or(former.role),
+            manager: self.manager.unwrap_or(former.manager),
+            ..former.clone()
+        };
+        let may_invite = |to| context.state.may_invite(caller, context.caller.facility.0, (id, to));
+        if !(may_invite(&former) && may_invite(&profile)) {
+            return Err(Rejection::NotAccountManager);
+        }
+
+        let (old_login, login) = (former.login(id), profile.login(id));
+        context.invite_account(id, profile);
+        let name = context.state.display_names.get(StaffMember::Login { author: old_login });
+        if let Some(name) = name.filter(|_| login != old_login).cloned() {
+            name_login(context, login, name);
+        }
+        Ok(Done::Plain)
+    }
+}
+
+/// Revokes an account and ends its sessions. Revoking it again changes nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct RevokeAccount {
+    /// The account's username.
+    pub username: Username,
+}
+
+impl RevokeAccount {
+    /// Rejections: [`Rejection::UnknownAccount`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (_, id, _) = find_managed(context, &self.username)?;
+
+        if context.state.accounts.get(id).is_some_and(|account| !account.revoked) {
+            context.revoke_account(id);
+        }
+        Ok(Done::Plain)
+    }
+}
+
+/// Returns the caller, and the ID and profile of an account. The accounts of facilities that the
+/// caller does not manage are reported as unknown.
+fn find_managed(
+    context: &ApplyContext<'_>,
+    username: &Username,
+) -> Result<(Author, AccountId, AccountProfile), Rejection> {
+    let (caller, state) = (context.author.ok_or(Rejection::RoleMissing)?, &*context.state);
+    let works_at = context.caller.facility.0;
+    let found = state.accounts.by_username(username);
+    let (id, account) = found
+        .filter(|(_, account)| state.may_revoke_at(caller, works_at, account.profile.facility))
+        .ok_or(Rejection::UnknownAccount)?;
+    Ok((caller, id, account.profile.clone()))
+}
+
+/// Sets a login's display name, unless the table of names is full.
+fn name_login(context: &mut ApplyContext<'_>, author: Author, name: DisplayName) {
+    let member = StaffMember::Login { author };
+    if context.state.display_names.has_room_for(member) {
+        context.state.display_names.put(member, Some(name.clone()));
+        context.emit(None, EventKind::Staff(StaffEvent::NamePut { member, name: Some(name) }));
+    }
+}

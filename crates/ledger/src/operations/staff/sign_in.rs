@@ -1,0 +1,119 @@
+//! Accept an invitation, and sign in to an account. The gateway verifies links, passwords and
+//! codes. The ledger makes each link and code single-use, and limits failures, across all nodes.
+
+use crate::limits::{
+    LOCK_SECONDS_MAX, LOCK_SECONDS_MIN, SIGN_IN_FAILURES_BEFORE_LOCK, SIGN_IN_FAILURES_MAX,
+};
+use crate::model::{Account, AccountChange, AccountId, AccountStatus, Encrypted, Moment, Revision};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection};
+
+/// Stores an account's secrets, uses up its invitation, and signs its holder in.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct AcceptInvitation {
+    /// The account.
+    pub account: AccountId,
+    /// The invitation whose link the gateway verified.
+    pub invitation: Revision,
+    /// The password's hash and the authenticator's key.
+    pub secrets: Encrypted,
+    /// The time step of the code that confirmed the authenticator.
+    pub step: u64,
+}
+
+impl AcceptInvitation {
+    /// Rejections: [`Rejection::InvitationInvalid`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        find(context, self.account, self.invitation, AccountStatus::Invited)
+            .ok_or(Rejection::InvitationInvalid)?;
+
+        let now = context.moment;
+        context.state.accounts.update(self.account, |account| {
+            account.secrets = Some(self.secrets.clone());
+            account.invitation_expires = Moment::ZERO;
+            (account.last_step, account.last_sign_in) = (self.step, now);
+        });
+        context.emit_account_change(self.account, AccountChange::Registered);
+        Ok(Done::Plain)
+    }
+}
+
+/// Records a sign-in with the right password and code, and uses up the code.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct SignIn {
+    /// The account.
+    pub account: AccountId,
+    /// The invitation with which the verified secrets were registered.
+    pub invitation: Revision,
+    /// The code's time step.
+    pub step: u64,
+    /// The same secrets under the current key and hashing cost, if the stored ones are outdated.
+    pub secrets: Option<Encrypted>,
+}
+
+impl SignIn {
+    /// Rejects with [`Rejection::SignInRejected`] if the account is not active or the code is used.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        find(context, self.account, self.invitation, AccountStatus::Active)
+            .filter(|account| self.step > account.last_step)
+            .ok_or(Rejection::SignInRejected)?;
+
+        let now = context.moment;
+        context.state.accounts.update(self.account, |account| {
+            account.secrets = self.secrets.clone().or(account.secrets.take());
+            (account.last_step, account.last_sign_in, account.failures) = (self.step, now, 0);
+        });
+        context.emit_account_change(self.account, AccountChange::SignedIn);
+        Ok(Done::Plain)
+    }
+}
+
+/// Counts a sign-in in which either the password or the code was right, and locks the account after
+/// too many. Attempts with neither are not counted, so a stranger cannot lock an account.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct RecordSignInFailure {
+    /// The account.
+    pub account: AccountId,
+    /// The invitation with which the verified secrets were registered.
+    pub invitation: Revision,
+}
+
+impl RecordSignInFailure {
+    /// Rejects with [`Rejection::SignInRejected`] if the account is not active. So attempts during
+    /// a lock do not extend it.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let account = find(context, self.account, self.invitation, AccountStatus::Active);
+        let failures = account.ok_or(Rejection::SignInRejected)?.failures.saturating_add(1);
+
+        let lock = lock_end(failures, context.moment);
+        context.state.accounts.update(self.account, |account| {
+            (account.failures, account.locked_until) = (failures, lock.unwrap_or(Moment::ZERO));
+        });
+        if lock.is_some() {
+            context.emit_account_change(self.account, AccountChange::Locked);
+        }
+        Ok(Done::Plain)
+    }
+}
+
+/// Returns the end of the lock that this many consecutive failures cause, if they cause one.
+fn lock_end(failures: u8, now: Moment) -> Option<Moment> {
+    if failures >= SIGN_IN_FAILURES_MAX {
+        return Some(Moment::MAX);
+    }
+    let doublings = failures.checked_sub(SIGN_IN_FAILURES_BEFORE_LOCK)?;
+    let seconds = LOCK_SECONDS_MIN.saturating_mul(2_u64.saturating_pow(doublings.into()));
+    Some(now.plus_seconds(seconds.min(LOCK_SECONDS_MAX)))
+}
+
+/// Returns an account if it has this status, and no newer invitation than the gateway saw.
+fn find<'a>(
+    context: &'a ApplyContext<'_>,
+    id: AccountId,
+    invitation: Revision,
+    status: AccountStatus,
+) -> Option<&'a Account> {
+    let account = context.state.accounts.get(id)?;
+    (account.invitation == invitation && account.status(context.moment) == status)
+        .then_some(account)
+}

@@ -1,0 +1,212 @@
+//! Tests of staff accounts: who manages them, locks, limits, countersignatures and replay.
+
+use crate::limits::{
+    ACCOUNTS_PER_FACILITY_MAX, INVITATION_SECONDS, LOCK_SECONDS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
+    SIGN_IN_FAILURES_MAX,
+};
+use crate::model::{
+    AccountId, AccountProfile, AccountStatus, AddedField, Author, CallerContext, DisplayName,
+    Encrypted, FacilityId, Moment, Role, Text, Username,
+};
+use crate::operations::{
+    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount, SignIn,
+};
+use crate::tests::check;
+use crate::tests::script::Script;
+use crate::{Command, Limit, Operation, Outcome, Rejection};
+use alloc::format;
+
+const OPERATOR: Author = Author { principal: 1, role: Role::Operator };
+/// The own login of facility 0.
+const HOSPITAL: Author = Author { principal: 2, role: Role::Facility };
+
+fn upgraded_script() -> Script {
+    check("0 o1 level 9 => ok")
+}
+
+fn username(id: u64) -> Username {
+    Text::new(&format!("user{id}")).unwrap()
+}
+
+fn invitation(id: u64, role: Role, facility: u32, manager: bool) -> Operation {
+    let profile =
+        AccountProfile { username: username(id), role, facility: FacilityId(facility), manager };
+    let name = DisplayName { text: Text::new("Muestra").unwrap(), room: Text::default() };
+    Operation::InviteAccount(InviteAccount { account: AccountId(id), profile, name })
+}
+
+fn reinvitation(id: u64) -> Operation {
+    Operation::ReinviteAccount(ReinviteAccount {
+        username: username(id),
+        role: None,
+        manager: None,
+    })
+}
+
+fn revocation(id: u64) -> Operation {
+    Operation::RevokeAccount(RevokeAccount { username: username(id) })
+}
+
+impl Script {
+    /// Applies an operation from a caller who works at facility 0.
+    fn send(&mut self, author: Author, operation: Operation) -> Result<(), Rejection> {
+        let caller =
+            CallerContext { facility: AddedField(Some(FacilityId(0))), ..CallerContext::NONE };
+        let command =
+            Command { author: Some(author), caller, ..Command::without_request_id(operation) };
+        match self
+            .ledger
+            .apply(self.ledger.moment(), &[command], &mut self.events)
+            .remove(0)
+            .outcome
+        {
+            Outcome::Done(_) => Ok(()),
+            Outcome::Rejected(rejection) => Err(rejection),
+        }
+    }
+
+    fn skip_seconds(&mut self, seconds: u64) {
+        let tick = [Command::without_request_id(Operation::Tick)];
+        self.ledger.apply(self.ledger.moment().plus_seconds(seconds), &tick, &mut self.events);
+    }
+
+    fn accept(&mut self, id: u64) -> Result<(), Rejection> {
+        let (account, secrets) = (AccountId(id), Encrypted::new(&[1]).unwrap());
+        let invitation = self.ledger.account(account).unwrap().invitation;
+        let accept = AcceptInvitation { account, invitation, secrets, step: 1 };
+        self.send(OPERATOR, Operation::AcceptInvitation(accept))
+    }
+
+    /// Signs in with the code of this time step, or fails to if there is none.
+    fn sign_in(&mut self, id: u64, step: Option<u64>) -> Result<(), Rejection> {
+        let account = AccountId(id);
+        let invitation = self.ledger.account(account).unwrap().invitation;
+        let operation = match step {
+            Some(step) => Operation::SignIn(SignIn { account, invitation, step, secrets: None }),
+            None => Operation::RecordSignInFailure(RecordSignInFailure { account, invitation }),
+        };
+        self.send(OPERATOR, operation)
+    }
+
+    fn account_status(&self, id: u64) -> AccountStatus {
+        self.ledger.account(AccountId(id)).unwrap().status(self.ledger.moment())
+    }
+}
+
+#[test]
+fn invitation_expires_and_is_renewed_by_repeating_it() {
+    let mut script = upgraded_script();
+    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    script.skip_seconds(INVITATION_SECONDS);
+    assert_eq!(script.accept(10), Err(Rejection::InvitationInvalid));
+    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    assert_eq!([script.accept(10), script.accept(10)], [Ok(()), Err(Rejection::InvitationInvalid)]);
+    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    assert_eq!(script.account_status(10), AccountStatus::Active, "a repeat resets nothing");
+    script.send(HOSPITAL, revocation(10)).unwrap();
+    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    assert_eq!(script.account_status(10), AccountStatus::Revoked, "a repeat reinstates nobody");
+}
+
+#[test]
+fn locks_grow_until_the_account_needs_an_invitation() {
+    let mut script = upgraded_script();
+    script.send(OPERATOR, invitation(10, Role::Desk, 0, false)).unwrap();
+    script.accept(10).unwrap();
+    (0..4).for_each(|_| script.sign_in(10, None).unwrap());
+    script.sign_in(10, Some(2)).unwrap();
+    (0..4).for_each(|_| script.sign_in(10, None).unwrap());
+    for seconds in [60, 120, 240, 480, 960, 1_920, 3_600, 3_600] {
+        script.sign_in(10, None).unwrap();
+        script.skip_seconds(seconds - 1);
+        for step in [None, Some(3)] {
+            assert_eq!(script.sign_in(10, step), Err(Rejection::SignInRejected));
+        }
+        script.skip_seconds(1);
+        assert_eq!(script.account_status(10), AccountStatus::Active);
+    }
+    for _ in 12..SIGN_IN_FAILURES_MAX {
+        script.sign_in(10, None).unwrap();
+        script.skip_seconds(LOCK_SECONDS_MAX);
+    }
+    assert_eq!(script.ledger.account(AccountId(10)).unwrap().locked_until, Moment::MAX);
+    script.send(OPERATOR, reinvitation(10)).unwrap();
+    script.accept(10).unwrap();
+    assert_eq!(script.sign_in(10, Some(2)), Ok(()));
+}
+
+#[test]
+fn inviter_cannot_countersign_through_an_invited_account() {
+    let mut script = check(
+        "0 o1 level 9 => ok
+         0 o1 policy consent:all:all asking:hold:all => policy 1
+         0 - register 1 registered => person 1",
+    );
+    for (inviter, id) in [(HOSPITAL, 10), (HOSPITAL, 11), (OPERATOR, 12), (OPERATOR, 13)] {
+        script.send(inviter, invitation(id, Role::Facility, 0, false)).unwrap();
+    }
+    // Account 14 passes from the hospital's login to an operator.
+    script.send(HOSPITAL, invitation(14, Role::Facility, 0, false)).unwrap();
+    script.send(OPERATOR, reinvitation(14)).unwrap();
+    let cases = [
+        ("f2", "f10", "SameOfficer"),
+        ("f10", "f2", "SameOfficer"),
+        ("f10", "f11", "SameOfficer"),
+        ("f12", "o1", "SameOfficer"),
+        ("f14", "f2", "SameOfficer"),
+        ("f10", "f14", "ok"),
+        ("f10", "f12", "ok"),
+        ("f12", "f13", "ok"),
+    ];
+    for (consent, (recorder, signer, expected)) in cases.into_iter().enumerate() {
+        let evidence = format!("via=counter witness={} evidence=statement", &recorder[1..]);
+        let granted = script.line(&format!("0 {recorder} grant 1 {evidence}"));
+        assert_eq!(granted, format!("consent {consent}"));
+        let outcome = script.line(&format!("0 {signer} countersign-consent {consent}"));
+        assert_eq!(outcome, expected, "{recorder}, then {signer}");
+    }
+}
+
+#[test]
+fn full_facility_replaces_only_a_long_revoked_account() {
+    let mut script = upgraded_script();
+    let (last, full) = (
+        10 + ACCOUNTS_PER_FACILITY_MAX as u64,
+        Rejection::CatalogueFull { bound: Limit::Accounts },
+    );
+    for id in 10..last {
+        script.send(OPERATOR, invitation(id, Role::Desk, 0, false)).unwrap();
+    }
+    script.send(OPERATOR, revocation(10)).unwrap();
+    assert_eq!(script.send(OPERATOR, invitation(last, Role::Desk, 0, false)), Err(full));
+    assert_eq!(script.send(OPERATOR, invitation(last + 1, Role::Desk, 1, false)), Ok(()));
+    script.skip_seconds(REVOKED_ACCOUNT_SECONDS_MIN);
+    assert_eq!(script.send(OPERATOR, invitation(last, Role::Desk, 0, false)), Ok(()));
+    assert_eq!(script.ledger.account(AccountId(10)), None);
+    assert_eq!(script.ledger.find_violation(), None);
+}
+
+#[test]
+fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
+    let mut script = upgraded_script();
+    for id in 10..14 {
+        script.send(OPERATOR, invitation(id, Role::Desk, 0, false)).unwrap();
+    }
+    (10..13).for_each(|id| script.accept(id).unwrap());
+    let (mut restored, seen) = (script.ledger.clone(), script.events.len());
+    script.sign_in(10, Some(2)).unwrap();
+    script.send(OPERATOR, revocation(11)).unwrap();
+    script.send(OPERATOR, reinvitation(12)).unwrap();
+    script.accept(13).unwrap();
+    script.send(OPERATOR, invitation(14, Role::Desk, 0, false)).unwrap();
+
+    let skipped = restored.replay(&script.events[seen..], script.ledger.revision());
+    assert_eq!(skipped.len(), 1, "only the registration is lost");
+    let account = |id| restored.account(AccountId(id)).unwrap();
+    for id in [11, 12, 14] {
+        assert_eq!(Some(account(id)), script.ledger.account(AccountId(id)));
+    }
+    assert_eq!(account(10).status(restored.moment()), AccountStatus::Active);
+    assert_eq!(account(13).status(restored.moment()), AccountStatus::Expired);
+    assert_eq!(restored.find_violation(), None);
+}

@@ -1,0 +1,82 @@
+//! Conversions for staff accounts.
+
+use super::{request, staff};
+use crate::input::{FieldError, Problem};
+use crate::{names, time, v1};
+use i18n::t;
+use ledger::View;
+use ledger::limits::USERNAME_BYTES_MAX;
+use ledger::model::{
+    Account, AccountId, AccountProfile, AccountStatus, DisplayName, Moment, Role, StaffMember,
+    Text, Username,
+};
+use v1::account::State;
+
+/// The minimum length of a username.
+const USERNAME_BYTES_MIN: usize = 3;
+
+/// Parses a username, ignoring case and surrounding spaces.
+///
+/// # Errors
+/// Fails if it is too short or too long, or has a character that some keyboards lack.
+pub fn parse_username(field: &str, input: &str) -> Result<Username, FieldError> {
+    let text = input.trim().to_ascii_lowercase();
+    let is_valid = text.len() >= USERNAME_BYTES_MIN
+        && text.starts_with(|letter: char| letter.is_ascii_alphanumeric())
+        && text.chars().all(|letter| letter.is_ascii_alphanumeric() || "._-@".contains(letter));
+    Text::new(&text).ok().filter(|_| is_valid).ok_or_else(|| {
+        let format =
+            t!("account-username-format", min = USERNAME_BYTES_MIN, max = USERNAME_BYTES_MAX);
+        FieldError::new(field, Problem::MalformedValue(format))
+    })
+}
+
+/// Parses the name of an account's holder.
+///
+/// # Errors
+/// Fails if it is empty or invalid.
+pub fn parse_holder_name(field: &str, input: &str) -> Result<DisplayName, FieldError> {
+    match staff::parse_visible_text(field, input)? {
+        text if text.is_empty() => Err(FieldError::new(field, Problem::Missing)),
+        text => Ok(DisplayName { text, room: Text::default() }),
+    }
+}
+
+/// Parses an account's role; `None` if it is unspecified.
+///
+/// # Errors
+/// Fails if an account cannot have this role.
+pub fn parse_role(field: &str, input: i32) -> Result<Option<Role>, FieldError> {
+    match u8::try_from(input).ok().and_then(Role::from_number) {
+        None if input == 0 => Ok(None),
+        Some(role) if AccountProfile::supports_role(role) => Ok(Some(role)),
+        _ => Err(FieldError::new(field, Problem::MalformedValue(t!("account-role-format").into()))),
+    }
+}
+
+/// Converts an account to a message, without its invitation link.
+#[must_use]
+pub fn account_message(view: &View, id: AccountId, account: &Account, now: Moment) -> v1::Account {
+    let (profile, status) = (&account.profile, account.status(now));
+    let state = match status {
+        AccountStatus::Invited => State::Invited,
+        AccountStatus::Expired => State::Expired,
+        AccountStatus::Active => State::Active,
+        AccountStatus::Locked => State::Locked,
+        AccountStatus::Revoked => State::Revoked,
+    };
+    let name = view.display_name(StaffMember::Login { author: profile.login(id) });
+    v1::Account {
+        username: profile.username.to_string(),
+        display_name: name.map_or_else(String::new, |name| name.text.to_string()),
+        login: Some(request::author_message(profile.login(id))),
+        facility: names::facility_name(view, view.surviving_facility(profile.facility)),
+        manager: profile.manager,
+        state: state.into(),
+        inviter: account.inviter().map(request::author_message),
+        invitation_expire_time: time::timestamp(account.invitation_expires)
+            .filter(|_| status == AccountStatus::Invited),
+        last_sign_in_time: time::timestamp(account.last_sign_in),
+        invitation_link: String::new(),
+    }
+}

@@ -1,0 +1,63 @@
+//! Generates the operations on staff accounts.
+
+use super::draft::CommandDraft;
+use ledger::Operation;
+use ledger::model::{
+    AccountId, AccountProfile, DisplayName, Encrypted, Revision, Role, Text, Username,
+};
+use ledger::operations::{
+    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount, SignIn,
+};
+
+/// The IDs of accounts. Generated authors have the numbers 0 to 2, so one account also sends
+/// commands.
+const IDS: [u64; 3] = [2, 3, 4];
+
+impl CommandDraft<'_> {
+    pub fn account_operation(&mut self) -> Operation {
+        let account = AccountId(self.rng.one_of(IDS));
+        let current = self.model.accounts.get(&account).map(|found| found.invitation);
+        let invitation = current.filter(|_| !self.rng.once_in(8)).unwrap_or(Revision::ZERO);
+        let step = self.now.seconds() / 30 + u64::from(self.rng.below(2));
+        let secrets = Encrypted::new(&self.rng.bits().to_le_bytes()).expect("eight bytes fit");
+        match self.rng.below(16) {
+            0..4 => self.invite_account(account),
+            4..6 => {
+                let role = self.rng.once_in(3).then(|| self.account_role());
+                let manager = self.rng.once_in(3).then(|| self.rng.once_in(2));
+                let username = self.username();
+                Operation::ReinviteAccount(ReinviteAccount { username, role, manager })
+            }
+            6 => Operation::RevokeAccount(RevokeAccount { username: self.username() }),
+            7..10 => {
+                Operation::AcceptInvitation(AcceptInvitation { account, invitation, secrets, step })
+            }
+            10..12 => {
+                let secrets = self.rng.once_in(3).then_some(secrets);
+                Operation::SignIn(SignIn { account, invitation, step, secrets })
+            }
+            _ => Operation::RecordSignInFailure(RecordSignInFailure { account, invitation }),
+        }
+    }
+
+    fn invite_account(&mut self, account: AccountId) -> Operation {
+        let existing = self.model.accounts.get(&account).map(|found| found.profile.clone());
+        let profile = existing.filter(|_| self.rng.once_in(2)).unwrap_or_else(|| AccountProfile {
+            username: self.username(),
+            role: self.account_role(),
+            facility: self.pick_facility(),
+            manager: self.rng.once_in(3),
+        });
+        let name = DisplayName { text: self.reason(), room: Text::default() };
+        Operation::InviteAccount(InviteAccount { account, profile, name })
+    }
+
+    fn username(&mut self) -> Username {
+        Text::new(self.rng.one_of(["ana", "eva", "luz"])).unwrap_or_default()
+    }
+
+    /// Picks a role, sometimes one that an account cannot have.
+    fn account_role(&mut self) -> Role {
+        self.rng.one_of([Role::Facility, Role::Facility, Role::Desk, Role::Desk, Role::Operator])
+    }
+}

@@ -1,0 +1,233 @@
+//! Models staff accounts: invitations, revocations, sign-ins and locks.
+
+use super::Model;
+use ledger::limits::{
+    INVITATION_SECONDS, INVITERS_MAX, LOCK_SECONDS_MAX, LOCK_SECONDS_MIN,
+    SIGN_IN_FAILURES_BEFORE_LOCK, SIGN_IN_FAILURES_MAX,
+};
+use ledger::model::{
+    Account, AccountId, AccountProfile, Author, FacilityId, Moment, Revision, Role, StaffMember,
+    Username,
+};
+use ledger::operations::{
+    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount, SignIn,
+};
+use ledger::{Done, Rejection};
+
+impl Model {
+    pub(super) fn invite_account(&mut self, invite: &InviteAccount) -> Result<Done, Rejection> {
+        let (caller, profile) = (self.staff_caller()?, &invite.profile);
+        self.require_open_facility(profile.facility)?;
+        let existing = self.account_named(&profile.username);
+        let id = existing.as_ref().map_or(invite.account, |(id, _)| *id);
+        self.check_may_invite(caller, id, profile)?;
+        let Some((_, existing)) = existing else {
+            if self.accounts.contains_key(&invite.account) {
+                return Err(Rejection::UsernameTaken);
+            }
+            self.issue_invitation(caller, invite.account, profile);
+            self.display_names.insert(member(invite.account, profile), invite.name.clone());
+            return Ok(Done::Plain);
+        };
+        let name = self.display_names.get(&member(id, &existing.profile));
+        let is_namesake =
+            existing.last_sign_in == Moment::ZERO && name.is_some_and(|name| *name != invite.name);
+        if is_namesake
+            || self.merge_target(existing.profile.facility) != profile.facility
+            || (existing.profile.role, existing.profile.manager) != (profile.role, profile.manager)
+        {
+            return Err(Rejection::UsernameTaken);
+        }
+        let is_unused = !existing.revoked && existing.secrets.is_none();
+        if is_unused && existing.invitation_expires <= self.moment {
+            self.issue_invitation(caller, id, profile);
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn reinvite_account(&mut self, again: &ReinviteAccount) -> Result<Done, Rejection> {
+        let (caller, id, account) = self.managed_account(&again.username)?;
+        let mut profile = account.profile.clone();
+        profile.role = again.role.unwrap_or(profile.role);
+        profile.manager = again.manager.unwrap_or(profile.manager);
+        self.check_may_invite(caller, id, &account.profile)?;
+        self.check_may_invite(caller, id, &profile)?;
+        self.issue_invitation(caller, id, &profile);
+        if let Some(name) = self.display_names.get(&member(id, &account.profile)).cloned() {
+            self.display_names.insert(member(id, &profile), name);
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn revoke_account(&mut self, revoke: &RevokeAccount) -> Result<Done, Rejection> {
+        let (_, id, account) = self.managed_account(&revoke.username)?;
+        if !account.revoked {
+            let (invitation_expires, sessions_ended) = (Moment::ZERO, self.moment);
+            let revoked = Account {
+                revoked: true,
+                secrets: None,
+                invitation_expires,
+                sessions_ended,
+                ..account
+            };
+            self.accounts.insert(id, revoked);
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn accept_invitation(
+        &mut self,
+        accept: &AcceptInvitation,
+    ) -> Result<Done, Rejection> {
+        let now = self.moment;
+        let account = (self.accounts.get_mut(&accept.account))
+            .filter(|it| it.invitation == accept.invitation && now < it.invitation_expires)
+            .ok_or(Rejection::InvitationInvalid)?;
+        (account.secrets, account.invitation_expires) =
+            (Some(accept.secrets.clone()), Moment::ZERO);
+        (account.last_step, account.last_sign_in) = (accept.step, now);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn sign_in(&mut self, sign_in: &SignIn) -> Result<Done, Rejection> {
+        let now = self.moment;
+        let account = self.active_account(sign_in.account, sign_in.invitation)?;
+        if sign_in.step <= account.last_step {
+            return Err(Rejection::SignInRejected);
+        }
+        if sign_in.secrets.is_some() {
+            account.secrets.clone_from(&sign_in.secrets);
+        }
+        (account.last_step, account.last_sign_in, account.failures) = (sign_in.step, now, 0);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn record_sign_in_failure(
+        &mut self,
+        failure: &RecordSignInFailure,
+    ) -> Result<Done, Rejection> {
+        let now = self.moment;
+        let account = self.active_account(failure.account, failure.invitation)?;
+        account.failures += 1;
+        account.locked_until = match account.failures {
+            ..SIGN_IN_FAILURES_BEFORE_LOCK => Moment::ZERO,
+            SIGN_IN_FAILURES_MAX.. => Moment::MAX,
+            failures => {
+                let double = |seconds: u64, _| (2 * seconds).min(LOCK_SECONDS_MAX);
+                now.plus_seconds(
+                    (SIGN_IN_FAILURES_BEFORE_LOCK..failures).fold(LOCK_SECONDS_MIN, double),
+                )
+            }
+        };
+        Ok(Done::Plain)
+    }
+
+    /// Whether the holder of `signer` could also have acted as `recorder`.
+    pub(super) fn may_be_same_person(&self, recorder: Author, signer: Author) -> bool {
+        let inviters = |login| self.account_of(login).map_or(&[][..], |account| &account.inviters);
+        let (earlier, latest) = (inviters(recorder), inviters(signer).last());
+        recorder.principal == signer.principal
+            || earlier.iter().any(|inviter| inviter.principal == signer.principal)
+            || latest.is_some_and(|inviter| inviter.principal == recorder.principal)
+            || latest.is_some_and(|it| it.role != Role::Operator && earlier.contains(it))
+    }
+
+    fn staff_caller(&self) -> Result<Author, Rejection> {
+        let caller = self.author.filter(|it| !matches!(it.role, Role::Citizen | Role::Auditor));
+        caller.ok_or(Rejection::RoleMissing)
+    }
+
+    fn account_of(&self, login: Author) -> Option<&Account> {
+        let is_staff = matches!(login.role, Role::Desk | Role::Facility);
+        self.accounts.get(&AccountId(login.principal)).filter(|_| is_staff)
+    }
+
+    fn account_named(&self, username: &Username) -> Option<(AccountId, Account)> {
+        let found = self.accounts.iter().find(|(_, it)| it.profile.username == *username);
+        found.map(|(id, account)| (*id, account.clone()))
+    }
+
+    fn merge_target(&self, facility: FacilityId) -> FacilityId {
+        let clues = self.facilities.get(&facility).map(|record| record.clues);
+        clues.and_then(|clues| self.facility_by_clues.get(&clues).copied()).unwrap_or(facility)
+    }
+
+    fn manages(&self, caller: Author, facility: FacilityId) -> bool {
+        let is_here = |own| self.merge_target(own) == self.merge_target(facility);
+        match (caller.role, self.account_of(caller)) {
+            (Role::Operator, _) => true,
+            (role, Some(Account { profile, secrets, .. })) => {
+                profile.manager
+                    && profile.role == role
+                    && secrets.is_some()
+                    && is_here(profile.facility)
+            }
+            (role, None) => role == Role::Facility && self.caller.facility.0.is_some_and(is_here),
+        }
+    }
+
+    fn check_may_invite(
+        &self,
+        caller: Author,
+        id: AccountId,
+        profile: &AccountProfile,
+    ) -> Result<(), Rejection> {
+        let feeders = self.policy().map_or(&[][..], |(_, policy)| policy.feeders());
+        let is_allowed = match caller.role {
+            Role::Operator => matches!(profile.role, Role::Desk | Role::Facility),
+            _ if feeders.contains(&profile.login(id)) => false,
+            own => {
+                own == profile.role && !profile.manager && self.manages(caller, profile.facility)
+            }
+        };
+        if is_allowed { Ok(()) } else { Err(Rejection::NotAccountManager) }
+    }
+
+    fn managed_account(&self, name: &Username) -> Result<(Author, AccountId, Account), Rejection> {
+        let caller = self.staff_caller()?;
+        match self.account_named(name) {
+            Some((id, it)) if self.manages(caller, it.profile.facility) => Ok((caller, id, it)),
+            _ => Err(Rejection::UnknownAccount),
+        }
+    }
+
+    fn active_account(
+        &mut self,
+        id: AccountId,
+        invitation: Revision,
+    ) -> Result<&mut Account, Rejection> {
+        let now = self.moment;
+        (self.accounts.get_mut(&id))
+            .filter(|it| {
+                it.invitation == invitation && it.secrets.is_some() && it.locked_until <= now
+            })
+            .ok_or(Rejection::SignInRejected)
+    }
+
+    fn issue_invitation(&mut self, caller: Author, id: AccountId, profile: &AccountProfile) {
+        let former = self.accounts.remove(&id);
+        let others = former.iter().flat_map(|it| &it.inviters).filter(|other| **other != caller);
+        let mut inviters: Vec<Author> = others.copied().chain([caller]).collect();
+        if inviters.len() > INVITERS_MAX {
+            inviters.remove(0);
+        }
+        let account = Account {
+            profile: profile.clone(),
+            inviters,
+            invitation: self.revision,
+            invitation_expires: self.moment.plus_seconds(INVITATION_SECONDS),
+            secrets: None,
+            sessions_ended: if former.is_some() { self.moment } else { Moment::ZERO },
+            revoked: false,
+            last_step: 0,
+            last_sign_in: former.map_or(Moment::ZERO, |former| former.last_sign_in),
+            failures: 0,
+            locked_until: Moment::ZERO,
+        };
+        self.accounts.insert(id, account);
+    }
+}
+
+const fn member(id: AccountId, profile: &AccountProfile) -> StaffMember {
+    StaffMember::Login { author: Author { principal: id.0, role: profile.role } }
+}
