@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { accountTasks } from "./accounts.js";
 import { auditorTasks } from "./auditor.js";
 import { citizenTasks } from "./citizen.js";
 import { clinicTasks } from "./clinics.js";
@@ -53,6 +54,7 @@ for (const script of only ? [true] : [true, false]) {
       ...consentTasks,
       ...messageTasks,
       ...serviceTasks,
+      ...accountTasks,
     };
     for (const [name, task] of Object.entries(allTasks)) {
       if (only && !name.match(only)) continue;

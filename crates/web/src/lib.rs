@@ -17,6 +17,7 @@
 #[macro_use]
 mod request;
 
+mod accounts;
 mod auditor;
 mod citizen;
 mod components;

@@ -7,7 +7,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::portal::{Portal, ROOT};
 use crate::state::WebUi;
 use crate::state::assets::Asset;
-use crate::{auditor, citizen, desk, message_link, operator, ward};
+use crate::{accounts, auditor, citizen, desk, message_link, operator, ward};
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
 use tonic::body::Body;
@@ -70,6 +70,7 @@ impl WebUi {
             return match context.page.as_str() {
                 "" => Box::pin(crate::front::page(context)).await,
                 "emergency" => Box::pin(crate::front::emergency::page(context)).await,
+                "invitation" => Box::pin(accounts::invitation::page(context)).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
                 page if let Some(token) = page.strip_prefix("m/") => {
                     Box::pin(message_link::page(context, token)).await
@@ -98,6 +99,7 @@ impl WebUi {
             };
         }
         match portal {
+            _ if accounts::handles(context) => accounts::route(context),
             Portal::Citizen => citizen::route(context),
             Portal::Desk => desk::route(context),
             Portal::Ward => ward::route(context),

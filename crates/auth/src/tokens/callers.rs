@@ -1,9 +1,10 @@
 //! The `callers` file, which lists the token issuers that a node trusts.
 
 use crate::limits::ISSUERS_MAX;
+use crate::tokens::accounts::{self, StaffAccounts};
 use crate::tokens::citizens::{self, CitizenSignIn};
 use crate::tokens::cryptography::ALGORITHMS;
-use crate::tokens::issuer::BUILT_IN_PREFIX;
+use crate::tokens::issuer::{BUILT_IN_PREFIX, BuiltInIssuer};
 use crate::tokens::keyring::{KeySource, Keyring};
 use crate::tokens::token_cache::TokenCache;
 use i18n::{Message, Texts, t};
@@ -24,6 +25,8 @@ pub(crate) struct CallersConfig {
     pub issuers: Vec<(TrustedIssuer, Arc<Keyring>)>,
     /// The citizen sign-in configuration.
     pub citizens: Option<Arc<CitizenSignIn>>,
+    /// The configuration of staff accounts.
+    pub accounts: Option<Arc<StaffAccounts>>,
     /// The cache of validated tokens.
     pub token_cache: TokenCache,
 }
@@ -37,6 +40,7 @@ struct CallersFile {
     #[serde(default)]
     issuer: Vec<TrustedIssuer>,
     citizens: Option<citizens::Settings>,
+    accounts: Option<accounts::Settings>,
 }
 
 /// A trusted token issuer.
@@ -173,12 +177,35 @@ impl CallersConfig {
             |problem: Texts<String>| problem.map(|problem| format!("[citizens]: {problem}"));
         let citizens =
             file.citizens.map(CitizenSignIn::open).transpose().map_err(with_context)?.map(Arc::new);
+        let with_context =
+            |problem: Texts<String>| problem.map(|problem| format!("[accounts]: {problem}"));
+        let accounts =
+            file.accounts.map(StaffAccounts::open).transpose().map_err(with_context)?.map(Arc::new);
+        if let Some(issuer) = accounts.as_deref().map(StaffAccounts::issuer) {
+            let keyring = Keyring::fixed(issuer.public_keys()).map_err(with_context)?;
+            issuers.insert(0, (TrustedIssuer::for_own_tokens(issuer), Arc::new(keyring)));
+        }
         let (trust_loopback, token_cache) = (file.trust_loopback, TokenCache::default());
-        Ok(Self { trust_loopback, issuers, citizens, token_cache })
+        Ok(Self { trust_loopback, issuers, citizens, accounts, token_cache })
     }
 }
 
 impl TrustedIssuer {
+    /// Returns the settings that accept the tokens that this node signs with `issuer`.
+    fn for_own_tokens(issuer: &BuiltInIssuer) -> Self {
+        Self {
+            issuer: issuer.name(),
+            audiences: vec![issuer.cluster().to_owned()],
+            keys: None,
+            authorities: None,
+            algorithms: vec![Algorithm::EdDSA],
+            untyped: false,
+            institution: None,
+            claims: ClaimNames::default(),
+            roles: BTreeMap::new(),
+        }
+    }
+
     /// Returns whether this is cupo's built-in issuer. In its tokens, the `sub` claim is the user's
     /// numeric ID (principal number).
     pub fn is_built_in(&self) -> bool {

@@ -2,13 +2,14 @@
 
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::limits::{ISSUE_TIME_BACKDATE_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
+use crate::tokens::accounts::ACCOUNT_PRINCIPAL_MIN;
 use crate::tokens::callers::TrustedIssuer;
-use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
+use crate::tokens::issuer::{ACCOUNTS_SUFFIX, BUILT_IN_PREFIX, CITIZENS_SUFFIX};
 use crate::tokens::token_cache::VerifiedToken;
 use crate::{AuthError, Binding, Caller};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
+use ledger::model::{AccountProfile, Author, Clues, InstitutionCode, PersonId, Role};
 use serde_json::{Map, Value};
 use std::num::NonZeroU128;
 use uuid::Uuid;
@@ -42,6 +43,11 @@ impl TrustedIssuer {
                 Author::parse(subject).filter(|author| author.principal < EXTERNAL_PRINCIPAL_MIN);
             let author = author.ok_or(AuthError::BadClaim)?;
             if self.issuer.ends_with(CITIZENS_SUFFIX) && author.role != Role::Citizen {
+                return Err(AuthError::NoRole);
+            }
+            let is_account = AccountProfile::supports_role(author.role)
+                && author.principal >= ACCOUNT_PRINCIPAL_MIN;
+            if self.issuer.ends_with(ACCOUNTS_SUFFIX) && !is_account {
                 return Err(AuthError::NoRole);
             }
             author

@@ -27,8 +27,8 @@ const KEY_BYTES: usize = 32;
 /// may be valid.
 pub struct BuiltInIssuer {
     cluster: String,
-    /// Whether this issuer signs only citizens' tokens.
-    for_citizens: bool,
+    /// The end of the issuer's name, which restricts the tokens that nodes accept from it.
+    suffix: &'static str,
     /// The signing keys, newest first.
     keys: Vec<Key>,
 }
@@ -159,7 +159,7 @@ impl BuiltInIssuer {
             return Err(IssuerError::InvalidKeys);
         }
         cryptography::install_provider();
-        Ok(Self { cluster, for_citizens: false, keys })
+        Ok(Self { cluster, suffix: "", keys })
     }
 
     /// Adds a new signing key, and drops the oldest keys beyond the limit.
@@ -193,17 +193,29 @@ impl BuiltInIssuer {
     /// accept only citizens' tokens from that name, because its private keys are stored on the
     /// servers.
     pub(crate) fn for_citizens(self) -> Self {
-        Self { for_citizens: true, ..self }
+        Self { suffix: CITIZENS_SUFFIX, ..self }
+    }
+
+    /// Converts this issuer into the staff accounts' issuer. Its private keys are on the servers
+    /// too, so nodes accept only accounts' tokens from it.
+    pub(crate) fn for_accounts(self) -> Self {
+        Self { suffix: ACCOUNTS_SUFFIX, ..self }
+    }
+
+    /// Returns the cluster's name, which is the audience of this issuer's tokens.
+    pub(crate) fn cluster(&self) -> &str {
+        &self.cluster
+    }
+
+    /// Returns the version and secret of each key, newest first.
+    pub(crate) fn secrets(&self) -> impl Iterator<Item = (u8, &[u8])> {
+        self.keys.iter().map(|key| (key.version, &key.secret[..]))
     }
 
     /// Returns the issuer's name, as listed in the `callers` file.
     #[must_use]
     pub fn name(&self) -> String {
-        format!(
-            "{BUILT_IN_PREFIX}{}{}",
-            self.cluster,
-            if self.for_citizens { CITIZENS_SUFFIX } else { "" }
-        )
+        format!("{BUILT_IN_PREFIX}{}{}", self.cluster, self.suffix)
     }
 
     /// Returns the public keys as a JWK set (RFC 7517), for use in the `callers` file.
@@ -325,7 +337,7 @@ impl fmt::Debug for BuiltInIssuer {
     }
 }
 
-fn random_bytes<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
+pub(crate) fn random_bytes<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
     let mut bytes = [0; BYTES];
     SystemRandom::new().fill(&mut bytes).map_err(|_| IssuerError::NoRandomness)?;
     Ok(bytes)
@@ -336,3 +348,6 @@ pub(crate) const BUILT_IN_PREFIX: &str = "cupo://";
 
 /// The suffix in the name of the built-in issuer that signs only citizens' tokens.
 pub(crate) const CITIZENS_SUFFIX: &str = "/citizens";
+
+/// The suffix in the name of the built-in issuer that signs only staff accounts' tokens.
+pub(crate) const ACCOUNTS_SUFFIX: &str = "/accounts";

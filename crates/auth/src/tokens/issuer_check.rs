@@ -2,7 +2,7 @@
 
 use crate::CitizenSignIn;
 use crate::tokens::callers::{CallersConfig, TrustedIssuer};
-use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
+use crate::tokens::issuer::{ACCOUNTS_SUFFIX, BUILT_IN_PREFIX, CITIZENS_SUFFIX};
 use crate::tokens::keyring::KeySource;
 use crate::tokens::keys::Keys;
 use i18n::{Texts, t};
@@ -40,7 +40,8 @@ fn with_issuer_name(issuer: &TrustedIssuer, problem: &Texts<String>) -> Texts<St
 /// `aud` to the cluster name that is part of its own name.
 fn check_built_in_audience(issuer: &TrustedIssuer) -> Result<(), Texts<String>> {
     let Some(name) = issuer.issuer.strip_prefix(BUILT_IN_PREFIX) else { return Ok(()) };
-    let (cluster, accepted) = (name.trim_end_matches(CITIZENS_SUFFIX), &issuer.audiences);
+    let cluster = name.trim_end_matches(CITIZENS_SUFFIX).trim_end_matches(ACCOUNTS_SUFFIX);
+    let accepted = &issuer.audiences;
     if accepted.iter().any(|audience| audience == cluster) {
         return Ok(());
     }

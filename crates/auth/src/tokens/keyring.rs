@@ -22,6 +22,8 @@ use tokio::sync::watch;
 pub(crate) enum KeySource {
     /// A local file.
     File(PathBuf),
+    /// The key set itself, which never changes.
+    Fixed(String),
     /// A URL.
     Address { address: String, authorities: Option<PathBuf> },
     /// The URL in the issuer's discovery document.
@@ -57,7 +59,7 @@ impl KeySource {
     /// If the URL is neither HTTPS nor on localhost, or the CA file is invalid.
     pub fn check(&self) -> Result<(), Texts<String>> {
         match self {
-            Self::File(_) => Ok(()),
+            Self::File(_) | Self::Fixed(_) => Ok(()),
             Self::Address { address, authorities }
             | Self::Discovery { issuer: address, authorities } => {
                 HttpClient::new(authorities.as_deref(), address).map(drop)
@@ -69,6 +71,7 @@ impl KeySource {
     pub fn read(&self) -> Result<String, Texts<String>> {
         match self {
             Self::File(file) => http_client::read_text_file(file),
+            Self::Fixed(keys) => Ok(keys.clone()),
             Self::Address { address, authorities } => {
                 HttpClient::new(authorities.as_deref(), address)?.get(address)
             }
@@ -84,7 +87,7 @@ impl KeySource {
     /// by unknown keys.
     const fn refresh_intervals(&self) -> (Duration, Duration) {
         match self {
-            Self::File(_) => (FILE_RELOAD_INTERVAL, FILE_RELOAD_INTERVAL_MIN),
+            Self::File(_) | Self::Fixed(_) => (FILE_RELOAD_INTERVAL, FILE_RELOAD_INTERVAL_MIN),
             Self::Address { .. } | Self::Discovery { .. } => {
                 (KEY_REFRESH_INTERVAL, KEY_REFRESH_INTERVAL_MIN)
             }
@@ -124,6 +127,16 @@ impl Keyring {
         let no_thread = |error: io::Error| i18n::io_error(&error);
         thread.spawn(move || refresher.run()).map_err(no_thread)?;
         Ok(Self { source, cache, refresh_requests })
+    }
+
+    /// Creates a keyring with this key set, which needs no refresh thread.
+    ///
+    /// # Errors
+    /// If the key set is invalid.
+    pub fn fixed(key_set: String) -> Result<Self, Texts<String>> {
+        let keys = CachedKeys { keys: Arc::new(Keys::parse(&key_set)?), last_refresh: None };
+        let ((_, cache), (refresh_requests, _)) = (watch::channel(keys), sync_channel(1));
+        Ok(Self { source: KeySource::Fixed(key_set), cache, refresh_requests })
     }
 
     /// Returns the cached keys.

@@ -1,5 +1,6 @@
 //! Issues and verifies access tokens.
 
+pub mod accounts;
 pub(crate) mod authenticator;
 pub(crate) mod callers;
 pub(crate) mod citizens;

@@ -85,11 +85,12 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_member(op.member)],
 
-        // Judicial orders need no ownership check, because the ledger checks that the policy allows
-        // the caller's role to sign them.
-        Operation::EnterOrder(_) | Operation::CountersignOrder(_)
-        | Operation::EndOrder(_) => Vec::new(),
-        Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
+        // The ledger itself checks who may sign a judicial order, and who manages an account.
+        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_)
+        | Operation::InviteAccount(_) | Operation::ReinviteAccount(_)
+        | Operation::RevokeAccount(_) => Vec::new(),
+        Operation::AcceptInvitation(_) | Operation::SignIn(_) | Operation::RecordSignInFailure(_)
+        | Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
         | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)

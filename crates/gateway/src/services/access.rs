@@ -1,5 +1,6 @@
 //! The access service: caller identity, sign-in and token revocation.
 
+use super::accounts::{AccountManager, staff_accounts};
 use super::{calendars, sign_in, staff};
 use crate::admission::{Authentication, CallContext};
 use crate::state::GatewayState;
@@ -80,7 +81,11 @@ fn caller(
     let represents = own_person.map(|person| {
         gateway.replica.with_latest_view(|v| v.people_represented_by(person, gateway.now(v)))
     });
+    let accounts_enabled = staff_accounts(gateway).is_ok();
+    let manager = gateway.replica.with_latest_view(|it| AccountManager::from_caller(context, it));
     v1::GetCallerResponse {
+        accounts_enabled,
+        manages_accounts: accounts_enabled && manager.is_some(),
         author: context.author.map(request::author_message),
         facility: context.facility.map_or_else(String::new, |clues| format!("facilities/{clues}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),

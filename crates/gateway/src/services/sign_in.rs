@@ -223,7 +223,7 @@ impl From<CitizenSignInError> for ApiError {
 
 impl From<IssuerError> for ApiError {
     fn from(error: IssuerError) -> Self {
-        tracing::error!(%error, "failed to issue a citizen token");
+        tracing::error!(%error, "failed to issue a token or key");
         ErrorReason::SignInNotOffered.into()
     }
 }

@@ -1,1 +1,76 @@
 ### Staff accounts: invitations and sign-in with an authenticator code.
+
+account-reason-unknown = you manage no account with this username
+account-reason-unknown-hint = check the username
+account-reason-username-taken = the username { $username } belongs to an account with another name, role or facility
+account-reason-username-taken-hint = choose another username, or re-invite that account if it is the same person
+account-fact-username-none = that you gave
+account-reason-not-manager = you may not manage the account with the username { $username }
+account-reason-not-manager-hint = ask an operator; a facility's certificate and its account managers can invite only their own staff, into their own role, and not as managers
+account-reason-invitation-invalid = this invitation was already used, has expired or was replaced
+account-reason-invitation-invalid-hint = if you did not use it, tell whoever invited you and ask for a new one
+account-reason-sign-in-rejected = the username, password or code is wrong
+account-reason-sign-in-rejected-hint = try again with the app's next code; after five failures, wait a few minutes; if you lost your phone or password, ask for a new invitation
+account-reason-disabled = staff accounts are not turned on here
+account-reason-disabled-hint = ask an operator to add [accounts] to the callers file
+account-bound-count = at most 4,096 accounts per facility, and 1,048,576 in all; a revoked account frees its place after 90 days
+
+account-iterations-out-of-range = password_iterations must be from { $min } to { $max }
+account-url-must-be-origin = url must be an HTTPS address without a path, like https://cupo.example.mx
+account-username-format = must have { $min } to { $max } letters without accents, digits, or the signs . _ - @, and start with a letter or digit, like ana.lopez
+account-username-repeated = repeats { $username }; give each person their own username
+account-role-format = must be desk or facility
+account-password-length = must have { $min } to { $max } characters; a few unrelated words work well
+account-password-guessable = is too easy to guess; use a few unrelated words, without your name or runs like 1234
+account-first-code-wrong = does not match; type the six digits that the app shows now, and check that the phone sets its time automatically
+account-authenticator-key-format = must be the 32 characters that GetInvitation returned
+
+account-event-invited = account invited
+account-event-reinvited = account re-invited
+account-event-registered = account registered
+account-event-signed-in = signed in
+account-event-locked = account locked
+account-event-revoked = account revoked
+
+account-state-unspecified = unspecified
+account-state-invited = invited
+account-state-expired = invitation expired
+account-state-active = active
+account-state-locked = locked
+account-state-revoked = revoked
+account-role-desk = referral desk
+account-role-facility = facility
+
+account-column-username = username
+account-column-name = name
+account-column-role = role
+account-column-clues = CLUES
+account-column-manager = manager
+account-column-status = status
+account-column-login = login
+account-column-inviter = invited by
+account-column-last-sign-in = last sign-in
+account-column-expires = expires
+account-column-link = link
+
+account-help-about = Invite, list and revoke staff accounts
+account-help-invite = Create an account, and print its single-use link
+account-help-import = Create the accounts in a table, and print their links; safe to repeat
+account-help-list = List accounts and their status
+account-help-reinvite = Replace an account's password and authenticator with a new link, and end its sessions
+account-help-revoke = Revoke an account, and end its sessions
+account-help-username = The username, like ana.lopez
+account-help-name = The person's name
+account-help-role = The role [default: yours]
+account-help-facility = The facility [default: yours]
+account-help-manager = Let this person manage the facility's accounts (operators only)
+account-help-file = A CSV file or workbook with the columns username and name, and optionally role, clues and manager
+account-help-list-facility = Only this facility's accounts
+account-help-new-role = Also change the role (operators only)
+account-help-new-manager = Also change whether the person manages accounts (operators only)
+account-help-login-user = Sign in to a staff account; the password and the code are read from stdin
+
+account-prompt-password = Password:
+account-prompt-code = Authenticator code:
+account-notice-send-links = Send each link privately to its owner: whoever opens it first can take the account.
+account-notice-no-link = Existing accounts without a link: { $count }. They are registered or revoked, or someone else invited them. To replace one: cupo account reinvite USERNAME

@@ -1,1 +1,51 @@
 ### The pages of staff accounts.
+
+web-account-title = Staff accounts
+web-account-tab = Staff
+web-account-username = Username
+web-account-password = Password
+web-account-code = Code
+web-account-code-hint = The six digits that your authenticator app shows.
+web-account-sign-in = Sign in with my account
+web-account-lost = Lost your phone or forgot your password? Ask whoever invited you for a new invitation.
+
+web-account-register-title = Set up your account
+web-account-register-for = This invitation is for { $name }, at { $facility }.
+web-account-step-app = 1. Add cupo to an authenticator app
+web-account-scan = On your phone, open an app such as Google Authenticator, Microsoft Authenticator or FreeOTP, and scan this QR code.
+web-account-qr = QR code for the authenticator app
+web-account-type-key = Or type this key into the app:
+web-account-open-app = Open the app on this phone
+web-account-step-password = 2. Choose a password
+web-account-username-hint = You will sign in with this username.
+web-account-password-hint = At least { $min } characters. A few unrelated words are easy to remember.
+web-account-password-again = Repeat the password
+web-account-passwords-differ = The two passwords are different. Type them again.
+web-account-step-code = 3. Confirm with a code
+web-account-register = Set up and sign in
+
+web-account-invite-one = Invite one person
+web-account-invite-many = Invite several people
+web-account-name = Full name
+web-account-username-example = Without spaces or accents, like ana.lopez.
+web-account-role = Role
+web-account-is-manager = Manages accounts
+web-account-no = No
+web-account-yes = Yes
+web-account-invite = Create the invitation
+web-account-table = Staff table
+web-account-table-hint = Paste it from a spreadsheet, with the headings “username” and “name” in the first row.
+web-account-invite-all = Create the invitations
+web-account-accounts = Accounts
+web-account-show = Show accounts
+web-account-last-sign-in = last sign-in: { $time }
+web-account-manage = Manage { $username }
+web-account-reinvite-hint = Use a new invitation after a lost phone or a forgotten password. The current password, app and sessions stop working at once.
+web-account-reinvite = Issue a new invitation
+web-account-revoke = Revoke the account
+web-account-revoked = The account is revoked, and its sessions have ended.
+web-account-invitations = Invitations
+web-account-send-links = Send each link privately to its owner: whoever opens it first can take the account. A link works once, for seven days.
+web-account-link-for = Link for { $name } ({ $username })
+web-account-exists = { $name } ({ $username }) already has an account: { $status }.
+web-account-back = Back to the accounts

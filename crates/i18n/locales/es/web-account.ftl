@@ -1,1 +1,51 @@
 ### The pages of staff accounts.
+
+web-account-title = Cuentas del personal
+web-account-tab = Personal
+web-account-username = Usuario
+web-account-password = Contraseña
+web-account-code = Código
+web-account-code-hint = Los seis dígitos que muestra tu aplicación de autenticación.
+web-account-sign-in = Entrar con mi cuenta
+web-account-lost = ¿Perdiste el teléfono u olvidaste la contraseña? Pide una invitación nueva a quien te invitó.
+
+web-account-register-title = Activa tu cuenta
+web-account-register-for = Esta invitación es para { $name }, de { $facility }.
+web-account-step-app = 1. Agrega cupo a una aplicación de autenticación
+web-account-scan = En tu teléfono, abre una aplicación como Google Authenticator, Microsoft Authenticator o FreeOTP y escanea este código QR.
+web-account-qr = Código QR para la aplicación de autenticación
+web-account-type-key = O escribe esta clave en la aplicación:
+web-account-open-app = Abrir la aplicación en este teléfono
+web-account-step-password = 2. Elige una contraseña
+web-account-username-hint = Con este usuario vas a iniciar sesión.
+web-account-password-hint = Al menos { $min } caracteres. Varias palabras sin relación entre sí son fáciles de recordar.
+web-account-password-again = Repite la contraseña
+web-account-passwords-differ = Las dos contraseñas son distintas. Escríbelas de nuevo.
+web-account-step-code = 3. Confirma con un código
+web-account-register = Activar y entrar
+
+web-account-invite-one = Invitar a una persona
+web-account-invite-many = Invitar a varias personas
+web-account-name = Nombre completo
+web-account-username-example = Sin espacios ni acentos, como ana.lopez.
+web-account-role = Rol
+web-account-is-manager = Administra cuentas
+web-account-no = No
+web-account-yes = Sí
+web-account-invite = Crear la invitación
+web-account-table = Tabla del personal
+web-account-table-hint = Pégala desde una hoja de cálculo, con los encabezados «usuario» y «nombre» en la primera fila.
+web-account-invite-all = Crear las invitaciones
+web-account-accounts = Cuentas
+web-account-show = Ver cuentas
+web-account-last-sign-in = último acceso: { $time }
+web-account-manage = Administrar { $username }
+web-account-reinvite-hint = Usa una invitación nueva si se perdió el teléfono o se olvidó la contraseña. La contraseña, la aplicación y las sesiones actuales dejan de funcionar de inmediato.
+web-account-reinvite = Emitir una invitación nueva
+web-account-revoke = Revocar la cuenta
+web-account-revoked = La cuenta quedó revocada y sus sesiones se cerraron.
+web-account-invitations = Invitaciones
+web-account-send-links = Envía cada enlace en privado a su titular: quien lo abra primero puede quedarse con la cuenta. Cada enlace sirve una vez, durante siete días.
+web-account-link-for = Enlace para { $name } ({ $username })
+web-account-exists = { $name } ({ $username }) ya tiene cuenta: { $status }.
+web-account-back = Volver a las cuentas

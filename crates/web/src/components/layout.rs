@@ -121,6 +121,9 @@ impl RequestContext<'_> {
                     @if !self.caller.display_name.is_empty() {
                         strong { (self.caller.display_name) }
                     }
+                    @if self.caller.manages_accounts && self.portal != Some(Portal::Operations) {
+                        a href={ (self.home_path()) "accounts" } { (t!(self, "web-account-tab")) }
+                    }
                     @for (tag, name) in others {
                         a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) {
                             (name)

@@ -1,5 +1,6 @@
 //! Page parts that several portals share.
 
+pub(crate) mod account_fields;
 pub(crate) mod booking;
 pub(crate) mod card;
 pub(crate) mod consent;

@@ -1,6 +1,7 @@
 //! Authentication. A session is a token in a cookie, which every server validates like any other
 //! token.
 
+pub(crate) mod account;
 pub(crate) mod providers;
 pub(crate) mod session;
 
@@ -61,6 +62,12 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
     let next = context.fields.only(&["next"]);
     let is_demo = demo_token(context, portal).await.is_some();
     let available = providers::available_providers(context, portal).await;
+    let has_accounts = account::is_offered(context, portal).await;
+    // Show an error in the form that was submitted.
+    let (account_error, error) = match has_accounts && context.fields.has("username") {
+        true => (error, None),
+        false => (None, error),
+    };
     let (label, hint) =
         (t!(context, "web-login-access-token"), t!(context, "web-login-paste-token-service"));
     let button = t!(context, "web-login-sign");
@@ -77,7 +84,8 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
             @let to = next.clone().with("number", number).to_url("provider");
             p { a.button.main href=(to) { (t!(context, "web-login-sign-name", name)) } }
         }
-        details open[error.is_some() || available.is_empty() && !is_demo] {
+        @if has_accounts { (account::form(context, account_error)) }
+        details open[error.is_some() || available.is_empty() && !is_demo && !has_accounts] {
             summary { (t!(context, "web-login-sign-name", name = label.to_lowercase())) }
             (forms::form("sign-in", next, html! { (token) }))
         }
@@ -91,7 +99,11 @@ async fn submit(context: &RequestContext<'_>, portal: Portal) -> PageResult {
         true => demo_token(context, portal).await.ok_or(PageError::NotFound)?,
         false => context.fields.text("token").to_owned(),
     };
-    match start_session(context, portal, token.trim(), context.fields.text("next")).await {
+    let result = match context.fields.has("username") {
+        true => account::submit(context).await,
+        false => start_session(context, portal, token.trim(), context.fields.text("next")).await,
+    };
+    match result {
         Err(failure) => page(context, portal, Some(&failure.message(context))).await,
         result => result,
     }

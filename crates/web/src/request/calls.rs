@@ -9,6 +9,7 @@ use tonic::metadata::MetadataMap;
 use uuid::Uuid;
 use wire::v1;
 pub use wire::v1::access_service_client::AccessServiceClient as Access;
+pub use wire::v1::account_service_client::AccountServiceClient as Accounts;
 pub use wire::v1::audit_service_client::AuditServiceClient as Audit;
 pub use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 pub use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;

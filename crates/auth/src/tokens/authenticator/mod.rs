@@ -1,6 +1,7 @@
 //! Token authentication.
 
 use crate::limits::{FILE_RELOAD_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
+use crate::tokens::accounts::StaffAccounts;
 use crate::tokens::callers::{CallersConfig, TrustedIssuer};
 use crate::tokens::claims::Claims;
 use crate::tokens::cryptography::decode_unverified;
@@ -210,6 +211,12 @@ impl Authenticator {
     #[must_use]
     pub fn citizen_sign_in(&self) -> Option<Arc<CitizenSignIn>> {
         self.callers.borrow().citizens.clone()
+    }
+
+    /// Returns the keys and settings of staff accounts; `None` if they are not configured.
+    #[must_use]
+    pub fn staff_accounts(&self) -> Option<Arc<StaffAccounts>> {
+        self.callers.borrow().accounts.clone()
     }
 
     /// Returns whether localhost requests without credentials may claim any identity.

@@ -1,5 +1,7 @@
 //! `cupo login`, `cupo logout` and `cupo context`: saved credentials and options.
 
+mod account;
+
 use super::CommandError;
 use super::context::GlobalOptions;
 use crate::contexts::{Contexts, ProviderSession, SavedContext};
@@ -35,6 +37,9 @@ pub struct Login {
     #[arg(long, value_name = "FILE|-",
         help = localize(t!("help-login-token")))]
     pub token: Option<PathBuf>,
+    #[arg(long, value_name = "USERNAME", conflicts_with_all = ["issuer", "token"],
+        help = localize(t!("account-help-login-user")))]
+    pub user: Option<String>,
 }
 
 /// Subcommands for named contexts.
@@ -97,9 +102,10 @@ pub(super) fn time_cell(seconds: Option<u64>) -> Cell {
 /// Fails if sign-in fails or the context cannot be saved.
 pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError> {
     let requested_name = common.context.as_deref();
-    let (provider, tokens) = match &args.token {
-        Some(file) => (None, read_token(file)?),
-        None => {
+    let (provider, tokens) = match (&args.token, &args.user) {
+        (Some(file), _) => (None, read_token(file)?),
+        (_, Some(username)) => (None, account::sign_in(common, username)?),
+        _ => {
             let provider = choose_provider(requested_name, args)?;
             let tokens = device_flow(&provider)?;
             (Some(provider), tokens)

@@ -1,0 +1,63 @@
+//! Lists accounts.
+
+use super::AccountManager;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::ACCOUNTS_PER_CALL_MAX;
+use crate::pagination::{PageKey, PageToken, filter_fingerprint, page_size};
+use crate::state::GatewayState;
+use ledger::model::{AccountId, FacilityId};
+use ledger::{Rejection, View};
+use replica::Consistency;
+use wire::convert::account::account_message;
+use wire::{names, v1};
+
+pub(super) async fn list(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ListAccountsRequest,
+) -> Result<v1::ListAccountsResponse, ApiError> {
+    let size = page_size(input.page_size, ACCOUNTS_PER_CALL_MAX)?;
+    let filter = v1::ListAccountsRequest { facility: input.facility.clone(), ..Default::default() };
+    let filter = filter_fingerprint(&filter);
+    let token = PageToken::<[u64; 2]>::read(&input.page_token, filter)?;
+    let view = match token {
+        Some(at) => gateway.replica.read(Consistency::AtLeast(at.revision), call.deadline).await?,
+        None => gateway.read(call, input.consistency.as_ref()).await?,
+    };
+    let [facility, account] = token.map_or(PageKey::FIRST, |token| token.key);
+    let first = (FacilityId(u32::try_from(facility).unwrap_or(u32::MAX)), AccountId(account));
+
+    let selected = selected_facility(call, &view, &input.facility)?;
+    // The accounts of a merged facility stay under its old ID.
+    let is_selected =
+        |id: &FacilityId| selected.is_none_or(|it| it == view.surviving_facility(*id));
+    let facilities = view.facilities_from(first.0).map(|(id, _)| id).filter(is_selected);
+    let mut found = facilities.flat_map(|facility| {
+        let rest = view.accounts_from(first.max((facility, AccountId(0))));
+        rest.take_while(move |(_, account)| account.profile.facility == facility)
+    });
+    let now = gateway.now(&view);
+    let page = found.by_ref().take(size).map(|(id, it)| account_message(&view, id, it, now));
+    let accounts = page.collect();
+    let next = found.next().map(|(id, account)| [account.profile.facility.0.into(), id.0]);
+    let next = next.map(|key| PageToken::new(view.revision(), key, filter).text());
+    let (next_page_token, revision) = (next.unwrap_or_default(), view.revision().0);
+    Ok(v1::ListAccountsResponse { accounts, next_page_token, revision })
+}
+
+/// Returns the facility whose accounts are listed; `None` for all.
+fn selected_facility(
+    call: &CallContext,
+    view: &View,
+    name: &str,
+) -> Result<Option<FacilityId>, ApiError> {
+    let requested = (!name.is_empty()).then(|| names::facility(view, "facility", name));
+    let requested = requested.transpose()?;
+    if !call.caller.own_resources_only {
+        return Ok(requested);
+    }
+    let own = AccountManager::from_caller(&call.caller, view).and_then(|manager| manager.facility);
+    let own = own.filter(|own| requested.is_none_or(|requested| requested == *own));
+    Ok(Some(own.ok_or(Rejection::NotAccountManager)?))
+}

@@ -1,0 +1,211 @@
+//! Invites, re-invites and revokes accounts.
+
+use super::staff_accounts;
+use crate::admission::{Authentication, CallContext, CallerIdentity};
+use crate::errors::ApiError;
+use crate::limits::ACCOUNTS_PER_CALL_MAX;
+use crate::state::GatewayState;
+use auth::accounts::StaffAccounts;
+use i18n::t;
+use ledger::model::{AccountProfile, AccountStatus, Author, FacilityId, Revision, Role, Username};
+use ledger::operations::{InviteAccount, ReinviteAccount, RevokeAccount};
+use ledger::{Command, Operation, Outcome, Rejection, View};
+use replica::Consistency;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use wire::convert::account::{account_message, parse_holder_name, parse_role, parse_username};
+use wire::convert::request;
+use wire::v1::ErrorReason;
+use wire::{FieldError, Problem, names, v1};
+
+/// A caller who manages accounts.
+#[derive(Clone, Copy)]
+pub(crate) struct AccountManager {
+    author: Author,
+    /// The only facility whose accounts they manage; `None` for an operator.
+    pub facility: Option<FacilityId>,
+}
+
+impl AccountManager {
+    /// Returns the caller as a manager, if they are one.
+    pub fn from_caller(caller: &CallerIdentity, view: &View) -> Option<Self> {
+        let author = caller.author?;
+        if author.role == Role::Operator {
+            return Some(Self { author, facility: None });
+        }
+        // Any nurse may hold a token with the facility role. If such a token could invite, its
+        // holder could take over colleagues' accounts, and keep one after the token expires.
+        let is_token = matches!(caller.authentication, Authentication::Token(_));
+        let works_at = caller.facility.filter(|_| !is_token);
+        let works_at = works_at.and_then(|clues| view.resolve_clues(&clues));
+        Some(Self { author, facility: Some(view.managed_facility(author, works_at)?) })
+    }
+
+    /// Parses and checks one account of a request.
+    fn parse(
+        self,
+        view: &View,
+        request: u128,
+        (index, input): (usize, &v1::NewAccount),
+    ) -> Result<InviteAccount, ApiError> {
+        let field = |name| format!("accounts[{index}].{name}");
+        let missing = |name| FieldError::new(&field(name), Problem::Missing);
+        let username = parse_username(&field("username"), &input.username)?;
+        let name = parse_holder_name(&field("display_name"), &input.display_name)?;
+        let own_role = self.facility.map(|_| self.author.role);
+        let role = parse_role(&field("role"), input.role)?.or(own_role);
+        let facility = match input.facility.as_str() {
+            "" => self.facility.ok_or_else(|| missing("facility"))?,
+            facility => names::facility(view, &field("facility"), facility)?,
+        };
+        let invite = InviteAccount {
+            account: StaffAccounts::new_account_id(request, &username),
+            profile: AccountProfile {
+                role: role.ok_or_else(|| missing("role"))?,
+                username,
+                facility,
+                manager: input.manager,
+            },
+            name,
+        };
+        view.check_invitation(&invite, self.author, self.facility)
+            .map_err(|rejection| rejection_for(&invite.profile.username, rejection))?;
+        Ok(invite)
+    }
+}
+
+/// Names the account in a rejection, because a request can have many.
+fn rejection_for(username: &Username, rejection: Rejection) -> ApiError {
+    let reason = match rejection {
+        Rejection::UsernameTaken => ErrorReason::UsernameTaken,
+        Rejection::NotAccountManager => ErrorReason::NotAccountManager,
+        other => return other.into(),
+    };
+    ApiError::with_metadata(reason, &[("username", username)])
+}
+
+/// Returns the caller as a manager, and the latest view.
+async fn require_manager(
+    gateway: &GatewayState,
+    call: &CallContext,
+) -> Result<(AccountManager, Arc<View>), ApiError> {
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    // This node may have admitted the call before it learned that the caller was revoked.
+    call.caller.check_valid(&view, gateway.now(&view))?;
+    let manager = AccountManager::from_caller(&call.caller, &view);
+    Ok((manager.ok_or(Rejection::NotAccountManager)?, view))
+}
+
+pub(super) async fn invite(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::InviteAccountsRequest,
+) -> Result<v1::InviteAccountsResponse, ApiError> {
+    let (accounts, call) = (staff_accounts(gateway)?, &call.with_author(input.author.as_ref())?);
+    let request = request::parse_uuid("request_id", &input.request_id)?;
+    match input.accounts.len() {
+        0 => return Err(FieldError::new("accounts", Problem::Missing).into()),
+        1..=ACCOUNTS_PER_CALL_MAX => {}
+        actual => {
+            let problem = Problem::TooManyItems { actual, max: ACCOUNTS_PER_CALL_MAX };
+            return Err(FieldError::new("accounts", problem).into());
+        }
+    }
+    let (manager, view) = require_manager(gateway, call).await?;
+    let template = Command {
+        not_after: call.not_after,
+        author: Some(manager.author),
+        caller: gateway.caller_context(call)?,
+        policy: request::expected_policy_version(input.policy_version),
+        ..Command::without_request_id(Operation::Tick)
+    };
+    let (mut commands, mut usernames, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for (index, account) in input.accounts.iter().enumerate() {
+        let invite = manager.parse(&view, request, (index, account))?;
+        let username = invite.profile.username.clone();
+        if !seen.insert(username.clone()) {
+            let problem = Problem::Inconsistent(t!("account-username-repeated", username));
+            return Err(FieldError::new(&format!("accounts[{index}].username"), problem).into());
+        }
+        usernames.push(username);
+        commands.push(Command { operation: Operation::InviteAccount(invite), ..template.clone() });
+    }
+
+    let mut revision = view.revision();
+    let results = gateway.propose(&call.caller, commands, call.deadline).await?;
+    for (applied, username) in results.into_iter().zip(&usernames) {
+        let applied = applied?;
+        if let Outcome::Rejected(rejection) = applied.outcome {
+            return Err(rejection_for(username, rejection));
+        }
+        revision = revision.max(applied.revision);
+    }
+    let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
+    let describe = |username| describe(gateway, &view, username, Some((&accounts, manager)));
+    let accounts = usernames.iter().map(describe).collect::<Result<_, _>>()?;
+    Ok(v1::InviteAccountsResponse { accounts, revision: revision.0 })
+}
+
+pub(super) async fn reinvite(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ReinviteAccountRequest,
+) -> Result<v1::AccountResponse, ApiError> {
+    let (accounts, call) = (staff_accounts(gateway)?, &call.with_author(input.author.as_ref())?);
+    let username = parse_username("username", &input.username)?;
+    let role = parse_role("role", input.role)?;
+    let (manager, _) = require_manager(gateway, call).await?;
+    let reinvite = ReinviteAccount { username: username.clone(), role, manager: input.manager };
+    let operation = |_: &View, _: &_| Ok(Operation::ReinviteAccount(reinvite.clone()));
+    let revision = gateway.change(call, input, operation).await?.revision;
+    respond(gateway, call, revision, &username, Some((&accounts, manager))).await
+}
+
+pub(super) async fn revoke(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RevokeAccountRequest,
+) -> Result<v1::AccountResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let username = parse_username("username", &input.username)?;
+    require_manager(gateway, call).await?;
+    let revoke = RevokeAccount { username: username.clone() };
+    let operation = |_: &View, _: &_| Ok(Operation::RevokeAccount(revoke.clone()));
+    let revision = gateway.change(call, input, operation).await?.revision;
+    respond(gateway, call, revision, &username, None).await
+}
+
+/// The keys that derive links, and the manager who asks for one.
+type LinkRequest<'a> = Option<(&'a StaffAccounts, AccountManager)>;
+
+async fn respond(
+    gateway: &GatewayState,
+    call: &CallContext,
+    revision: Revision,
+    username: &Username,
+    link_request: LinkRequest<'_>,
+) -> Result<v1::AccountResponse, ApiError> {
+    let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
+    let account = Some(describe(gateway, &view, username, link_request)?);
+    Ok(v1::AccountResponse { account, revision: revision.0 })
+}
+
+/// Returns an account's message. Only the inviter gets the link, because the ledger relies on
+/// knowing who could have registered an account.
+fn describe(
+    gateway: &GatewayState,
+    view: &View,
+    username: &Username,
+    link_request: LinkRequest<'_>,
+) -> Result<v1::Account, ApiError> {
+    let (id, account) = view.account_by_username(username).ok_or(Rejection::UnknownAccount)?;
+    let now = gateway.now(view);
+    let mut message = account_message(view, id, account, now);
+    if let Some((accounts, manager)) = link_request
+        && account.status(now) == AccountStatus::Invited
+        && account.inviter() == Some(manager.author)
+    {
+        message.invitation_link = accounts.invitation_link(id, account.invitation);
+    }
+    Ok(message)
+}

@@ -1,0 +1,36 @@
+//! The account service: staff accounts, their invitations and their sign-in.
+
+mod list;
+mod manage;
+mod sign_in;
+
+pub(super) use manage::AccountManager;
+
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use auth::accounts::StaffAccounts;
+use std::sync::Arc;
+use wire::v1::ErrorReason;
+use wire::v1::account_service_server::AccountService;
+
+/// The account service.
+pub(crate) struct Accounts(pub Arc<GatewayState>);
+
+impl AccountService for Accounts {
+    unary! {
+        invite_accounts(&InviteAccountsRequest) -> InviteAccountsResponse = manage::invite;
+        reinvite_account(&ReinviteAccountRequest) -> AccountResponse = manage::reinvite;
+        revoke_account(&RevokeAccountRequest) -> AccountResponse = manage::revoke;
+        list_accounts(&ListAccountsRequest) -> ListAccountsResponse = list::list;
+        get_invitation(&GetInvitationRequest) -> GetInvitationResponse = sign_in::get_invitation;
+        accept_invitation(&AcceptInvitationRequest) -> AccountSession = sign_in::accept_invitation;
+        sign_in_to_account(&SignInToAccountRequest) -> AccountSession = sign_in::sign_in;
+    }
+}
+
+/// Returns this node's keys and settings for accounts.
+pub(super) fn staff_accounts(gateway: &GatewayState) -> Result<Arc<StaffAccounts>, ApiError> {
+    let authenticator = gateway.settings.authenticator.as_ref();
+    let accounts = authenticator.and_then(|authenticator| authenticator.staff_accounts());
+    Ok(accounts.ok_or(ErrorReason::AccountsDisabled)?)
+}

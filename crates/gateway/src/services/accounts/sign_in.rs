@@ -1,0 +1,195 @@
+//! Accepts invitations, and signs accounts in.
+//!
+//! Passwords and codes stop at this node. The log gets only encrypted credentials and time steps.
+
+use super::staff_accounts;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use auth::accounts::{
+    AuthenticatorKey, Credentials, HashError, InvitationSecret, Password, StaffAccounts,
+};
+use i18n::{Texts, t};
+use ledger::model::{Account, AccountId, AccountStatus, Author, Revision, StaffMember};
+use ledger::operations::{AcceptInvitation, RecordSignInFailure, SignIn};
+use ledger::{Command, Operation, Outcome, Rejection, View};
+use replica::Consistency;
+use std::time::Duration;
+use wire::convert::account::{account_message, parse_username};
+use wire::convert::request;
+use wire::v1::ErrorReason;
+use wire::{FieldError, Problem, time, v1};
+
+pub(super) async fn get_invitation(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetInvitationRequest,
+) -> Result<v1::GetInvitationResponse, ApiError> {
+    let accounts = staff_accounts(gateway)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let (id, account) = find_invitation(gateway, &accounts, &view, &input.secret)?;
+    let key = match input.authenticator_key.as_str() {
+        "" => AuthenticatorKey::generate()?,
+        key => parse_authenticator_key(key)?,
+    };
+    Ok(v1::GetInvitationResponse {
+        account: Some(account_message(&view, id, account, gateway.now(&view))),
+        authenticator_key: key.to_text(),
+        authenticator_uri: key.to_uri(&account.profile.username),
+        revision: view.revision().0,
+    })
+}
+
+pub(super) async fn accept_invitation(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::AcceptInvitationRequest,
+) -> Result<v1::AccountSession, ApiError> {
+    let accounts = staff_accounts(gateway)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let (id, account) = find_invitation(gateway, &accounts, &view, &input.secret)?;
+    let authenticator = parse_authenticator_key(&input.authenticator_key)?;
+    let password = Password::new(&input.password);
+    let strength = password.check_strength(&account.profile.username);
+    strength.map_err(|problem| malformed("password", problem))?;
+    let step = authenticator.check(&input.code, gateway.clock.now().seconds());
+    let step = step.ok_or_else(|| malformed("code", t!("account-first-code-wrong").into()))?;
+
+    let credentials = Credentials { authenticator, password: accounts.hash(password).await? };
+    let (invitation, secrets) = (account.invitation, accounts.encrypt(id, &credentials)?);
+    let accept = AcceptInvitation { account: id, invitation, secrets, step };
+    // Tokens are dated in whole seconds, so one from the second of a re-invitation counts as ended.
+    if gateway.clock.now().seconds() <= account.sessions_ended.seconds() {
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+    let operation = Operation::AcceptInvitation(accept);
+    start_session(gateway, call, &accounts, &view, (id, account), operation).await
+}
+
+/// Signs in. Every failure gets the same error after the same hashing, so a caller cannot tell
+/// whether the account exists or is locked, or which factor was wrong.
+pub(super) async fn sign_in(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SignInToAccountRequest,
+) -> Result<v1::AccountSession, ApiError> {
+    let accounts = staff_accounts(gateway)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let now = gateway.now(&view);
+    let username = parse_username("username", &input.username).ok();
+    let found = username.and_then(|username| view.account_by_username(&username));
+    let found = found.filter(|(_, account)| account.status(now) == AccountStatus::Active);
+    let credentials = found.and_then(|(id, account)| decrypt(&accounts, id, account));
+    let password = Password::new(&input.password);
+    let hash = credentials.as_ref().map(|credentials| credentials.password.clone());
+    let is_password_right = accounts.verify(password.clone(), hash).await?;
+    let ((id, account), mut credentials) =
+        found.zip(credentials).ok_or(Rejection::SignInRejected)?;
+
+    let invitation = account.invitation;
+    let step =
+        match (is_password_right, credentials.authenticator.check(&input.code, now.seconds())) {
+            (true, Some(step)) => step,
+            (false, None) => return Err(Rejection::SignInRejected.into()),
+            _ => {
+                let failure = RecordSignInFailure { account: id, invitation };
+                commit(gateway, call, None, Operation::RecordSignInFailure(failure)).await?;
+                return Err(Rejection::SignInRejected.into());
+            }
+        };
+    let mut secrets = None;
+    if account.secrets.as_ref().is_some_and(|stored| accounts.is_outdated(stored, &credentials)) {
+        credentials.password = accounts.hash(password).await?;
+        secrets = Some(accounts.encrypt(id, &credentials)?);
+    }
+    let operation = Operation::SignIn(SignIn { account: id, invitation, step, secrets });
+    start_session(gateway, call, &accounts, &view, (id, account), operation).await
+}
+
+/// Returns the account of a valid invitation.
+fn find_invitation<'a>(
+    gateway: &GatewayState,
+    accounts: &StaffAccounts,
+    view: &'a View,
+    secret: &str,
+) -> Result<(AccountId, &'a Account), Rejection> {
+    let secret = InvitationSecret::parse(secret).ok_or(Rejection::InvitationInvalid)?;
+    let is_valid = |account: &&Account| {
+        accounts.is_invitation(&secret, account.invitation)
+            && account.status(gateway.now(view)) == AccountStatus::Invited
+    };
+    let account = view.account(secret.account).filter(is_valid);
+    Ok((secret.account, account.ok_or(Rejection::InvitationInvalid)?))
+}
+
+fn decrypt(accounts: &StaffAccounts, id: AccountId, account: &Account) -> Option<Credentials> {
+    let secrets = account.secrets.as_ref()?;
+    let credentials = accounts.decrypt(id, secrets);
+    if credentials.is_none() {
+        tracing::warn!(
+            login = %account.profile.login(id), key_version = secrets.key_version(),
+            "cannot decrypt an account's credentials; restore the [accounts] key file or re-invite"
+        );
+    }
+    credentials
+}
+
+/// Commits the operation that signs an account in, and returns the session.
+async fn start_session(
+    gateway: &GatewayState,
+    call: &CallContext,
+    accounts: &StaffAccounts,
+    view: &View,
+    (id, account): (AccountId, &Account),
+    operation: Operation,
+) -> Result<v1::AccountSession, ApiError> {
+    let author = account.profile.login(id);
+    let facility = view.facility(view.surviving_facility(account.profile.facility));
+    let facility = facility.ok_or(Rejection::UnknownFacility)?;
+    let name = view.display_name(StaffMember::Login { author }).map(|name| &name.text);
+    // Issue the token before the commit, so that it predates any later revocation.
+    let workplace = (facility.clues, facility.profile.institution);
+    let (token, lifetime) = accounts.issue_token(author, workplace, name)?;
+    let expire_time = time::timestamp(gateway.clock.now().plus_seconds(lifetime.as_secs()));
+    let revision = commit(gateway, call, Some(author), operation).await?;
+    // Wait until this node has applied it, so that the holder's next call sees the account active.
+    gateway.view_at_least(call, revision).await;
+    let login = Some(request::author_message(author));
+    Ok(v1::AccountSession { token, expire_time, login, revision: revision.0 })
+}
+
+/// Commits an operation without a request ID, because a cached success would accept a replay.
+async fn commit(
+    gateway: &GatewayState,
+    call: &CallContext,
+    author: Option<Author>,
+    operation: Operation,
+) -> Result<Revision, ApiError> {
+    let not_after = call.not_after;
+    let command = Command { author, not_after, ..Command::without_request_id(operation) };
+    let applied = gateway.replica.propose(vec![command], call.deadline).await?;
+    let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)?;
+    match applied.outcome {
+        Outcome::Done(_) => Ok(applied.revision),
+        Outcome::Rejected(rejection) => Err(rejection.into()),
+    }
+}
+
+fn parse_authenticator_key(text: &str) -> Result<AuthenticatorKey, FieldError> {
+    AuthenticatorKey::parse(text).ok_or_else(|| {
+        malformed("authenticator_key", t!("account-authenticator-key-format").into())
+    })
+}
+
+fn malformed(field: &str, problem: Texts<String>) -> FieldError {
+    FieldError::new(field, Problem::MalformedValue(problem))
+}
+
+impl From<HashError> for ApiError {
+    fn from(error: HashError) -> Self {
+        match error {
+            HashError::Overloaded => ErrorReason::Overloaded.into(),
+            HashError::Unavailable => ErrorReason::Stopping.into(),
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! Parses the staff to invite from a table with one row per person.
+
+use crate::normalize::normalize;
+use crate::shifts::parse_bool;
+use crate::table::error::column_error;
+use crate::table::{self, LineErrors, RowError, TableError, Warnings};
+use crate::values;
+use crate::values::error::{ValueError, invalid};
+use i18n::{Texts, t};
+use std::collections::BTreeSet;
+use wire::FieldError;
+use wire::convert::account::{parse_holder_name, parse_username};
+use wire::v1::{NewAccount, Role};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Username,
+    Name,
+    Role,
+    Clues,
+    Manager,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Username, &["username", "usuario", "nombre de usuario", "user"]),
+        (Self::Name, &["name", "nombre completo", "nombre", "full name", "display_name"]),
+        (Self::Role, &["role", "rol"]),
+        (Self::Clues, &["clues", "facility"]),
+        (Self::Manager, &["manager", "administra", "administrador"]),
+    ];
+    const REQUIRED: &'static [&'static [Self]] = &[&[Self::Username], &[Self::Name]];
+    const HEADING_STOP_WORDS: &'static [&'static str] = &["DE"];
+
+    fn output_columns() -> Vec<&'static str> {
+        vec!["status", "login", "inviter", "last_sign_in_time", "expire_time", "link"]
+    }
+}
+
+/// Parses an account's role, in English or Spanish.
+///
+/// # Errors
+/// Fails if an account cannot have this role.
+pub fn parse_role(text: &str) -> Result<Role, ValueError> {
+    match normalize(text).as_str() {
+        "DESK" | "REFERRAL DESK" | "MESA" | "MESA DE REFERENCIA" | "REFERENCIA" => Ok(Role::Desk),
+        "FACILITY" | "WARD" | "UNIDAD" | "UNIDAD MEDICA" | "CAMAS" => Ok(Role::Facility),
+        _ => Err(invalid(t!("account-role-format"))),
+    }
+}
+
+/// Parses a table of at least one account. An empty role or facility is taken from `defaults`.
+///
+/// # Errors
+/// Returns all invalid lines, or an error if the file is not such a table.
+pub fn read(
+    bytes: &[u8],
+    defaults: &NewAccount,
+    warnings: &mut Warnings,
+) -> Result<Vec<NewAccount>, TableError> {
+    let (mut accounts, mut errors) = (Vec::new(), LineErrors::default());
+    let mut usernames = BTreeSet::new();
+    warnings.prepend(table::read(bytes, |line, row| {
+        let row = row.map_err(|broken: RowError| broken.texts());
+        match row.and_then(|row| parse_row(&row, defaults)) {
+            Ok(account) if usernames.insert(account.username.clone()) => accounts.push(account),
+            Ok(NewAccount { username, .. }) => {
+                let detail = t!("account-username-repeated", username);
+                errors.add(line.number, t!("input-column-detail", column = "username", detail));
+            }
+            Err(problem) => errors.add(line.number, problem),
+        }
+    })?);
+    match errors.into_result(accounts)? {
+        accounts if accounts.is_empty() => Err(TableError::Empty),
+        accounts => Ok(accounts),
+    }
+}
+
+fn parse_row(
+    row: &table::Row<'_, Column>,
+    defaults: &NewAccount,
+) -> Result<NewAccount, Texts<String>> {
+    let field_error = |error: FieldError| {
+        t!("input-column-detail", column = error.field, detail = error.problem.texts())
+    };
+    let username = parse_username("username", row.get(Column::Username)).map_err(field_error)?;
+    let name = parse_holder_name("name", row.get(Column::Name)).map_err(field_error)?;
+    let role = match row.get(Column::Role) {
+        "" => defaults.role,
+        text => parse_role(text).map_err(|error| column_error(Column::Role, &error))?.into(),
+    };
+    let facility = match row.get(Column::Clues) {
+        "" => defaults.facility.clone(),
+        text => {
+            let clues = values::clues(text).map_err(|error| column_error(Column::Clues, &error))?;
+            format!("facilities/{clues}")
+        }
+    };
+    let manager = parse_bool(row.get(Column::Manager));
+    let manager = manager.map_err(|error| column_error(Column::Manager, &error))?;
+    let (username, display_name) = (username.to_string(), name.text.to_string());
+    Ok(NewAccount { username, display_name, role, facility, manager })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read_text(text: &str) -> Result<Vec<NewAccount>, TableError> {
+        let defaults = NewAccount { role: Role::Facility.into(), ..NewAccount::default() };
+        read(text.as_bytes(), &defaults, &mut Warnings::default())
+    }
+
+    #[test]
+    fn spanish_table_is_read_with_defaults() {
+        let text = "Nombre;Usuario;Rol;CLUES;Administra\n\
+                    Ana Muestra;Ana.Muestra;mesa;ocimb000011;sí\nLuis Muestra;10442;;;\n";
+        let [ana, luis] = &read_text(text).expect("a valid table")[..] else { panic!("two rows") };
+        assert_eq!((&*ana.username, ana.role(), ana.manager), ("ana.muestra", Role::Desk, true));
+        assert_eq!(ana.facility, "facilities/OCIMB000011");
+        assert_eq!((&*luis.username, luis.role(), luis.manager), ("10442", Role::Facility, false));
+    }
+
+    #[test]
+    fn every_invalid_line_is_reported() {
+        let text = "username,name,role\nana,Ana,\nANA,Otra,\npeña,Eva,\neva,,\nluz,Luz,operator\n";
+        let problems = read_text(text).expect_err("four lines are invalid").texts().en;
+        for expected in ["repeats", "without accents", "name", "desk or facility"] {
+            assert!(problems.contains(expected), "{expected}: {problems}");
+        }
+        assert!(matches!(read_text("username,name\n"), Err(TableError::Empty)));
+    }
+}

@@ -1,0 +1,64 @@
+//! The tables of staff accounts, for the CLI and the web UI.
+
+use super::labels::enum_labels;
+use super::times::{NO_FACILITY, moment};
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::convert::request::author_text;
+use wire::names::last_segment;
+use wire::v1;
+
+enum_labels! {
+    /// Returns the label of an account's status.
+    state(v1::account::State) {
+        Unspecified: "unspecified", t!("account-state-unspecified");
+        Invited: "invited", t!("account-state-invited");
+        Expired: "expired", t!("account-state-expired");
+        Active: "active", t!("account-state-active");
+        Locked: "locked", t!("account-state-locked");
+        Revoked: "revoked", t!("account-state-revoked");
+    }
+}
+
+/// Returns the label of an account's role.
+#[must_use]
+pub const fn role(role: v1::Role) -> Cell {
+    match role {
+        v1::Role::Desk => Cell::Label { code: "desk", names: t!("account-role-desk") },
+        v1::Role::Facility => Cell::Label { code: "facility", names: t!("account-role-facility") },
+        _ => Cell::Empty,
+    }
+}
+
+fn login(author: Option<&v1::Author>) -> Cell {
+    author.map_or(Cell::Empty, |author| Cell::text(author_text(author)))
+}
+
+sheet! {
+    /// An account.
+    ACCOUNT account(account: &v1::Account) {
+        "username" t!("account-column-username") => Cell::text(&account.username);
+        "name" t!("account-column-name") => Cell::text(&account.display_name);
+        "role" t!("account-column-role") => role(account.login.unwrap_or_default().role());
+        "clues" t!("account-column-clues") => Cell::text(last_segment(&account.facility));
+        "manager" t!("account-column-manager") => Cell::Flag(account.manager);
+        "status" t!("account-column-status") => state(account.state);
+        "login" t!("account-column-login") => login(account.login.as_ref());
+        "inviter" t!("account-column-inviter") => login(account.inviter.as_ref());
+        "last_sign_in_time" t!("account-column-last-sign-in") =>
+            moment(account.last_sign_in_time.as_ref(), NO_FACILITY);
+    }
+}
+
+sheet! {
+    /// An account with its invitation link.
+    INVITATION invitation(account: &v1::Account) {
+        "username" t!("account-column-username") => Cell::text(&account.username);
+        "name" t!("account-column-name") => Cell::text(&account.display_name);
+        "status" t!("account-column-status") => state(account.state);
+        "expire_time" t!("account-column-expires") =>
+            moment(account.invitation_expire_time.as_ref(), NO_FACILITY);
+        "link" t!("account-column-link") => Cell::text(&account.invitation_link);
+    }
+}
