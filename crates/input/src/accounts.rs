@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn every_invalid_line_is_reported() {
         let text = "username,name,role\nana,Ana,\nANA,Otra,\npeña,Eva,\neva,,\nluz,Luz,operator\n";
-        let problems = read_text(text).expect_err("four lines are invalid").texts().en;
+        let problems = read_text(text).expect_err("four lines are invalid").to_string();
         for expected in ["repeats", "without accents", "name", "desk or facility"] {
             assert!(problems.contains(expected), "{expected}: {problems}");
         }

@@ -37,7 +37,7 @@ fn login(author: Option<&v1::Author>) -> Cell {
 
 sheet! {
     /// An account.
-    ACCOUNT account(account: &v1::Account) {
+    pub ACCOUNT account(account: &v1::Account) {
         "username" t!("account-column-username") => Cell::text(&account.username);
         "name" t!("account-column-name") => Cell::text(&account.display_name);
         "role" t!("account-column-role") => role(account.login.unwrap_or_default().role());
@@ -53,7 +53,7 @@ sheet! {
 
 sheet! {
     /// An account with its invitation link.
-    INVITATION invitation(account: &v1::Account) {
+    pub INVITATION invitation(account: &v1::Account) {
         "username" t!("account-column-username") => Cell::text(&account.username);
         "name" t!("account-column-name") => Cell::text(&account.display_name);
         "status" t!("account-column-status") => state(account.state);

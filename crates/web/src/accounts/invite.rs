@@ -4,6 +4,7 @@ use super::list::{self, facility_fields, facility_name};
 use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use errors::Explain;
 use i18n::t;
 use input::table::Warnings;
 use maud::html;
@@ -40,7 +41,7 @@ async fn send_invitations(
     let accounts = match fields.text("table") {
         "" => vec![typed],
         table => input::accounts::read(table.as_bytes(), &typed, warnings).map_err(|error| {
-            PageError::InvalidInput(error.texts().into_language(context.language))
+            PageError::InvalidInput(error.explain().cause.into_language(context.language))
         })?,
     };
     Ok(rpc_write!(context, Accounts.invite_accounts(InviteAccountsRequest { accounts }))?.accounts)
@@ -62,7 +63,7 @@ fn render_links(
     let origin = format!("{}://{}", context.scheme(), context.host());
     let body = html! {
         @for warning in warnings.texts() {
-            (forms::alert(&warning.clone().into_language(context.language)))
+            (forms::alert(&warning.into_language(context.language)))
         }
         p { (t!(context, "web-account-send-links")) }
         @for account in accounts {

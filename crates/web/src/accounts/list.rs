@@ -80,7 +80,7 @@ fn render_invitation_forms(context: &RequestContext<'_>, is_first: bool) -> Mark
         (t!(context, "web-account-role"))
         select name="role" { @for role in [v1::Role::Facility, v1::Role::Desk] {
             @let number = i32::from(role);
-            option value=(number) selected[fields.parsed("role") == Some(number)] {
+            option value=(number) selected[fields.parsed::<i32>("role") == Some(number)] {
                 (context.cell_title(labels::role(role)))
             }
         } }

@@ -141,7 +141,7 @@ pub(super) async fn invite(
         revision = revision.max(applied.revision);
     }
     let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
-    let describe = |username| describe(gateway, &view, username, Some((&accounts, manager)));
+    let describe = |username| describe(gateway, &view, username, Some((&*accounts, manager)));
     let accounts = usernames.iter().map(describe).collect::<Result<_, _>>()?;
     Ok(v1::InviteAccountsResponse { accounts, revision: revision.0 })
 }
@@ -158,7 +158,7 @@ pub(super) async fn reinvite(
     let reinvite = ReinviteAccount { username: username.clone(), role, manager: input.manager };
     let operation = |_: &View, _: &_| Ok(Operation::ReinviteAccount(reinvite.clone()));
     let revision = gateway.change(call, input, operation).await?.revision;
-    respond(gateway, call, revision, &username, Some((&accounts, manager))).await
+    respond(gateway, call, revision, &username, Some((&*accounts, manager))).await
 }
 
 pub(super) async fn revoke(
