@@ -198,7 +198,7 @@ fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
     script.send(OPERATOR, revocation(11)).unwrap();
     script.send(OPERATOR, reinvitation(12)).unwrap();
     script.accept(13).unwrap();
-    script.send(OPERATOR, invitation(14, Role::Desk, 0, false)).unwrap();
+    script.send(HOSPITAL, invitation(14, Role::Facility, 0, false)).unwrap();
 
     let skipped = restored.replay(&script.events[seen..], script.ledger.revision());
     assert_eq!(skipped.len(), 1, "only the registration is lost");
