@@ -1,6 +1,7 @@
 //! Replays the events about staff.
 
 use crate::events::staff::StaffEvent;
+use crate::model::StaffMember;
 use crate::operations::{AddService, PutDisplayName, PutService};
 use crate::state::ApplyContext;
 
@@ -8,6 +9,14 @@ impl ApplyContext<'_> {
     /// Applies a staff event from the journal to the state. Returns whether it could be replayed.
     pub(super) fn replay_staff_event(&mut self, event: &StaffEvent) -> bool {
         match event.clone() {
+            // An inviter gives an account its first name, but could not set it with the operation.
+            StaffEvent::NamePut { member: member @ StaffMember::Login { author }, name }
+                if self.state.accounts.by_login(author).is_some()
+                    && self.state.display_names.has_room_for(member) =>
+            {
+                self.state.display_names.put(member, name);
+                true
+            }
             StaffEvent::NamePut { member, name } => {
                 PutDisplayName { member, name, keep_existing: false }.apply(self).is_ok()
             }
