@@ -27,6 +27,7 @@ pub use tls::public_certificate::PublicCertificate;
 pub use tls::stream::{Stream, TlsError};
 pub use tls::subject::{Certificate, Subject};
 pub use tls::{EXPIRY_WARNING_DAYS, Tls};
+pub use tokens::accounts;
 pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::CitizenSignIn;
 pub use tokens::dpop::{Binding, RequestTarget};

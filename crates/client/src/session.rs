@@ -199,6 +199,12 @@ impl Session {
         })
     }
 
+    /// Returns the URL of the server that answered last.
+    pub fn server_url(&self) -> String {
+        let at = &self.servers[self.preferred_server.load(Ordering::Relaxed) % self.servers.len()];
+        format!("{}://{}", if self.tls.is_some() { "https" } else { "http" }, at.address)
+    }
+
     /// Returns this command's request ID, which is the same for every attempt.
     #[must_use]
     pub const fn request_id(&self) -> Uuid {

@@ -9,16 +9,16 @@ use crate::control::NodeControl;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::{ProtocolRouter, serve_metrics};
 use crate::limits::{
-    BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
-    HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT, LOCAL_RESETS_MAX,
-    PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
-    REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
+    ACCOUNT_BYTES_MAX, BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX,
+    CLUSTER_BYTES_MAX, HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT,
+    LOCAL_RESETS_MAX, PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX,
+    READINESS_INTERVAL, REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
 use crate::monitoring::Monitor;
 use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Debugging, Details, Health, Messages, NodeSettings, Occupancy, People, Policies, Referrals, Staff,
+    Access, Accounts, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Debugging, Details, Health, Messages, NodeSettings, Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -38,6 +38,7 @@ use tonic_health::server::HealthReporter;
 use tower::ServiceBuilder;
 use wire::v1;
 use wire::v1::access_service_server::AccessServiceServer;
+use wire::v1::account_service_server::AccountServiceServer;
 use wire::v1::audit_service_server::AuditServiceServer;
 use wire::v1::backup_service_server::BackupServiceServer;
 use wire::v1::booking_service_server::BookingServiceServer;
@@ -186,6 +187,7 @@ impl Gateway {
             .add_service(admitted!(PolicyServiceServer(Policies), PERMISSION_BYTES_MAX))
             .add_service(admitted!(ReferralServiceServer(Referrals), REFERRAL_BYTES_MAX))
             .add_service(admitted!(SettingsServiceServer(NodeSettings), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(AccountServiceServer(Accounts), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(Staff), PEOPLE_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)
