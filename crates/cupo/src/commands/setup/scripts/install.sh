@@ -66,11 +66,17 @@ install_unit() {
   systemctl daemon-reload
 }
 
+# A node binds its port before it has opened its data, so wait until it also answers a request.
+is_serving() {
+  (exec 3<>"/dev/tcp/$socket" && printf 'GET /livez HTTP/1.0\r\n\r\n' >&3 &&
+    { read -r -t 60 -u 3 || [ $? = 1 ]; }) 2>/dev/null
+}
+
 start() {
   local tenths
   systemctl enable --quiet --now "$service"
   for ((tenths = 0; tenths < start_tenths; tenths++)); do
-    if (: <"/dev/tcp/$socket") 2>/dev/null; then return; fi
+    if is_serving; then return; fi
     ! systemctl is-failed --quiet "$service" || break
     sleep 0.1
   done
