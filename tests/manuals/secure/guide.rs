@@ -1,0 +1,58 @@
+//! Reads the steps of a page of the operations manual.
+//!
+//! | In the page | Meaning |
+//! |---|---|
+//! | `$ COMMAND` in a `console` block | A step that must succeed. Other blocks are not run |
+//! | ``fails with `REASON` `` in the paragraph before it | The block's first step must fail so |
+//! | `<!-- test: COMMAND -->` | A step that readers do not see, such as a fault or a check |
+
+use super::shell::Shell;
+use crate::support::program::root;
+
+/// A command of a page.
+pub struct Step {
+    /// The heading that it is under, without its `#` signs.
+    pub heading: String,
+    pub command: String,
+    /// The error reason with which it must fail.
+    reason: Option<String>,
+}
+
+impl Step {
+    /// Runs the command, and checks its result.
+    pub fn run(&self, shell: &mut Shell) {
+        match &self.reason {
+            Some(reason) => shell.fail(&self.command, &format!("reason: {reason}")),
+            None => drop(shell.succeed(&self.command)),
+        }
+    }
+}
+
+/// Returns the steps of a page in `cluster/docs`.
+pub fn read_steps(page: &str) -> Vec<Step> {
+    let text = std::fs::read_to_string(root().join("cluster/docs").join(page)).expect(page);
+    let (mut steps, mut heading, mut paragraph) = (Vec::new(), "", String::new());
+    let (mut block, mut previous) = (None, "");
+    for line in text.lines() {
+        let hidden = line.strip_prefix("<!-- test: ").and_then(|rest| rest.strip_suffix(" -->"));
+        let shown = line.strip_prefix("$ ").filter(|_| block == Some("console"));
+        if let Some(language) = line.strip_prefix("```") {
+            block = block.xor(Some(language));
+        } else if let Some(command) = hidden.or(shown) {
+            let before = shown.map(|_| std::mem::take(&mut paragraph)).unwrap_or_default();
+            let rest = before.split_once("fails with `").map(|(_, rest)| rest);
+            let reason = rest.and_then(|rest| rest.split('`').next()).map(str::to_owned);
+            steps.push(Step { heading: heading.to_owned(), command: command.to_owned(), reason });
+        } else if block.is_none() && !line.is_empty() {
+            if previous.is_empty() {
+                paragraph.clear();
+            }
+            paragraph.extend([line, " "]);
+            if line.starts_with('#') {
+                heading = line.trim_start_matches('#').trim();
+            }
+        }
+        previous = line;
+    }
+    steps
+}

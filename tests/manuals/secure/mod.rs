@@ -1,0 +1,80 @@
+//! Runs the operations manual on the secure cluster that `cupo setup` writes.
+//!
+//! Each page starts in the shell that ran the first steps of the install guide: the folder `pilot`,
+//! the machines 10.0.0.1 to 10.0.0.3, and 50 hospitals. To test another page, add it to `pages!`.
+
+mod guide;
+mod setup;
+mod shell;
+
+use guide::read_steps;
+use shell::Shell;
+use std::fmt::Write;
+
+/// The section of the install guide that leads from nothing to a cluster with hospitals.
+const FIRST_STEPS: &str = "Run on several machines";
+
+/// Defines a test for each `name: "page.md"`. If headings follow, it runs only their steps.
+macro_rules! pages {
+    ($($name:ident: $page:literal $(, $heading:literal)*;)*) => {$(
+        #[tokio::test]
+        async fn $name() {
+            run_page($page, &[$($heading),*]).await;
+        }
+    )*};
+}
+
+pages! {
+    install_guide_works: "install.md";
+    security_guide_works: "security.md";
+    upgrade_guide_works: "upgrade.md";
+}
+
+async fn run_page(page: &str, headings: &[&str]) {
+    let mut steps = read_steps(page);
+    for heading in headings {
+        assert!(steps.iter().any(|step| step.heading == *heading), "no steps under {heading:?}");
+    }
+    steps.retain(|step| step.heading != FIRST_STEPS);
+    steps.retain(|step| headings.is_empty() || headings.contains(&step.heading.as_str()));
+    assert!(!steps.is_empty(), "{page} has no steps");
+    let mut shell = start_pilot().await;
+    steps.iter().for_each(|step| step.run(&mut shell));
+}
+
+/// Follows the first steps of the install guide, and fills in the template on the way.
+async fn start_pilot() -> Shell {
+    let mut steps = read_steps("install.md");
+    steps.retain(|step| step.heading == FIRST_STEPS);
+    assert!(steps.len() <= 6, "a pilot must take at most six commands");
+    let mut shell = Shell::open().await;
+    for step in steps {
+        step.run(&mut shell);
+        if let Some(file) = step.command.strip_prefix("cupo facility template ") {
+            // The reader recognises a table by its contents, not by its extension.
+            std::fs::write(shell.home().join(file), hospitals()).expect("a writable file");
+        }
+    }
+    shell
+}
+
+/// Returns a service sheet with 50 sample hospitals, from OCIMB000011 on. Each has 40 general beds,
+/// an intensive care unit with 6, and a cardiology clinic.
+fn hospitals() -> String {
+    let mut sheet = "CLUES,Nombre de la unidad,Nivel de atención,Clave del municipio,Latitud,\
+        Longitud,Servicio,Tipo de cama,Camas,Ventilador,Especialidad\n"
+        .to_owned();
+    for serial in 1..=50 {
+        let clues = format!("OCIMB{serial:05}{}", (5 * 42 + 2 * serial) % 7);
+        // The manual's hospital has a wrong check digit, which only causes a warning.
+        let clues = if serial == 1 { "OCIMB000011" } else { &clues };
+        let details = format!("Hospital de Ejemplo {serial},2,67,17.{serial:02},-96.72");
+        writeln!(
+            sheet,
+            "{clues},{details},,general,40,,\n{clues},,,,,,UCI,terapia intensiva,6,sí,\n\
+             {clues},,,,,,,,,,Cardiología"
+        )
+        .expect("writing to a String cannot fail");
+    }
+    sheet
+}

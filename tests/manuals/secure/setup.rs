@@ -1,0 +1,146 @@
+//! Tests `cupo setup`, its scripts and the service sheet beyond the manual's steps.
+
+use super::shell::Shell;
+use super::start_pilot;
+use crate::support::cluster::first_free_port;
+
+const SETUP: &str = "cupo setup pilot --machine 10.0.0.1,10.0.0.2,10.0.0.3";
+
+/// Prints the checksum of every file of the set-up.
+const CHECKSUMS: &str = "find pilot -type f | sort | xargs sha256sum";
+
+#[tokio::test]
+async fn repeated_or_rejected_setup_changes_nothing() {
+    let mut shell = Shell::open().await;
+    shell.fail("cupo setup pilot", "give --machine");
+    shell.fail("cupo setup pilot --machine 10.0.0.1,10.0.0.1", "is given twice");
+    shell.fail("cupo setup pilot --machine 10.0.0.1,10.0.0.1:7501", ":7501");
+    shell.fail("cupo setup pilot --machine=10.0.0.{1..10}", "at most 9 nodes");
+    assert_eq!(shell.succeed("ls -A"), "");
+
+    shell.succeed(SETUP);
+    assert_eq!(
+        shell.succeed(
+            "find pilot -name '*.pem' -o -name issued -o -name certificates -o -perm /077 -print"
+        ),
+        ""
+    );
+    let private_keys =
+        shell.succeed("grep -rl 'PRIVATE KEY' pilot/node-1; ls pilot/node-1/issuer* || true");
+    assert_eq!(private_keys, "pilot/node-1/node.key\n");
+    let before = shell.succeed(CHECKSUMS);
+    assert!(
+        shell.run(SETUP).err.contains("pilot/deploy\n  . pilot/operator/env\n  cupo cluster init")
+    );
+    shell.fail("cupo setup other --to pilot", "belongs to the cluster pilot");
+    shell.fail("cupo setup pilot --remove 7", "no such node");
+    shell.fail("cupo setup pilot --remove=1 --remove=2 --remove=3", "give --machine");
+    shell.succeed("mv pilot/operator/identity.toml saved");
+    shell.fail(SETUP, "identity.toml is missing");
+    shell
+        .succeed("mv saved pilot/operator/identity.toml && rm -r pilot/node-2 && cupo setup pilot");
+    assert_eq!(shell.succeed(CHECKSUMS), before);
+}
+
+#[tokio::test]
+async fn later_machine_gets_a_new_id_and_the_current_files() {
+    let mut shell = Shell::open().await;
+    shell.succeed(SETUP);
+    shell.succeed("cd pilot/operator && echo '# Rotated.' >> identity.toml && echo a:b > mail.txt");
+    shell.succeed(r#"printf '[messages]\nsmtp_login = "mail.txt"\n' >> cluster.toml && cd ../.."#);
+    for _ in 0..2 {
+        let steps = shell.run("cupo setup pilot --remove 3 --machine 10.0.0.3").err;
+        assert!(steps.contains("cupo cluster replace --dead 3 --node 4 --address 127."), "{steps}");
+    }
+    shell.succeed(
+        "cmp pilot/{operator,node-4}/identity.toml && cmp pilot/{operator,node-4}/mail.txt",
+    );
+    shell.succeed(
+        "cupo certificate show --in pilot/operator/certificates -o csv | grep 'node/3.*,revoked,'",
+    );
+    shell.succeed("cupo setup pilot --remove 4 && cupo setup pilot --machine localhost:7402");
+    assert_eq!(
+        shell.succeed("cd pilot; echo node-*; cat node-5/host"),
+        "node-1 node-2 node-5\nlocalhost\n"
+    );
+
+    let before = shell.succeed("sha256sum node-1/node.key node-1/node.pem");
+    let after = shell
+        .succeed("cupo setup pilot --to . --renew >&2; sha256sum node-1/node.key node-1/node.pem");
+    let changed: Vec<bool> =
+        before.lines().zip(after.lines()).map(|(old, new)| old != new).collect();
+    assert_eq!(changed, [false, true], "a renewal replaces the certificate, but not its key");
+}
+
+#[tokio::test]
+async fn nodes_find_each_other_by_host_name() {
+    let mut shell = Shell::open().await;
+    let port = first_free_port();
+    shell.succeed(&format!("cupo setup named --machine localhost:{port},localhost:{}", port + 1));
+    for node in [1, 2] {
+        shell.run(&format!("env -C named/node-{node} cupo server run --config node.toml &"));
+    }
+    let members = shell.succeed(". named/operator/env && cupo cluster init");
+    assert!(members.contains(&format!("localhost:{}", port + 1)), "{members}");
+
+    shell.succeed("cupo setup pilot --machine one.example.mx");
+    shell.succeed("env -C pilot/node-1 cupo config check --config node.toml | grep 0.0.0.0:7401");
+}
+
+#[tokio::test]
+async fn deploy_protects_what_is_on_the_machines() {
+    let mut shell = Shell::open().await;
+    shell.succeed(SETUP);
+    shell.succeed("mkdir $MACHINES/10.0.0.{1,3} && touch $MACHINES/10.0.0.{1/down,3/without-cupo}");
+    shell.fail("pilot/deploy --no-start", "Not installed: node-1\n");
+    shell.succeed("pilot/on 3 cupo version && pilot/deploy 2");
+    shell.succeed("! ssh 10.0.0.2 systemctl is-active cupo@2");
+
+    shell.succeed("pilot/on 2 sh -c 'echo \"# Theirs.\" >> identity.toml' && pilot/deploy 2");
+    shell.succeed("echo '# Ours.' | tee -a pilot/operator/identity.toml pilot/node-2/node.toml");
+    shell.fail("pilot/deploy 2", "node-2/identity.toml");
+    assert_eq!(
+        shell.succeed("pilot/on 2 grep -h -e Theirs -e Ours identity.toml node.toml"),
+        "# Theirs.\n"
+    );
+
+    shell.succeed("echo 'trust_everyone = true' >> pilot/operator/callers.toml");
+    shell.fail("pilot/deploy 3", "callers.toml");
+    shell.succeed("! pilot/on 3 grep trust_everyone callers.toml");
+    shell.succeed("cupo setup other --machine 10.0.0.4,10.0.0.2");
+    shell.fail("other/deploy 2", "another cluster");
+}
+
+#[tokio::test]
+async fn pilot_books_imported_beds_for_authenticated_callers_only() {
+    let mut shell = start_pilot().await;
+    assert_eq!(shell.succeed("cupo facility list -o csv").lines().count(), 1 + 50);
+    let close = "cupo --cluster cluster.toml --authority authority.pem --author operator:1 facility close OCIMB000011";
+    shell.fail(&format!("pilot/on 1 {close}"), "reason: LOGIN_MISSING");
+    shell.succeed("cupo certificate facility OCIMB000011");
+    let hospital = "env -u CUPO_AUTHOR cupo --certificate pilot/operator/certificates/facility-OCIMB000011.pem";
+    shell.succeed(&format!("{hospital} ward report OCIMB000011 uci --free 2 --occupied 4"));
+    shell.succeed("echo HEGG560427MVZRRL04 > curp.txt && cupo person register --curp curp.txt");
+    shell.succeed(r"printf 'curp,coverage,from\nHEGG560427MVZRRL04,active,2020-01-01\n' > imb.csv");
+    shell.succeed("cupo affiliation feed imb.csv --institution IMB");
+    shell.succeed(
+        "PERSON=$(cupo person show --curp curp.txt -o json | grep -oE '[0-9a-f-]{36}' | head -n 1)",
+    );
+    let booking = "cupo booking create facilities/OCIMB000011/services/uci --person $PERSON --on-behalf-of IMB";
+    shell.succeed(booking);
+
+    let import = |shell: &mut Shell, options: &str| {
+        let counts =
+            shell.run(&format!("cupo facility import hospitals.xlsx -o json {options}")).json();
+        let beds = shell.succeed("cupo facility get OCIMB000011 -o csv | grep general");
+        (counts["imported"].as_u64(), counts["unchanged"].as_u64(), beds.contains(",35,"))
+    };
+    assert_eq!(import(&mut shell, ""), (Some(0), Some(50), false));
+    shell.succeed("sed -i '2s/,40,/,35,/; $s/Cardiología/Astrología/' hospitals.xlsx");
+    shell.fail("cupo facility import hospitals.xlsx -o csv", "refused,invalid,Especialidad");
+    shell.succeed("sed -i '$s/,,,,,Astrología/,UCI,,,,Cardiología/; 150d' hospitals.xlsx");
+    shell.fail("cupo facility import hospitals.xlsx", "Nothing was imported");
+    shell.succeed("sed -i '$d' hospitals.xlsx");
+    assert_eq!(import(&mut shell, "--dry-run"), (Some(1), Some(49), false));
+    assert_eq!(import(&mut shell, ""), (Some(1), Some(49), true));
+}
