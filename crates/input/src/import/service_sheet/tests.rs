@@ -8,14 +8,14 @@ use ledger::operations::PutFacility;
 use wire::convert::catalogue::facility_record;
 use wire::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 
-const CLUES: &str = "OCIMB000011";
+const CLUES: &str = "OCIMB000012";
 
 const HEADING: &str = "CLUES,Facility name,Level of care,Municipality code,Latitude,Longitude,\
     Service,Bed type,Beds,Age group,Ventilator,Specialty,Teleconsultation";
 
 /// The cells that describe the hospital, and the same cells left empty.
-const DETAILS: &str = "OCIMB000011,Sample Hospital,second,67,17.06,-96.72";
-const NO_DETAILS: &str = "OCIMB000011,,,,,";
+const DETAILS: &str = "OCIMB000012,Sample Hospital,second,67,17.06,-96.72";
+const NO_DETAILS: &str = "OCIMB000012,,,,,";
 
 fn read(rows: &[(&str, &str)]) -> Catalogue {
     let lines = rows.iter().map(|(facility, service)| format!("{facility},{service}\n"));
@@ -79,9 +79,9 @@ fn invalid_cell_is_reported_with_its_line_and_column() {
         (NO_DETAILS, ",,,,,cirugía,", "invalid Specialty"),
         (NO_DETAILS, "¿?,intensive,4,,,,", "invalid Service"),
         (NO_DETAILS, ",general,4,,,,", "conflict Service"),
-        ("OCIMB000011,Another,,,,", ",intensive,4,,,,", "conflict Facility name"),
-        ("OCIMB000011,,,,18,", ",intensive,4,,,,", "conflict Latitude"),
-        ("OCIMB000023,,,,,", ",intensive,4,,,,", "missing Facility name"),
+        ("OCIMB000012,Another,,,,", ",intensive,4,,,,", "conflict Facility name"),
+        ("OCIMB000012,,,,18,", ",intensive,4,,,,", "conflict Latitude"),
+        ("OCIMB000024,,,,,", ",intensive,4,,,,", "missing Facility name"),
         (",,,,,", ",intensive,4,,,,", "missing CLUES"),
     ] {
         let catalogue = read(&[(DETAILS, ",general,40,,,,"), (facility, service)]);
@@ -177,8 +177,8 @@ fn edited_sheet_is_compared_with_the_cluster() {
     let none = ConfirmedBeds::default;
     for (row, finding, unchanged, to_confirm) in [
         ((DETAILS, "Ward,general,40,,,,"), "", 1, none()),
-        (("OCIMB000011,Sample Hospital,,,,", "Ward,general,40,,,,"), "", 1, none()),
-        (("OCIMB000011,Another,,,,", "Ward,general,40,,,,"), "2 renamed", 0, none()),
+        (("OCIMB000012,Sample Hospital,,,,", "Ward,general,40,,,,"), "", 1, none()),
+        (("OCIMB000012,Another,,,,", "Ward,general,40,,,,"), "2 renamed", 0, none()),
         ((DETAILS, "Ward,general,35,,,,"), "2 beds-changed", 0, beds(35)),
         ((DETAILS, "Floor,general,40,,,,"), "2 service-omitted", 0, none()),
         ((DETAILS, "Ward,intensive,40,,,,"), "2 conflict Service", 1, none()),
