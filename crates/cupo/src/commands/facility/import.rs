@@ -71,9 +71,9 @@ const LINES_SHOWN_MAX: usize = 100;
 /// below the server's message limit.
 const SHEET_BATCH_FACILITIES: usize = 50;
 
-/// Imports a catalogue or a service sheet, or only validates it in a dry run. A facility's former codes are recorded
-/// as replaced today, because the catalogue does not say when they changed. The report goes to
-/// stdout, the counts and a progress bar to stderr.
+/// Imports a catalogue or a service sheet, or only validates it in a dry run. A facility's former
+/// codes are recorded as replaced today, because the catalogue does not say when they changed. The
+/// report goes to stdout, the counts and a progress bar to stderr.
 ///
 /// # Errors
 /// Fails if the file cannot be parsed or the cluster rejects the import.
