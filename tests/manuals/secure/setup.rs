@@ -30,7 +30,10 @@ async fn repeated_or_rejected_setup_changes_nothing() {
     assert_eq!(private_keys, "pilot/node-1/node.key\n");
     let before = shell.succeed(CHECKSUMS);
     assert!(
-        shell.run(SETUP).err.contains("pilot/deploy\n  . pilot/operator/env\n  cupo cluster init")
+        shell
+            .run(SETUP)
+            .err
+            .contains("config node.toml &\n  . pilot/operator/env\n  cupo cluster init")
     );
     shell.fail("cupo setup other --to pilot", "belongs to the cluster pilot");
     shell.fail("cupo setup pilot --remove 7", "no such node");
@@ -83,7 +86,7 @@ async fn nodes_find_each_other_by_host_name() {
     let members = shell.succeed(". named/operator/env && cupo cluster init");
     assert!(members.contains(&format!("localhost:{}", port + 1)), "{members}");
 
-    shell.succeed("cupo setup pilot --machine one.example.mx");
+    assert!(shell.run("cupo setup pilot --machine one.example.mx").err.contains("pilot/deploy\n"));
     shell.succeed("env -C pilot/node-1 cupo config check --config node.toml | grep 0.0.0.0:7401");
 }
 
