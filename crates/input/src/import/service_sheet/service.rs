@@ -111,8 +111,8 @@ fn parse_flag(text: &str) -> Result<bool, ValueError> {
 
 /// Parses an age group. It is 0 for a ward that admits all ages.
 fn parse_age_group(text: &str) -> Result<i32, ValueError> {
-    let all_ages = ["TODAS", "TODOS", "AMBOS", "ALL", "ANY", "BOTH"];
-    if text.is_empty() || all_ages.contains(&normalize(text).as_str()) {
+    let all_ages = ["todas", "todos", "ambos", "all", "any", "both"];
+    if text.is_empty() || all_ages.contains(&text.to_lowercase().as_str()) {
         return Ok(0);
     }
     values::age_group(text)
