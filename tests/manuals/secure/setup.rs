@@ -76,6 +76,22 @@ async fn later_machine_gets_a_new_id_and_the_current_files() {
 }
 
 #[tokio::test]
+async fn backup_destination_is_set_once_and_reaches_the_machines() {
+    let mut shell = Shell::open().await;
+    shell.fail(&format!("{SETUP} --backup-to s3://bucket"), "--backup-endpoint");
+    shell.fail(&format!("{SETUP} --backup-to copies"), "absolute path");
+    assert!(shell.run(SETUP).err.contains("backups are off"));
+    shell.succeed(
+        "cupo setup pilot --backup-to /srv/copies && cupo setup pilot --backup-to /srv/copies",
+    );
+    shell.fail("cupo setup pilot --backup-to /srv/other", "another destination");
+    shell.succeed("pilot/deploy --no-start 1 && pilot/on 1 cupo config check --config node.toml | grep /srv/copies");
+    let drop_in =
+        shell.succeed("ssh 10.0.0.1 cat /etc/systemd/system/cupo@1.service.d/backup.conf");
+    assert_eq!(drop_in, "[Service]\nReadWritePaths=\"-/srv/copies\"\n");
+}
+
+#[tokio::test]
 async fn nodes_find_each_other_by_host_name() {
     let mut shell = Shell::open().await;
     let port = first_free_port();

@@ -28,6 +28,17 @@ setup-original-missing = { $file } is missing, and a new one would not fit the e
 setup-cluster-file-malformed = write each member as its own [[members]] table, with node and address
 setup-not-toml = line { $line } is not valid TOML
 
+setup-help-backup-to = Back up continuously to a folder that every machine mounts, or to an S3-compatible store
+setup-help-backup-endpoint = The URL of the S3-compatible store
+setup-help-backup-region = The region of the S3-compatible store
+setup-backup-destination = write s3://BUCKET/PREFIX, or a folder's absolute path, without quotes, backslashes or %
+setup-backup-already-set = --backup-to: the cluster already has another destination; change [backup] in { $file }
+setup-backup-store-options = an s3:// destination needs --backup-endpoint and --backup-region, and a folder takes neither
+setup-backup-off = Warning: backups are off. To turn them on, repeat this command with --backup-to.
+setup-backup-mount = Mount { $folder } on every machine, and let the user cupo write to it.
+setup-backup-credentials = Before you deploy, write the store's ACCESS_KEY_ID:SECRET_ACCESS_KEY to { $file }.
+setup-backup-restart = A running node starts its backups after a restart. Restart one node at a time.
+
 setup-script-deploy-usage = Usage: deploy [--no-start] [N...], where N is the number of a node-N folder
 setup-script-deploy-failed = Correct the errors above, and run this again. Not installed:
 setup-script-on-usage = Usage: on N COMMAND..., where N is the number of a node-N folder

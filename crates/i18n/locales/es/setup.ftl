@@ -28,6 +28,17 @@ setup-original-missing = falta { $file }, y uno nuevo no serviría para el clús
 setup-cluster-file-malformed = escribe cada miembro en su propia tabla [[members]], con node y address
 setup-not-toml = la línea { $line } no es TOML válido
 
+setup-help-backup-to = Respalda de forma continua en una carpeta montada en todas las máquinas o en un almacén compatible con S3
+setup-help-backup-endpoint = URL del almacén compatible con S3
+setup-help-backup-region = Región del almacén compatible con S3
+setup-backup-destination = escribe s3://BUCKET/PREFIJO o la ruta absoluta de una carpeta, sin comillas, diagonales invertidas ni %
+setup-backup-already-set = --backup-to: el clúster ya tiene otro destino; modifica [backup] en { $file }
+setup-backup-store-options = un destino s3:// necesita --backup-endpoint y --backup-region; una carpeta no lleva ninguno
+setup-backup-off = Advertencia: los respaldos están desactivados. Para activarlos, repite este comando con --backup-to.
+setup-backup-mount = Monta { $folder } en todas las máquinas y permite que el usuario cupo escriba en ella.
+setup-backup-credentials = Antes de desplegar, escribe el ACCESS_KEY_ID:SECRET_ACCESS_KEY del almacén en { $file }.
+setup-backup-restart = Un nodo en ejecución empieza a respaldar después de reiniciarlo. Reinicia los nodos de uno en uno.
+
 setup-script-deploy-usage = Uso: deploy [--no-start] [N...], donde N es el número de una carpeta node-N
 setup-script-deploy-failed = Corrige los errores anteriores y vuelve a ejecutarlo. Sin instalar:
 setup-script-on-usage = Uso: on N COMANDO..., donde N es el número de una carpeta node-N

@@ -115,6 +115,7 @@ impl Folder {
         create(&operator.join("identity.toml"), &templates::identity_keys(&random_key()?))?;
         create(&operator.join("backup.key"), &random_key()?)?;
         create(&operator.join(ISSUER_FILE), &issuer()?)?;
+        create(&operator.join("accounts.toml"), &issuer()?)?;
         create(&operator.join("callers.toml"), &templates::callers(cluster))
     }
 
@@ -145,7 +146,7 @@ impl Folder {
     }
 
     /// Creates or refreshes a node's folder, and checks its settings.
-    pub fn write_node(&self, member: &Member) -> Result<(), CommandError> {
+    pub fn write_node(&self, member: &Member, cluster: &ClusterFile) -> Result<(), CommandError> {
         let (directory, certificates) = (self.node(member.node), self.certificates());
         let node_file = directory.join("node.toml");
         create_directory(&directory)?;
@@ -165,7 +166,7 @@ impl Folder {
         }
         let config = configuration::read(&node_file, None, &NodeFlags::default())?;
         update(&directory.join("cupo@.service"), templates::UNIT.as_bytes())?;
-        Ok(update_script(&directory.join("install"), &templates::install_script(&config))?)
+        Ok(update_script(&directory.join("install"), &templates::install_script(&config, cluster))?)
     }
 
     /// Returns the names of the operator's files that a node needs: the shared ones, and those that

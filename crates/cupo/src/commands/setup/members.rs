@@ -26,6 +26,14 @@ pub(super) struct ClusterFile {
     pub name: String,
     #[serde(default)]
     pub members: Vec<Member>,
+    pub backup: Option<Backup>,
+}
+
+/// The `[backup]` table.
+#[derive(Clone, Debug, Deserialize)]
+pub(super) struct Backup {
+    #[serde(default)]
+    pub to: String,
 }
 
 /// What a run does to the members.
@@ -45,6 +53,11 @@ impl ClusterFile {
         let malformed = |_| invalid_file_error(file, t!("setup-cluster-file-malformed").into());
         let parsed: Self = toml::from_str(&text).map_err(malformed)?;
         Ok(Self { text, ..parsed })
+    }
+
+    /// Returns the destination of backups; empty if they are off.
+    pub fn backup_destination(&self) -> &str {
+        self.backup.as_ref().map_or("", |backup| &backup.to)
     }
 
     /// Removes the nodes of `--remove`, then adds each `--machine` that is not yet a member.

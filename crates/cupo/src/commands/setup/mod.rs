@@ -7,6 +7,7 @@
 //! Invariants: a key, or a file that the operator may edit, is written only once. A node ID is
 //! never reused.
 
+mod backup;
 mod certificates;
 mod folder;
 mod machine;
@@ -44,6 +45,8 @@ pub struct Setup {
     remove: Vec<u64>,
     #[arg(long, help = localize(t!("setup-help-renew")))]
     renew: bool,
+    #[command(flatten)]
+    backup: backup::BackupOptions,
 }
 
 sheet! {
@@ -93,6 +96,7 @@ fn plan(folder: &Folder, args: &Setup) -> Result<(ClusterFile, Change), CommandE
             t!("setup-other-cluster", folder = folder.root().display(), name = cluster.name);
         return Err(LocalError::impossible(problem).into());
     }
+    args.backup.apply(&mut cluster, &folder.cluster_file())?;
     let change = Change { is_new, ..cluster.change_members(folder, args)? };
     folder.check_cluster_file(&cluster)?;
     Ok((cluster, change))
@@ -116,5 +120,5 @@ fn write(
     }
     certificates::issue(folder, &cluster.members, args.renew)?;
     folder.write_operator_files(&args.name)?;
-    cluster.members.iter().try_for_each(|member| folder.write_node(member))
+    cluster.members.iter().try_for_each(|member| folder.write_node(member, cluster))
 }

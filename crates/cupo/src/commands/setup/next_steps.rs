@@ -1,6 +1,7 @@
 //! The commands that the operator runs after `cupo setup`.
 
 use super::Setup;
+use super::backup::CREDENTIALS_FILE;
 use super::folder::Folder;
 use super::members::{Change, ClusterFile, Member};
 use super::templates::quote;
@@ -16,7 +17,11 @@ pub(super) fn describe(
     cluster: &ClusterFile,
     change: &Change,
 ) -> Option<Texts<String>> {
-    if args.machines.is_empty() && args.remove.is_empty() && !args.renew {
+    if args.machines.is_empty()
+        && args.remove.is_empty()
+        && !args.renew
+        && args.backup.backup_to.is_none()
+    {
         return None;
     }
     let path = |name: &str| quote(&folder.root().join(name).to_string_lossy());
@@ -52,12 +57,36 @@ pub(super) fn describe(
     if is_first {
         paragraphs.push(t!("setup-keep-a-copy", folder = path("operator")));
     }
+    paragraphs.extend(backup_advice(folder, args, cluster, is_first));
     if cluster.members.len() < FAULT_TOLERANT_NODES_MIN {
         paragraphs.push(t!("setup-no-fault-tolerance", least = FAULT_TOLERANT_NODES_MIN));
     }
     Some(Texts::from_fn(|language| {
         String::from_iter(paragraphs.iter().map(|text| format!("\n{}\n", text.get(language))))
     }))
+}
+
+/// Returns what is left to do before backups run.
+fn backup_advice(
+    folder: &Folder,
+    args: &Setup,
+    cluster: &ClusterFile,
+    is_first: bool,
+) -> Vec<Texts<String>> {
+    let (to, credentials) =
+        (cluster.backup_destination(), folder.operator().join(CREDENTIALS_FILE));
+    let mut advice = Vec::new();
+    if args.backup.backup_to.is_none() {
+        advice.extend((is_first && to.is_empty()).then(|| t!("setup-backup-off").into()));
+        return advice;
+    }
+    if to.starts_with('/') {
+        advice.push(t!("setup-backup-mount", folder = to));
+    } else if !credentials.exists() {
+        advice.push(t!("setup-backup-credentials", file = credentials.display()));
+    }
+    advice.extend((!is_first).then(|| t!("setup-backup-restart").into()));
+    advice
 }
 
 /// Pairs each new node with a removed one that it replaces. The others join or leave.

@@ -1,7 +1,7 @@
 //! The contents of the files that `cupo setup` writes.
 
 use super::Setup;
-use super::members::Member;
+use super::members::{ClusterFile, Member};
 use configuration::Configuration;
 use i18n::{process, t};
 use std::net::{Ipv4Addr, SocketAddr};
@@ -10,6 +10,9 @@ use zeroize::Zeroizing;
 
 /// The systemd unit, which the Debian package also installs.
 pub(super) const UNIT: &str = include_str!("../../../package/cupo@.service");
+
+/// The offset from a node's client port to its metrics port. Its peer port lies in between.
+const METRICS_PORT_OFFSET: u16 = 200;
 
 /// Returns a `cluster.toml` without members.
 pub(super) fn cluster(args: &Setup) -> String {
@@ -36,6 +39,10 @@ trust_loopback = false
 [[issuer]]
 issuer = "cupo://{cluster}"
 keys = "callers-keys.json"
+
+# Staff who sign in with an account of this cluster.
+[accounts]
+keys = "accounts.toml"
 "#
     )
 }
@@ -49,11 +56,14 @@ pub(super) fn node(member: &Member) -> String {
     // A host name may resolve to any of the machine's addresses.
     let unnamed = if address.is_loopback() { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
     let listen = SocketAddr::new(address.ip().unwrap_or(unnamed.into()), address.port());
+    let metrics = SocketAddr::new(listen.ip(), listen.port().saturating_add(METRICS_PORT_OFFSET));
     let log = configuration::Node::default().log;
     format!(
         r#"# This node's own settings. Paths are relative to this folder, in which the node runs.
 node = {node}
 listen = "{listen}"
+# Serves metrics and probes without credentials. Admit only your monitoring system to this port.
+metrics_listen = "{metrics}"
 data = "data"
 callers = "callers.toml"
 identity_keys = "identity.toml"
@@ -98,11 +108,12 @@ pub(super) fn on_script() -> String {
     script(include_str!("scripts/on.sh"), &[("text_usage", usage)])
 }
 
-pub(super) fn install_script(config: &Configuration) -> String {
+pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> String {
     let (language, listen) = (process::current(), config.node.listen);
     let variables: [(&str, &str); _] = [
         ("node", &config.node.node.to_string()),
         ("cluster", &config.cluster.name),
+        ("backup_to", cluster.backup_destination()),
         ("socket", &format!("{}/{}", listen.ip(), listen.port())),
         ("text_usage", t!(language, "setup-script-install-usage")),
         ("text_no_binary", t!(language, "setup-script-no-binary")),

@@ -60,9 +60,17 @@ install_files() {
 }
 
 install_unit() {
+  local drop_in=$root/etc/systemd/system/$service.service.d/backup.conf
   # The Debian package brings the same unit, and upgrades it with the binary.
   [ -e "$root/lib/systemd/system/cupo@.service" ] ||
     install -Dm 644 cupo@.service "$root/etc/systemd/system/cupo@.service"
+  # The unit lets a node write only to the folders that it lists.
+  rm -f "$drop_in"
+  if [[ $backup_to = /* ]]; then
+    install -d -m 755 "${drop_in%/*}"
+    printf '[Service]\nReadWritePaths="-%s"\n' "$backup_to" >"$drop_in"
+    chmod 644 "$drop_in"
+  fi
   systemctl daemon-reload
 }
 
