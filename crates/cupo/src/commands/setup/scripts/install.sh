@@ -60,17 +60,31 @@ install_files() {
 }
 
 install_unit() {
+  local drop_in=$root/etc/systemd/system/$service.service.d/backup.conf
   # The Debian package brings the same unit, and upgrades it with the binary.
   [ -e "$root/lib/systemd/system/cupo@.service" ] ||
     install -Dm 644 cupo@.service "$root/etc/systemd/system/cupo@.service"
+  # The unit lets a node write only to the folders that it lists.
+  rm -f "$drop_in"
+  if [[ $backup_to = /* ]]; then
+    install -d -m 755 "${drop_in%/*}"
+    printf '[Service]\nReadWritePaths="-%s"\n' "$backup_to" >"$drop_in"
+    chmod 644 "$drop_in"
+  fi
   systemctl daemon-reload
+}
+
+# A node binds its port before it has opened its data, so wait until it also answers a request.
+is_serving() {
+  (exec 3<>"/dev/tcp/$socket" && printf 'GET /livez HTTP/1.0\r\n\r\n' >&3 &&
+    { read -r -t 60 -u 3 || [ $? = 1 ]; }) 2>/dev/null
 }
 
 start() {
   local tenths
   systemctl enable --quiet --now "$service"
   for ((tenths = 0; tenths < start_tenths; tenths++)); do
-    if (: <"/dev/tcp/$socket") 2>/dev/null; then return; fi
+    if is_serving; then return; fi
     ! systemctl is-failed --quiet "$service" || break
     sleep 0.1
   done
