@@ -2,9 +2,9 @@
 
 mod bootstrap;
 mod helm;
-mod maintenance;
 mod keys;
 mod logs;
+mod maintenance;
 mod members;
 mod reload;
 mod rolling;

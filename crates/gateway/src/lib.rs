@@ -50,8 +50,8 @@ pub use backup_progress::BackupProgress;
 pub use changes::Changes;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use control::{ControlCall, ControlError, ControlResult, NodeControl, ReloadStatus};
-pub use key_ring::KeyRing;
 pub use diagnostics::{Diagnostics, LogLevel};
+pub use key_ring::KeyRing;
 // Public only for the benchmark.
 #[doc(hidden)]
 pub use monitoring::requests::MetricsLayer;

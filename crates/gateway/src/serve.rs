@@ -4,8 +4,8 @@ use crate::admission::{Admission, AdmissionLayer, ReloadableLimiters};
 use crate::background;
 use crate::changes::Changes;
 use crate::connections::accept_connections;
-use crate::drain;
 use crate::control::NodeControl;
+use crate::drain;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::{ProtocolRouter, serve_metrics};
 use crate::limits::{
@@ -18,7 +18,8 @@ use crate::monitoring::Monitor;
 use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Accounts, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Debugging, Details, Health, Messages, NodeSettings, Occupancy, People, Policies, Referrals, Staff,
+    Access, Accounts, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Debugging,
+    Details, Health, Messages, NodeSettings, Occupancy, People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;

@@ -3,8 +3,8 @@
 use crate::backup_listing::BackupListing;
 use crate::backup_progress::BackupProgress;
 use crate::control::ReloadStatus;
-use crate::key_ring::KeyRing;
 use crate::diagnostics::Diagnostics;
+use crate::key_ring::KeyRing;
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;

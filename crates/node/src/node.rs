@@ -48,9 +48,9 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let data = DataDirectory::open(loaded)?;
     let config = &data.config_in_force(loaded);
     let DataDirectory { disk, index, store_id, signer, shared, lock: _lock } = data;
-    let address = config.node.listen;
     let peers = settings::peer_address(config, config.cluster.peer_port_offset);
-    let (client_listener, peer_listener) = (listen(address).await?, listen(peers).await?);
+    let (client_listener, peer_listener) =
+        (listen(config.node.listen).await?, listen(peers).await?);
     let metrics_listener = listen_if_configured(config.node.metrics_address()).await?;
 
     let node = config.node.node;

@@ -1,5 +1,5 @@
-//! Disaster recovery: journal replay, the withdrawals that no restore undoes, and the start of a new
-//! incarnation.
+//! Disaster recovery: journal replay, the withdrawals that no restore undoes, and the start of a
+//! new incarnation.
 
 pub(crate) mod incarnation;
 pub(crate) mod replay;

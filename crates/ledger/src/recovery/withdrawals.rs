@@ -6,8 +6,9 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    AddedField, BasisKind, CallerContext, CommitmentId, ConsentReview, Credential,
-    CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation, Status,
+    AccountChange, AccountId, AddedField, BasisKind, CallerContext, CommitmentId, ConsentReview,
+    Credential, CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation,
+    Status,
 };
 use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, RecordDeath};
 use crate::rejection::Rejection;
@@ -24,7 +25,7 @@ pub enum Withdrawal {
     Consent,
     /// A judicial order was ended.
     Order,
-    /// A caller's logins were ended.
+    /// A caller's logins were ended, or a staff account's link, password or app became invalid.
     Login,
     /// A representation was ended, shortened or changed in kind.
     Representation,
@@ -53,7 +54,12 @@ impl Withdrawal {
                 ..
             } => Self::Consent,
             EventKind::OrderEnded { .. } => Self::Order,
-            EventKind::TokensRevoked { .. } => Self::Login,
+            EventKind::TokensRevoked { .. }
+            | EventKind::Staff(StaffEvent::AccountChanged {
+                change:
+                    AccountChange::Registered | AccountChange::Reinvited | AccountChange::Revoked,
+                ..
+            }) => Self::Login,
             EventKind::RepresentationEnded(_) | EventKind::Represented(_) => Self::Representation,
             EventKind::Read(ReadEvent::CalendarPut { .. }) => Self::Calendar,
             EventKind::CredentialChanged { .. } => Self::Credential,
@@ -151,6 +157,9 @@ impl ApplyContext<'_> {
                     drop(self.state.revocations.revoke(*of, event.moment));
                 }
             }
+            EventKind::Staff(StaffEvent::AccountChanged { account, .. }) => {
+                self.copy_account(*account, latest);
+            }
             EventKind::RepresentationEnded(ended) => self.end_representation_of(ended),
             EventKind::Represented(new) => {
                 let today = Day::of(self.moment);
@@ -224,6 +233,18 @@ impl ApplyContext<'_> {
         let was_kept = latest.commitments.get(id.0).is_some_and(|found| found.status.is_live());
         if status == Status::Held || (status == Status::Booked && !was_kept) {
             self.withdraw_group(id);
+        }
+    }
+
+    /// Replaces a staff account with its newest version, so that no earlier link, password or
+    /// session works again.
+    fn copy_account(&mut self, id: AccountId, latest: &State) {
+        match (self.state.accounts.get(id), latest.accounts.get(id)) {
+            (Some(_), Some(newest)) => self.state.accounts.insert(id, newest.clone()),
+            (Some(account), None) if !account.revoked => {
+                self.revoke_account(id);
+            }
+            _ => {}
         }
     }
 

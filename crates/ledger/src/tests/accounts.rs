@@ -12,6 +12,7 @@ use crate::operations::{
     AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount, SignIn,
 };
 use crate::tests::check;
+use crate::tests::recovery::withdrawals::check_rollback;
 use crate::tests::script::Script;
 use crate::{Command, Limit, Operation, Outcome, Rejection};
 use alloc::format;
@@ -209,4 +210,22 @@ fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
     assert_eq!(account(10).status(restored.moment()), AccountStatus::Active);
     assert_eq!(account(13).status(restored.moment()), AccountStatus::Expired);
     assert_eq!(restored.find_violation(), None);
+}
+
+#[test]
+fn restore_to_an_earlier_time_revives_no_link_or_password() {
+    let mut script = upgraded_script();
+    let mut earlier_states = alloc::vec::Vec::new();
+    for id in [10, 11, 12] {
+        script.send(OPERATOR, invitation(id, Role::Facility, 0, false)).unwrap();
+        earlier_states.push((script.ledger.clone(), script.events.len()));
+        script.accept(id).unwrap();
+    }
+    earlier_states.push((script.ledger.clone(), script.events.len()));
+    script.skip_seconds(60);
+    script.send(OPERATOR, reinvitation(10)).unwrap();
+    script.send(OPERATOR, revocation(11)).unwrap();
+    for (earlier, event_count) in earlier_states {
+        check_rollback(&earlier, &script.events[event_count..], &script.ledger);
+    }
 }

@@ -3,8 +3,8 @@
 pub(crate) mod clocks;
 pub(crate) mod digests;
 pub(crate) mod header;
-mod reachability;
 pub(crate) mod health_reports;
+mod reachability;
 
 use crate::member::{ClusterIdentity, Member, NodeId};
 use crate::runtime::Instant;

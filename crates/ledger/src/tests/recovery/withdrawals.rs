@@ -28,6 +28,16 @@ pub fn check_rollback(earlier: &Ledger, later_events: &[Event], latest: &Ledger)
         let later = newest.legal_bases.orders.get(id);
         assert!(later.is_none_or(|later| later.ended == order.ended), "order {id}");
     }
+    for (id, account) in state.accounts.iter() {
+        let Some(later) = newest.accounts.get(id) else {
+            assert!(account.revoked, "{id:?}");
+            continue;
+        };
+        assert_eq!(account.secrets.is_some(), later.secrets.is_some(), "{id:?}");
+        assert_eq!(account.revoked, later.revoked, "{id:?}");
+        assert_eq!(account.sessions_ended, later.sessions_ended, "{id:?}");
+        assert_eq!(account.invitation_expires, later.invitation_expires, "{id:?}");
+    }
     check_people(&restored, latest);
 }
 
