@@ -53,6 +53,8 @@ async fn quorum_loss_takes_a_few_lines_and_a_bundle_still_works() {
     for (file, expected) in [
         ("log.txt", "quorum lost"),
         ("status.json", "\"ready\": false"),
+        ("health.json", "\"hasLeader\": false"),
+        ("metrics.txt", "cupo_raft_has_leader 0"),
         ("version.txt", env!("CARGO_PKG_VERSION")),
         ("settings.txt", "log = \"info\"  # default"),
         ("files.txt", "./log/"),

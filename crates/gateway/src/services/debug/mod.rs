@@ -2,6 +2,7 @@
 
 mod filter;
 
+use super::Health;
 use super::cluster::status_response;
 use crate::admission::CallContext;
 use crate::diagnostics::Diagnostics;
@@ -9,7 +10,7 @@ use crate::errors::ApiError;
 use crate::json::message_to_json;
 use crate::limits::LOG_OVERRIDE_DURATION_MAX;
 use crate::state::GatewayState;
-use i18n::t;
+use i18n::{Language, t};
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -96,13 +97,18 @@ async fn get_diagnostics(
 ) -> Result<v1::GetDiagnosticsResponse, ApiError> {
     let reading = tokio::task::spawn_blocking(move || process.bundle_files());
     let mut files = reading.await.map_err(|_| ErrorReason::Stopping)?;
-    files.extend(gateway_files(gateway));
+    files.extend(gateway_files(gateway).await);
     let status = gateway.replica.status();
     Ok(v1::GetDiagnosticsResponse { node_id: status.node.0, files, revision: status.revision.0 })
 }
 
 /// Returns the gateway's files for a support bundle. None may wait for a quorum.
-fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
-    let files = [("status.json", message_to_json("GetStatusResponse", &status_response(gateway)))];
+async fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
+    let health = Health::report(gateway, Language::En).await;
+    let files = [
+        ("status.json", message_to_json("GetStatusResponse", &status_response(gateway))),
+        ("health.json", message_to_json("GetHealthResponse", &health)),
+        ("metrics.txt", Health::metrics_text(gateway).await),
+    ];
     files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect()
 }

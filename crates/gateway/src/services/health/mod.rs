@@ -10,6 +10,7 @@ use crate::monitoring::check::Report;
 use crate::monitoring::problem_log::ProblemLog;
 use crate::monitoring::samples::Samples;
 use crate::state::GatewayState;
+use i18n::Language;
 use prost::Message;
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -33,6 +34,28 @@ impl Health {
             problem_log.update(&report);
             gateway.replica.set_health_report(report.for_peers().encode_to_vec().into());
             tokio::time::sleep(HEALTH_CHECK_INTERVAL).await;
+        }
+    }
+
+    /// Returns the problems of this node and of the peers that it hears from, worst first.
+    pub async fn report(gateway: &GatewayState, language: Language) -> v1::GetHealthResponse {
+        let samples = collect::samples(gateway).await;
+        let status = gateway.replica.status();
+        let mut problems = evaluate(gateway, &samples).problems(status.node, language);
+        // The last report of a silent peer is out of date. The silence itself is already a problem.
+        let peers =
+            status.members.iter().filter(|entry| !entry.is_silent).map(|entry| entry.member.id);
+        for peer in peers.filter(|peer| *peer != status.node) {
+            let report = Report::decode(gateway.replica.health_report(peer)).unwrap_or_default();
+            problems.extend(report.problems(peer, language));
+        }
+        problems.sort_by_key(|problem| (Reverse(problem.severity), problem.node_id));
+        v1::GetHealthResponse {
+            problems,
+            node_id: status.node.0,
+            has_leader: status.leader.is_some(),
+            members: status.members.iter().map(member_message).collect(),
+            revision: status.revision.0,
         }
     }
 
@@ -61,23 +84,7 @@ async fn get_health(
     call: &CallContext,
     _: &v1::GetHealthRequest,
 ) -> Result<v1::GetHealthResponse, ApiError> {
-    let samples = collect::samples(gateway).await;
-    let status = gateway.replica.status();
-    let mut problems = evaluate(gateway, &samples).problems(status.node, call.language);
-    // The last report of a silent peer is out of date. The silence itself is already a problem.
-    let peers = status.members.iter().filter(|entry| !entry.is_silent).map(|entry| entry.member.id);
-    for peer in peers.filter(|peer| *peer != status.node) {
-        let report = Report::decode(gateway.replica.health_report(peer)).unwrap_or_default();
-        problems.extend(report.problems(peer, call.language));
-    }
-    problems.sort_by_key(|problem| (Reverse(problem.severity), problem.node_id));
-    Ok(v1::GetHealthResponse {
-        problems,
-        node_id: status.node.0,
-        has_leader: status.leader.is_some(),
-        members: status.members.iter().map(member_message).collect(),
-        revision: status.revision.0,
-    })
+    Ok(Health::report(gateway, call.language).await)
 }
 
 async fn get_metrics(
