@@ -76,7 +76,10 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     let closed = tokio::time::timeout(Duration::from_secs(20), connection.read_to_end(&mut rest));
     closed.await.expect("the node closes the connection").expect("it closes cleanly");
 
-    let errors = finish_pinned_load(desk, &pinned_desk, pinned_load).await;
+    let mut errors = finish_pinned_load(desk, &pinned_desk, pinned_load).await;
+    // tonic cancels a call that it had queued for a closing connection, instead of sending it on
+    // the next one. The retry succeeds, or it would be listed as timed out.
+    errors.retain(|error| error != "(Cancelled)");
     assert_eq!(errors, [""; 0], "requests to the drained node failed");
     assert_rejected(run(cluster, "drain --node 2").await, "1 of 3 voters would be available");
     assert_rejected(run(cluster, "remove --node 2").await, "1 of 2 voters would be available");
