@@ -1,14 +1,15 @@
 //! Leadership transfer, draining, read replicas, and the checks that protect the quorum.
 
 use crate::world::{World, in_seconds, member, pause, propose};
-use ledger::model::FeatureLevel;
+use ledger::model::{self, Author, FeatureLevel};
 use replica::{Consistency, Member, MembershipError, NodeId, Role};
 use std::time::Duration;
 
 /// Starts a cluster at the newest feature level, led by node 1.
 async fn cluster(voters: u64) -> World {
     let world = World::new(voters).await;
-    world.node(1).raise_level(None, in_seconds(10)).await.unwrap();
+    let operator = Author { principal: 1, role: model::Role::Operator };
+    world.node(1).raise_level(Some(operator), in_seconds(10)).await.unwrap();
     pause(1_000).await;
     world.node(1).transfer_leadership(Some(NodeId(1))).await.unwrap();
     pause(500).await;
