@@ -7,6 +7,7 @@ use serde_json::json;
 use std::fs;
 use std::io::Write;
 use std::process::Command;
+use tonic::Code;
 
 pub(super) fn append(node: &Node, lines: &str) {
     let text = fs::read_to_string(&node.config).expect("the node's file exists");
@@ -44,21 +45,6 @@ async fn reload_under_load_applies_everything_or_nothing() {
     assert_eq!(again[0]["restart_needed"], json!(["stop_seconds"]));
     check_final_state(&mut cluster, &desk, load, "reload").await;
 
-    append(&cluster.nodes[2], "[admission]\ncommands_per_second = 1\n");
-    cluster.nodes[2].signal("HUP");
-    wait_for_log(&cluster.nodes[2], "admission.commands_per_second").await;
-    let client = cluster.client();
-    let is_limited = |status: tonic::Status| status.code() == tonic::Code::ResourceExhausted;
-    wait_until("the new rate limit", async || {
-        for _ in 0..1_000 {
-            if client.status(2).await.is_err_and(is_limited) {
-                return true;
-            }
-        }
-        false
-    })
-    .await;
-
     // Only a node whose filter was reloaded logs the steps of its shutdown.
     for (node, logs_debug) in cluster.nodes.iter_mut().zip([true, false]) {
         node.stop().await;
@@ -87,4 +73,36 @@ async fn hangup_does_not_kill_a_starting_node() {
     cluster.nodes[0].signal("HUP");
     wait_for_log(&cluster.nodes[0], "settings: reloaded").await;
     cluster.nodes[0].stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn hangup_applies_rate_limits_and_callers() {
+    let mut cluster = Cluster::configure().await;
+    let (callers, client) = (cluster.directory().join("callers.toml"), cluster.client());
+    fs::write(&callers, "").expect("the directory is writable");
+    let node = &mut cluster.nodes[0];
+    append(
+        node,
+        &format!("callers = {callers:?}\n[admission]\nanonymous_commands_per_second = 1\n"),
+    );
+    node.start();
+    let code = async || client.status(0).await.map_or_else(|status| status.code(), |_| Code::Ok);
+    let is_limited = async || {
+        for _ in 0..50 {
+            if code().await == Code::ResourceExhausted {
+                return true;
+            }
+        }
+        false
+    };
+    wait_until("the rate limit", &is_limited).await;
+
+    edit(&node.config, "per_second = 1", "per_second = 1000");
+    node.signal("HUP");
+    wait_for_log(node, "admission.anonymous_commands_per_second").await;
+    assert!(!is_limited().await);
+    wait_until("a rejection", async || code().await == Code::Unauthenticated).await;
+    fs::write(&callers, "trust_loopback = true").expect("the file is writable");
+    node.signal("HUP");
+    wait_until("the new callers file", async || code().await == Code::Ok).await;
 }

@@ -51,6 +51,21 @@ async fn apply(cluster: &Cluster, edits: &[(&str, &str)], flags: &[&str]) -> Com
     cluster.cli(&[&["settings", "apply", &file], flags].concat()).await
 }
 
+/// Like [`apply`], but tries again while a member lags, as one may on a busy machine.
+async fn apply_when_ready(
+    cluster: &Cluster,
+    edits: &[(&str, &str)],
+    flags: &[&str],
+) -> CommandOutput {
+    let mut output = None;
+    wait_until("all members to be ready", async || {
+        let output = output.insert(apply(cluster, edits, flags).await);
+        output.stderr_field("reason") != Some("MEMBER_NEEDED")
+    })
+    .await;
+    output.expect("the command ran")
+}
+
 /// Returns one column of `cupo settings status`, sorted.
 async fn column(cluster: &Cluster, key: &str) -> Vec<String> {
     let out = cluster.cli(&["settings", "status", "-o", "json"]).await.out;
@@ -71,8 +86,12 @@ async fn shared_settings_change_node_by_node_under_load() {
     let change = [SLOWER, OTHER_PORTS, (r#"["MX"]"#, r#"["CL", "MX"]"#)];
 
     // Giving up after the first restart leaves the change unfinished.
-    let interrupted = apply(&cluster, &change, &["--wait", "1ms"]).await;
-    assert!(interrupted.err.contains("The change is unfinished"), "{}", interrupted.err);
+    wait_until("the first restart", async || {
+        let interrupted = apply_when_ready(&cluster, &change, &["--wait", "1ms"]).await;
+        assert!(interrupted.err.contains("The change is unfinished"), "{}", interrupted.err);
+        interrupted.err.contains("restarting node")
+    })
+    .await;
     let half_way = ["changed", "unchanged", "unchanged"];
     wait_until("the restart", async || column(&cluster, "state").await == half_way).await;
     assert_rejected(&apply(&cluster, &[SLOWER], &[]).await, "SETTINGS_REJECTED", "another change");
@@ -80,7 +99,7 @@ async fn shared_settings_change_node_by_node_under_load() {
     assert_eq!(column(&cluster, "state").await, ["settled"; 3]);
     assert_eq!(column(&cluster, "peer_port_offset").await, ["100"; 3]);
 
-    apply(&cluster, &change, &[]).await.expect_success();
+    apply_when_ready(&cluster, &change, &[]).await.expect_success();
     assert_eq!(column(&cluster, "election_maximum_milliseconds").await, ["500"; 3]);
     assert_eq!(column(&cluster, "state").await, ["file_outdated"; 3]);
     let repeated = apply(&cluster, &change, &[]).await;
