@@ -1,5 +1,4 @@
-//! Disaster recovery: journal replay, the withdrawals that no restore undoes, and the start of a new
-//! incarnation.
+//! Disaster recovery: journal replay, withdrawals that outlast a restore, and new incarnations.
 
 pub(crate) mod incarnation;
 pub(crate) mod replay;
