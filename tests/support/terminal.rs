@@ -78,25 +78,6 @@ impl Terminal {
         self.shell(&line).output().expect("a shell").into()
     }
 
-    /// Runs a section's commands in order. Each must succeed, unless the manual says that it fails
-    /// with a given reason.
-    pub fn run_section(&mut self, section: &Section) {
-        for DocumentedCommand { line, reason } in &section.lines {
-            let output = self.run(line);
-            match reason {
-                None => assert_eq!(output.code, Some(0), "{line}\n{}{}", output.out, output.err),
-                Some(reason) => {
-                    assert_eq!(
-                        output.stderr_field("reason"),
-                        Some(reason.as_str()),
-                        "{line}\n{}",
-                        output.err
-                    );
-                }
-            }
-        }
-    }
-
     fn shell(&self, line: &str) -> Command {
         // `cupo` resolves to the built binary and does not inherit this test's cupo settings.
         let clean = cupo(&[]);
@@ -156,40 +137,5 @@ impl Drop for Terminal {
         if std::thread::panicking() {
             eprintln!("{}", self.log());
         }
-    }
-}
-
-/// A command in a manual.
-struct DocumentedCommand {
-    line: String,
-    /// The error reason with which the command must fail according to the manual, or `None` if it
-    /// must succeed.
-    reason: Option<String>,
-}
-
-/// The commands under one heading of a manual.
-pub struct Section {
-    lines: Vec<DocumentedCommand>,
-}
-
-impl Section {
-    /// Reads the commands of a page in `cluster/docs/`, from this heading up to the next one.
-    pub fn from_cluster_manual(file: &str, heading: &str) -> Self {
-        let manual = fs::read_to_string(root().join("cluster/docs").join(file)).expect(file);
-        let mut lines = manual.lines().skip_while(|line| *line != heading).skip(1);
-        let (mut commands, mut is_code, mut reason) = (Vec::new(), false, None);
-        for line in lines.by_ref().take_while(|line| !line.starts_with('#')) {
-            if line.starts_with("```") {
-                is_code = !is_code;
-            } else if let Some(command) = line.strip_prefix("$ ").filter(|_| is_code) {
-                // Strip the trailing comment.
-                let line = command.split("  #").next().unwrap_or(command).trim_end().to_owned();
-                commands.push(DocumentedCommand { line, reason: reason.take() });
-            } else if let Some((_, rest)) = line.split_once("fails with `") {
-                reason = rest.split_once('`').map(|(reason, _)| reason.to_owned());
-            }
-        }
-        assert!(!commands.is_empty(), "the manual has no commands under {heading:?}");
-        Self { lines: commands }
     }
 }

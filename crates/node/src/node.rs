@@ -131,6 +131,7 @@ async fn run_until_stopped(
     let stopped = stop(replica, gateway, peer_server);
     let was_signalled = stop_with_timeout(config, signal, stopped).await;
     if restarts && !was_signalled {
+        crate::logging::flush();
         let reason = shutdown::restart_process().to_string();
         shutdown::exit_with_fatal_error(&Fatal::TaskFailed { task: "restart", reason });
     }

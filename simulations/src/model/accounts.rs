@@ -33,7 +33,7 @@ impl Model {
         let is_namesake =
             existing.last_sign_in == Moment::ZERO && name.is_some_and(|name| *name != invite.name);
         if is_namesake
-            || self.merge_target(existing.profile.facility) != profile.facility
+            || self.surviving_facility(existing.profile.facility) != profile.facility
             || (existing.profile.role, existing.profile.manager) != (profile.role, profile.manager)
         {
             return Err(Rejection::UsernameTaken);
@@ -75,7 +75,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    pub(super) fn accept_invitation(
+    pub(super) fn accept_account_invitation(
         &mut self,
         accept: &AcceptInvitation,
     ) -> Result<Done, Rejection> {
@@ -147,13 +147,13 @@ impl Model {
         found.map(|(id, account)| (*id, account.clone()))
     }
 
-    fn merge_target(&self, facility: FacilityId) -> FacilityId {
+    fn surviving_facility(&self, facility: FacilityId) -> FacilityId {
         let clues = self.facilities.get(&facility).map(|record| record.clues);
         clues.and_then(|clues| self.facility_by_clues.get(&clues).copied()).unwrap_or(facility)
     }
 
     fn manages(&self, caller: Author, facility: FacilityId) -> bool {
-        let is_here = |own| self.merge_target(own) == self.merge_target(facility);
+        let is_here = |own| self.surviving_facility(own) == self.surviving_facility(facility);
         match (caller.role, self.account_of(caller)) {
             (Role::Operator, _) => true,
             (role, Some(Account { profile, secrets, .. })) => {

@@ -63,6 +63,7 @@ async fn soak_loses_no_booking_and_keeps_memory_flat() {
         let node = nemesis.inject(fault, &mut rng, &traffic).await;
         nemesis.wait_until_healthy().await;
         traffic.wait_for_progress().await;
+        nemesis.wait_for_backup().await;
         tokio::time::sleep_until(started + Duration::from_secs((number * interval).into())).await;
         let sample = memory.sample(&nemesis.cluster).await;
         eprintln!("{:>5} s  {sample}  {fault:?} of node {node}", started.elapsed().as_secs());

@@ -6,6 +6,8 @@ use crate::support::{Client, Cluster, wait_until};
 use rand::rngs::StdRng;
 use rand::seq::IteratorRandom;
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
 
 /// The index of the node whose process is never restarted, so that it can show a leak. It suffers
 /// every other fault.
@@ -33,6 +35,8 @@ pub enum Fault {
     Drain,
     /// A voter loses its disk. The read replica replaces it, and a new read replica joins.
     Replace,
+    /// `SIGHUP`, on which the survivor reloads its configuration.
+    Reload,
 }
 
 impl Fault {
@@ -45,6 +49,7 @@ impl Fault {
         Self::Transfer,
         Self::Drain,
         Self::Replace,
+        Self::Reload,
     ];
 }
 
@@ -58,7 +63,7 @@ pub struct Nemesis {
 }
 
 impl Nemesis {
-    /// Starts the cluster behind a proxy, at the newest feature level.
+    /// Starts the cluster behind a proxy, at the newest feature level and with backups.
     pub async fn start(seed: u64, slow_elections: bool) -> Self {
         let mut cluster = Cluster::configure().await;
         cluster.add_node(NODES as u64);
@@ -69,7 +74,8 @@ impl Nemesis {
         // The nodes get no list of members, or they would use its addresses to bypass the proxy.
         let (settings, _) = text.split_once("[[members]]").expect("the file lists members");
         let file = cluster.directory().join("cluster-of-nodes.toml");
-        fs::write(&file, settings).expect("the directory is writable");
+        fs::write(&file, settings + &configure_backups(cluster.directory()))
+            .expect("the directory is writable");
         for node in &mut cluster.nodes {
             node.cluster_config = Some(file.clone());
         }
@@ -122,6 +128,7 @@ impl Nemesis {
                 self.run(&format!("cluster undrain --node {id}")).await;
             }
             Fault::Replace => self.replace(index).await,
+            Fault::Reload => self.cluster.nodes[index].signal("HUP"),
         }
         id
     }
@@ -142,6 +149,7 @@ impl Nemesis {
             Fault::Transfer if leader != SURVIVOR => *index == SURVIVOR,
             Fault::Transfer => *index != leader && *index != self.replica,
             Fault::Pause => true,
+            Fault::Reload => *index == SURVIVOR,
         };
         (0..NODES).filter(is_candidate).choose(rng).expect("every fault has a candidate")
     }
@@ -214,6 +222,11 @@ impl Nemesis {
         .await;
     }
 
+    /// Waits until the leader is uploading the continuous backup.
+    pub async fn wait_for_backup(&self) {
+        self.run("snapshot status").await;
+    }
+
     /// Waits until every node is ready, and lists three voters and the read replica.
     pub async fn wait_until_healthy(&self) {
         let replica = self.cluster.nodes[self.replica].id;
@@ -231,4 +244,13 @@ impl Nemesis {
             .await;
         }
     }
+}
+
+/// Creates a folder and a key for continuous backups, and returns their table of `cluster.toml`.
+fn configure_backups(directory: &Path) -> String {
+    let (to, key) = (directory.join("backups"), directory.join("backup.key"));
+    fs::create_dir(&to).expect("the directory is writable");
+    fs::write(&key, "0123456789abcdef".repeat(4)).expect("the directory is writable");
+    fs::set_permissions(&key, fs::Permissions::from_mode(0o600)).expect("permissions can be set");
+    format!("[backup]\nto = {to:?}\nkey = {key:?}\n")
 }

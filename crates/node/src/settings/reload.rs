@@ -136,9 +136,7 @@ impl Controller {
         self.reload_credentials()?;
         let mut applied = changed_keys(&self.state().loaded, &config, Effect::OnReload);
         let has_changed = |table: &str| applied.iter().any(|key| key.starts_with(table));
-        if has_changed("log") {
-            crate::logging::set_configured_filter(&config.node.log);
-        }
+        crate::diagnostics::set_configuration(&config);
         if self.state().loaded.node.admission != config.node.admission {
             self.parts.rate_limiters.replace(&rate_limits::settings(&config.node.admission));
         }

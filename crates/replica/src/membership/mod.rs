@@ -19,7 +19,7 @@ use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
 use futures::FutureExt;
 use gossip::Gossip;
-use ledger::model::FeatureLevel;
+use ledger::model::Feature;
 use messages::{ChangeMessage, ChangeResponseMessage};
 use openraft::ChangeMembers;
 use openraft::error::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
@@ -56,10 +56,6 @@ pub(crate) enum Change {
     /// Make this voter the leader, or any other that is fit to lead.
     TransferLeadership(Option<NodeId>),
 }
-
-/// The feature level of every change except a join, a replacement and a removal. Older nodes cannot
-/// perform those changes, and would drop a member's drain and replica flags.
-const MAINTENANCE_LEVEL: FeatureLevel = FeatureLevel(9);
 
 /// The timeout for bootstrapping a cluster.
 const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(10);
@@ -123,8 +119,9 @@ impl MembershipManager {
         let leader = self.leader()?;
         let needs_level =
             !matches!(change, Change::Join(_) | Change::Replace(..) | Change::Remove(_));
-        if needs_level && self.core.published.position().level < MAINTENANCE_LEVEL {
-            return Err(MembershipError::FeatureLevelTooLow { level: MAINTENANCE_LEVEL });
+        let level = Feature::NodeMaintenance.level();
+        if needs_level && self.core.published.position().level < level {
+            return Err(MembershipError::FeatureLevelTooLow { level });
         }
         if leader.id == self.core.node {
             return self.apply_on_leader(change).await;

@@ -15,12 +15,13 @@ pub async fn render(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let link = html! {
         " " a href="health" { span.late[count > 0] { (t!(context, "health-link", count)) } }
     };
-    // A node with a stalled background task is not ready but still takes bookings, so omit the
-    // "cannot take bookings" alarm. The task's own alarm is shown below.
+    // A node that is drained or has a stalled background task is not ready but still takes
+    // bookings, so omit the "cannot take bookings" alarm. The task's own alarm is shown below.
+    let drained = status.members.iter().any(|member| member.drained && member.id == status.node_id);
     let stalled =
         status.task_failures.iter().any(|item| item.stalled && item.node_id == status.node_id);
     let cluster = match status.leader_id.filter(|_| status.ready) {
-        None if stalled && status.leader_id.is_some() => html! { p { (link) } },
+        None if (drained || stalled) && status.leader_id.is_some() => html! { p { (link) } },
         None => {
             html! {
                 p.alarm {

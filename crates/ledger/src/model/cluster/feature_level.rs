@@ -127,6 +127,9 @@ features! {
     PatientDetails = 9,
     /// Staff have accounts, with which they sign in without an identity provider.
     StaffAccounts = 9,
+    /// Leadership transfers, drained members and read replicas. Older nodes cannot perform those
+    /// changes, and would drop a member's drain and replica flags.
+    NodeMaintenance = 9,
 }
 
 impl Default for FeatureLevel {

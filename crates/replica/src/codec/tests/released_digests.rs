@@ -97,6 +97,7 @@ fn record_digest(record: Record) -> Digest {
         Record::Justification { owed, .. } => digest!(owed),
         Record::Envelope { envelope, .. } => digest!(envelope),
         Record::Referral { referral, .. } => digest!(referral),
+        Record::Account { account, .. } => digest!(account),
         Record::DisplayName { member, name } => digest!((member, name)),
         Record::LoginsEnded { author, at } => digest!((author, at)),
         Record::Calendar { owner, calendar } => digest!((owner, calendar)),
