@@ -53,7 +53,6 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
         (listen(config.node.listen).await?, listen(peers).await?);
     let metrics_listener = listen_if_configured(config.node.metrics_address()).await?;
 
-    let node = config.node.node;
     let network = Arc::new(peer_client(config).with_tls(tls.clone()));
     let dependencies =
         Dependencies::new(disk.clone(), index, network.clone(), Arc::new(on_fatal_error));
@@ -76,9 +75,9 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
         acceptor,
         ..backups::start(config, archive, &replica, gateway_settings(config, signer))?
     };
-    let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
-    let gateway = gateway.with_metrics_listener(metrics_listener);
-    let gateway = gateway.with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
+    let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings)
+        .with_metrics_listener(metrics_listener)
+        .with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
     let parts = settings::Parts {
         config: config.clone(),
         disk,
@@ -98,7 +97,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
     let gateway = Server::spawn("gateway", serving, stop_clients);
     announce_listening(config, peers, authenticator.as_deref());
-    tokio::spawn(announce_when_ready(replica.clone(), node, key_record));
+    tokio::spawn(announce_when_ready(replica.clone(), config.node.node, key_record));
     tokio::spawn(reload_on_signal(reload_signal, controller.clone()));
     let servers = Servers { gateway, peer_server, key_switching: tokio::spawn(key_switching) };
     run_until_stopped(config, &mut signal, &controller, &replica, servers).await

@@ -25,7 +25,14 @@ macro_rules! pages {
 }
 
 pages! {
+    accounts_guide_works: "accounts.md";
+    backup_guide_works: "backup.md";
     install_guide_works: "install.md";
+    keys_guide_works: "keys.md";
+    logs_guide_works: "logs.md";
+    maintenance_guide_works: "maintenance.md";
+    monitoring_guide_works: "monitoring.md";
+    settings_guide_works: "settings.md";
     security_guide_works: "security.md";
     upgrade_guide_works: "upgrade.md";
 }
