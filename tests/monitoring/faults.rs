@@ -1,4 +1,4 @@
-//! An operator finds eight real faults, each from an alert and from `cupo cluster health`.
+//! An operator finds nine real faults, each from an alert and from `cupo cluster health`.
 
 use super::monitored_cluster::{
     self, IN_FLIGHT, eventually, health, issue_certificate, spare_address,
@@ -8,6 +8,8 @@ use crate::support::client::request_id;
 use crate::support::country::{WARD, put_institution};
 use crate::support::{Cluster, SyntheticCountry, reason_of};
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, SystemTime};
 use tokio::task::JoinSet;
@@ -54,8 +56,10 @@ impl Operator {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Prometheus and permission to mount"]
-async fn operator_finds_each_of_eight_faults() {
-    let cluster = monitored_cluster::start().await;
+async fn operator_finds_each_of_nine_faults() {
+    let mut cluster = monitored_cluster::configure().await;
+    let backups = configure_backups(&cluster);
+    cluster.bootstrap().await;
     let mut operator = Operator { prometheus: Prometheus::start(&cluster), cluster };
     // The first four faults leave the cluster working, so they are injected together.
     issue_certificate(&operator.cluster, 0, 7);
@@ -79,21 +83,45 @@ async fn operator_finds_each_of_eight_faults() {
     assert!(cause.contains("OVERLOADED"), "{cause}");
     operator.find_in_log(0, &["CupoLoadShed"]).await;
 
+    fs::rename(&backups, backups.with_extension("unmounted")).expect("it can be renamed");
+    fs::write(&backups, "not a folder").expect("the directory is writable");
+    put_institution(&operator.cluster.client(), "IST").await;
+    let leader = operator.cluster.leader().await;
+    operator.find("CupoBackupFailing", Some(leader)).await;
+    operator.find_in_log(leader, &["backup: upload failed"]).await;
+
     operator.cluster.nodes[2].signal("STOP");
     let (hung_cause, _) = operator.find("CupoNodeDown", Some(2)).await;
+    operator.find_in_log(0, &["peer unreachable", "peer=3"]).await;
     operator.cluster.nodes[2].signal("CONT");
 
     move_to_full_disk(&mut operator.cluster, 2);
     operator.find("CupoDiskFull", Some(2)).await;
+    operator.find_in_log(2, &["disk full"]).await;
 
     operator.cluster.nodes[1].kill();
     let (dead_cause, _) = operator.find("CupoNodeDown", Some(1)).await;
     assert_ne!(dead_cause, hung_cause, "the cause tells a dead node from a hung one");
     operator.find("CupoPeerUnreachable", Some(0)).await;
+    operator.find_in_log(0, &["peer unreachable", "peer=2"]).await;
 
     operator.cluster.nodes[2].kill();
     let (_, code) = operator.find("CupoQuorumLost", None).await;
     assert_eq!(code, 6, "the exit code of a lost quorum");
+    operator.find_in_log(0, &["quorum lost"]).await;
+}
+
+/// Makes the cluster back up to a new folder, and returns that folder.
+fn configure_backups(cluster: &Cluster) -> PathBuf {
+    let [folder, key] = ["backups", "backup.key"].map(|name| cluster.directory().join(name));
+    fs::create_dir(&folder).expect("the directory is writable");
+    let secret: String = (0..32).map(|byte| format!("{:02x}", byte * 7)).collect();
+    fs::write(&key, secret).expect("the directory is writable");
+    fs::set_permissions(&key, fs::Permissions::from_mode(0o600)).expect("the test owns the file");
+    let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
+    let text = format!("{text}\n[backup]\nto = {folder:?}\nkey = {key:?}\n");
+    fs::write(cluster.config_file(), text).expect("the file is writable");
+    folder
 }
 
 /// Creates a hospital that reports, and one whose last count is three hours old. Returns the CLUES

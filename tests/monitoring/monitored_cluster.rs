@@ -16,9 +16,16 @@ const TIMEOUT: Duration = Duration::from_secs(90);
 /// The number of calls that a node serves at once. It is small so that a test can exceed it.
 pub const IN_FLIGHT: usize = 8;
 
-/// Starts a cluster. The ports after those of its three nodes serve their metrics.
+/// Starts a cluster as [`configure`] describes it.
 pub async fn start() -> Cluster {
-    let mut cluster = Cluster::configure().await;
+    let mut cluster = configure().await;
+    cluster.bootstrap().await;
+    cluster
+}
+
+/// Configures a cluster. The ports after those of its three nodes serve their metrics.
+pub async fn configure() -> Cluster {
+    let cluster = Cluster::configure().await;
     let folder = cluster.directory().join("certificates");
     certificate_command(&folder, "authority three");
     let callers = write_callers_file(cluster.directory());
@@ -34,7 +41,6 @@ pub async fn start() -> Cluster {
         );
         fs::write(&node.config, text).expect("the file is writable");
     }
-    cluster.bootstrap().await;
     cluster
 }
 

@@ -154,7 +154,7 @@ fn queries_and_paths_set_nested_fields() {
         ("need.bed.colour", "1", "need.bed.colour: must be a field"),
         ("need.outpatient.specialty", "1", "need.outpatient: must be the only one"),
         ("need", "1", "need: must be an object"),
-        ("limit.x", "1", "limit: must be a simple field"),
+        ("limit.x", "1", "limit: must be a scalar field"),
         ("limit", "many", "limit: must be a whole number"),
     ];
     for (path, value, expected) in invalid {
