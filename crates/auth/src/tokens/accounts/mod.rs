@@ -150,7 +150,7 @@ impl StaffAccounts {
         self.keys.decrypt(id, secrets)
     }
 
-    /// Whether stored credentials use an older key, or another hashing cost than the configured one.
+    /// Whether stored credentials use an older key or another hashing cost than is configured.
     #[must_use]
     pub fn is_outdated(&self, secrets: &Encrypted, plain: &Credentials) -> bool {
         secrets.key_version() != self.keys.newest_version()
