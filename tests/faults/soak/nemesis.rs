@@ -74,7 +74,7 @@ impl Nemesis {
         // The nodes get no list of members, or they would use its addresses to bypass the proxy.
         let (settings, _) = text.split_once("[[members]]").expect("the file lists members");
         let file = cluster.directory().join("cluster-of-nodes.toml");
-        fs::write(&file, settings + &configure_backups(cluster.directory()))
+        fs::write(&file, settings.to_owned() + &configure_backups(cluster.directory()))
             .expect("the directory is writable");
         for node in &mut cluster.nodes {
             node.cluster_config = Some(file.clone());
