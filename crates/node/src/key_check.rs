@@ -107,7 +107,8 @@ pub(crate) fn check_for_restore(
     keys: Option<&Keys>,
     options: &KeyCheckOptions,
 ) -> Result<Option<KeyWarning>, KeyMismatch> {
-    let (view, configured) = (recovery.ledger(), keys.map(Keys::fingerprints).unwrap_or_default());
+    let view = recovery.ledger_after_withdrawals();
+    let configured = keys.map(Keys::fingerprints).unwrap_or_default();
     let fit = compare_fingerprints(view, recorded, &configured);
     let finds_curp = options.known_curp.clone().map(|curp| {
         let tokens = keys.map(|keys| keys.all_tokens(&curp.into())).unwrap_or_default();

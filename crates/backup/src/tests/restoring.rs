@@ -80,6 +80,9 @@ fn restore_to_a_time_keeps_later_withdrawals_and_the_journal() {
         assert!(report.undone_until > Some(at) && report.has_history, "{report:?}");
         assert_eq!(report.reapplied[&Withdrawal::Erasure], 1);
         assert!(report.reapplied.contains_key(&Withdrawal::Login));
+        let recovery = restored.recovery.as_ref().unwrap();
+        assert!(recovery.ledger().person(PERSON).is_ok());
+        assert!(recovery.ledger_after_withdrawals().person(PERSON).is_err());
 
         let new = Node::restore(restored, incarnation);
         let view = new.replica.view();

@@ -17,9 +17,18 @@ pub(super) struct Rollback {
     pub latest: Ledger,
     /// The withdrawals after the restored state, in order.
     withdrawals: Vec<Event>,
+    /// A copy of the restored state to which the withdrawals were applied.
+    pub rehearsal: Ledger,
 }
 
 impl Recovery {
+    /// Returns the data that the restored cluster will have. In a restore to an earlier time, it
+    /// includes later identifier tokens and details, which may need later identity keys.
+    #[must_use]
+    pub fn ledger_after_withdrawals(&self) -> &Ledger {
+        self.rollback.as_ref().map_or(&self.ledger, |rollback| &rollback.rehearsal)
+    }
+
     /// Replaces the state with that of `earlier`, and keeps the journal.
     pub(super) fn roll_back_to(mut self, earlier: Self) -> Result<Self, RecoveryError> {
         if earlier.ledger.revision() >= self.ledger.revision() {
@@ -27,12 +36,13 @@ impl Recovery {
         }
         let withdrawals = self.withdrawals_after(&earlier.ledger)?;
         let latest = std::mem::replace(&mut self.ledger, earlier.ledger);
-        let rollback = Rollback { latest, withdrawals };
+        let mut rollback = Rollback { latest, withdrawals, rehearsal: self.ledger.clone() };
         // Rehearse on a copy. The real changes get revisions of the new incarnation.
         let mut rehearsal = self.ledger.clone();
         rehearsal.adopt_newest_level();
         let rehearsed = catch_panic(|| rollback.reapply(&mut rehearsal).0);
         let reapplied = rehearsed.ok_or(RecoveryError::WithdrawalsUnknown)?;
+        rollback.rehearsal = rehearsal;
 
         let later = std::mem::replace(&mut self.report, earlier.report);
         self.report.reapplied = reapplied;
