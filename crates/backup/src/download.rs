@@ -56,6 +56,10 @@ pub fn download(
     Ok(downloader.result)
 }
 
+fn missing_entries(first: u64, last: u64) -> ArchiveError {
+    ArchiveError::Missing(format!("{}/ ({first}-{last})", LogName::FOLDER))
+}
+
 struct Downloader<'a> {
     archive: &'a Archive,
     to: &'a Path,
@@ -140,12 +144,15 @@ impl Downloader<'_> {
                     (next, gap) = (name.last + 1, None);
                 }
                 Ok(_) => {
-                    let entries = format!("{}/ ({next}-{})", LogName::FOLDER, name.first - 1);
-                    gap.get_or_insert(ArchiveError::Missing(entries));
+                    gap.get_or_insert_with(|| missing_entries(next, name.first - 1));
                 }
                 Err(error) if error.is_damage() => drop(gap.get_or_insert(error)),
                 Err(error) => return Err(error),
             }
+        }
+        // The log may also end early, if entries were purged while the destination was down.
+        if last != u64::MAX && next <= last {
+            gap.get_or_insert_with(|| missing_entries(next, last));
         }
         self.result.damage.extend(gap);
         Ok(log.sync()?)

@@ -86,8 +86,13 @@ fn log_purged_during_an_outage_is_bridged_by_a_snapshot() {
     node.write(2);
     node.upload(&uploader, 2 * HOUR + 60).unwrap();
     assert!(uploader.progress().complete_until > before);
-    assert_eq!(store.archive.snapshots().unwrap().len(), 4);
+    let snapshots = store.archive.snapshots().unwrap();
+    assert_eq!(snapshots.len(), 4);
     store.assert_complete(&node);
+
+    let during_outage = Moment::from_micros(snapshots[3].taken_micros - 1);
+    let damage = store.restore(Some(during_outage)).damage;
+    assert!(matches!(damage[..], [ArchiveError::Missing(_)]), "{damage:?}");
 }
 
 #[test]
