@@ -41,8 +41,12 @@ pub const DESTINATION_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 pub const TRANSFERS_MAX: usize = 8;
 
 /// The timeout of a request to the store, besides the time for its data, and of a wait for the
-/// replica. A request that hangs is retried within the ten seconds that a backup may lag.
+/// replica. A small upload that hangs is retried within the ten seconds that a backup may lag.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// How long the store may stay silent during a request. A download of unknown size is otherwise
+/// given the minutes that the largest object needs.
+pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The slowest transfer that does not time out, in bytes per second. Chosen, not measured.
 pub const BYTES_PER_SECOND_MIN: usize = 256 << 10;

@@ -2,7 +2,9 @@
 
 use super::{Destination, read_secret};
 use crate::error::ArchiveError;
-use crate::limits::{BYTES_PER_SECOND_MIN, LISTING_BYTES_MAX, REQUEST_TIMEOUT, SIGNATURE_VALIDITY};
+use crate::limits::{
+    BYTES_PER_SECOND_MIN, LISTING_BYTES_MAX, REQUEST_TIMEOUT, SIGNATURE_VALIDITY, STALL_TIMEOUT,
+};
 use auth::http_client::{HttpClient, describe};
 use i18n::{Texts, t};
 use rusty_s3::actions::ListObjectsV2;
@@ -81,7 +83,11 @@ impl S3Bucket {
         let request = Request::builder().method(method).uri(signed_url).body(body);
         let request = self.agent.configure_request(request.map_err(Texts::untranslated)?);
         let transfer = Duration::from_secs((bytes_max / BYTES_PER_SECOND_MIN) as u64);
-        let request = request.timeout_global(Some(REQUEST_TIMEOUT + transfer)).build();
+        let request = request
+            .timeout_global(Some(REQUEST_TIMEOUT + transfer))
+            .timeout_connect(Some(STALL_TIMEOUT))
+            .timeout_per_read(Some(STALL_TIMEOUT))
+            .build();
         let response = self.agent.run(request).map_err(|error| describe(&error))?;
         let status = response.status();
         let limit = if status.is_success() { bytes_max } else { ERROR_BYTES_MAX };
