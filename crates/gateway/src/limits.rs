@@ -382,6 +382,10 @@ pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
 /// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 
+/// The lag above which the backup's status reports a problem although no upload has failed. It is
+/// far above the normal second, so that catching up after an election does not count.
+pub const BACKUP_LAG_SECONDS_MAX: u64 = 60;
+
 /// How long a past visit stays in the calendar of a service.
 pub const CALENDAR_SERVICE_PAST_SECONDS: u64 = 7 * 24 * 60 * 60;
 

@@ -2,10 +2,10 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::PAGE_SIZE_MAX;
+use crate::limits::{BACKUP_LAG_SECONDS_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
-use ledger::model::Revision;
+use ledger::model::{Moment, Revision};
 use replica::Consistency;
 use std::sync::Arc;
 use wire::time::timestamp;
@@ -30,14 +30,22 @@ async fn status(
 ) -> Result<v1::GetBackupStatusResponse, ApiError> {
     let progress = gateway.settings.backup.as_ref().map(|progress| progress.borrow().clone());
     let (enabled, progress) = (progress.is_some(), progress.unwrap_or_default());
+    let stall = describe_stall(progress.complete_until, gateway.replica.clock().now());
     Ok(v1::GetBackupStatusResponse {
         enabled,
         uploader: progress.is_uploader,
         snapshot_time: progress.snapshot_time.and_then(timestamp),
         complete_until_time: progress.complete_until.and_then(timestamp),
-        last_error: progress.last_error.unwrap_or_default(),
+        last_error: progress.last_error.or(stall).unwrap_or_default(),
         revision: gateway.replica.with_latest_view(|view| view.revision().0),
     })
+}
+
+/// Describes a backup that has stopped advancing. An upload to a network file system that is down
+/// blocks instead of failing, so the uploader has no error to report.
+fn describe_stall(complete_until: Option<Moment>, now: Moment) -> Option<String> {
+    let lag = now.seconds_since(complete_until?);
+    (lag > BACKUP_LAG_SECONDS_MAX).then(|| format!("the backup is {lag} seconds behind"))
 }
 
 async fn list(
@@ -85,4 +93,18 @@ async fn verify(
         head.is_some_and(|head| input.journal_head[..] == head)
     };
     Ok(v1::VerifyBackupResponse { equal, revision: view.revision().0 })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backup_that_stops_advancing_is_reported() {
+        let until = Moment::from_seconds(1_000);
+        let after = |seconds| describe_stall(Some(until), until.plus_seconds(seconds));
+        assert_eq!(after(BACKUP_LAG_SECONDS_MAX), None);
+        assert_eq!(after(600).as_deref(), Some("the backup is 600 seconds behind"));
+        assert_eq!(describe_stall(None, until), None);
+    }
 }
