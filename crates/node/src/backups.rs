@@ -55,6 +55,12 @@ pub(crate) fn start(
     settings: gateway::Settings,
 ) -> Result<gateway::Settings, StartError> {
     let Some(archive) = archive.map(Arc::new) else { return Ok(settings) };
+    // Only cluster.toml has been checked so far, and the applied jurisdictions may be fewer.
+    let jurisdiction = &config.cluster.backup.jurisdiction;
+    if !config.cluster.jurisdictions.contains(jurisdiction) {
+        let problem = t!("backup-jurisdiction-removed", jurisdiction = jurisdiction.clone());
+        return Err(ArchiveError::InvalidSetting { key: "backup.jurisdiction", problem }.into());
+    }
     let schedule = Schedule {
         snapshot_seconds: config.cluster.backup.snapshot_minutes * 60,
         retention_seconds: config.cluster.backup.retention_days * 86_400,

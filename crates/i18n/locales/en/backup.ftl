@@ -9,6 +9,7 @@ backup-setting-credentials = a file that contains ACCESS_KEY_ID:SECRET_ACCESS_KE
 
 backup-setting-invalid = { $key } is not valid: { $problem }
 backup-setting-invalid-hint = fix [backup] in cluster.toml, or the file that it names; see cluster/docs/backup.md
+backup-jurisdiction-removed = cupo settings apply removed { $jurisdiction } from jurisdictions
 backup-key-invalid = { $file } must contain exactly 64 hexadecimal digits
 backup-credentials-invalid = { $file } must contain one line: ACCESS_KEY_ID:SECRET_ACCESS_KEY
 backup-not-configured = continuous backups are not configured

@@ -9,6 +9,7 @@ backup-setting-credentials = un archivo que contenga ACCESS_KEY_ID:SECRET_ACCESS
 
 backup-setting-invalid = { $key } no es válido: { $problem }
 backup-setting-invalid-hint = corrige [backup] en cluster.toml, o el archivo que indica; consulta cluster/docs/backup.md
+backup-jurisdiction-removed = cupo settings apply quitó { $jurisdiction } de jurisdictions
 backup-key-invalid = { $file } debe contener exactamente 64 dígitos hexadecimales
 backup-credentials-invalid = { $file } debe contener una sola línea: ACCESS_KEY_ID:SECRET_ACCESS_KEY
 backup-not-configured = no están configurados los respaldos continuos
