@@ -136,6 +136,10 @@ pub const FREE_BYTES_MIN: u64 = 128 << 20;
 /// response is not.
 pub const PEER_UNREACHABLE_AFTER: Duration = Duration::from_secs(2);
 
+/// How long a leader's last confirmation shows that it has a quorum, on a node that does not hear a
+/// majority of the voters itself. It is twenty heartbeats at the default settings.
+pub const QUORUM_CONFIRMATION_AGE_MAX: Duration = Duration::from_secs(2);
+
 /// The interval between checks of the free disk space.
 pub const DISK_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 

@@ -1,6 +1,7 @@
 //! This node's view of itself and its cluster.
 
 use crate::histogram::DurationCounts;
+use crate::limits::QUORUM_CONFIRMATION_AGE_MAX;
 use crate::member::{Member, NodeId};
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment, Revision};
@@ -45,6 +46,18 @@ pub struct Status {
     pub clock_skewed: bool,
     /// Whether nodes disagree about the state and no majority is known.
     pub diverged: bool,
+}
+
+impl Status {
+    /// Whether this node knows a leader that still has a quorum. `leader` alone does not show that:
+    /// a node that never campaigns, such as a read replica, keeps naming its last leader.
+    #[must_use]
+    pub fn has_working_leader(&self) -> bool {
+        let voters = || self.members.iter().filter(|member| member.is_voter);
+        let reachable = voters().filter(|voter| !voter.is_silent).count();
+        let is_confirmed = self.staleness.is_some_and(|age| age <= QUORUM_CONFIRMATION_AGE_MAX);
+        self.leader.is_some() && (reachable > voters().count() / 2 || is_confirmed)
+    }
 }
 
 /// A node's measurements of its log, disk and clock.
@@ -118,4 +131,50 @@ pub struct LogStatus {
     pub checkpointed: u64,
     /// The last entry purged from the log; 0 before the first purge.
     pub purged: u64,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the status of a read replica, node 4, that names node 1 as its leader.
+    fn read_replica(silent: &[u64], stale_seconds: u64) -> Status {
+        let member = |id: u64| Member { id: NodeId(id), address: format!("host:{id}") };
+        let member_status = |id: u64| MemberStatus {
+            member: member(id),
+            is_voter: id != 4,
+            is_read_replica: id == 4,
+            is_drained: false,
+            revision: None,
+            level: None,
+            is_silent: silent.contains(&id),
+        };
+        Status {
+            node: NodeId(4),
+            role: Role::Learner,
+            leader: Some(member(1)),
+            term: 1,
+            members: (1..=4).map(member_status).collect(),
+            revision: Revision(1),
+            moment: Moment::ZERO,
+            digest: Digest::default(),
+            level: FeatureLevel::NEWEST,
+            log: LogStatus::default(),
+            indexed_revision: None,
+            staleness: Some(Duration::from_secs(stale_seconds)),
+            queued_commands: 0,
+            disk_full: false,
+            clock_skewed: false,
+            diverged: false,
+        }
+    }
+
+    #[test]
+    fn named_leader_works_only_while_it_has_a_quorum() {
+        assert!(read_replica(&[3], 60).has_working_leader(), "a lagging node has a leader");
+        assert!(read_replica(&[2, 3], 0).has_working_leader(), "the leader still confirms");
+        assert!(!read_replica(&[2, 3], 60).has_working_leader());
+        assert!(!read_replica(&[1, 2], 60).has_working_leader());
+        assert!(!Status { leader: None, ..read_replica(&[], 0) }.has_working_leader());
+    }
 }

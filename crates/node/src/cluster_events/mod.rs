@@ -34,16 +34,11 @@ struct Observation {
 
 impl From<&Status> for Observation {
     fn from(status: &Status) -> Self {
-        let voters = || status.members.iter().filter(|member| member.is_voter);
-        // A node that does not campaign, or whose leader is cut off along with it, still names a
-        // leader.
-        let is_cut_off = voters().filter(|voter| !voter.is_silent).count() <= voters().count() / 2
-            && status.staleness.is_none_or(|age| age > QUORUM_LOST_AFTER);
         let is_member = status.members.iter().any(|entry| entry.member.id == status.node);
         let members = status.members.iter().map(|entry| (entry.member.clone(), entry.is_voter));
         Self {
             leader: status.leader.as_ref().map(|leader| (leader.id.0, status.term)),
-            lacks_quorum: is_member && (status.leader.is_none() || is_cut_off),
+            lacks_quorum: is_member && !status.has_working_leader(),
             members: members.collect(),
             disk_full: status.disk_full,
             clock_skewed: status.clock_skewed,

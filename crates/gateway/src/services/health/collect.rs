@@ -37,7 +37,7 @@ async fn service_samples(gateway: &GatewayState) -> Samples {
 }
 
 fn add_consensus(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
-    let has_leader = status.leader.is_some();
+    let has_leader = status.has_working_leader();
     let mut timeline = gateway.monitor.timeline();
     let time_with_leader = timeline.observe_leader(has_leader.then_some(status.term));
     samples.set(metric::LEADER_CHANGES, timeline.leader_changes);

@@ -53,7 +53,7 @@ impl Health {
         v1::GetHealthResponse {
             problems,
             node_id: status.node.0,
-            has_leader: status.leader.is_some(),
+            has_leader: status.has_working_leader(),
             members: status.members.iter().map(member_message).collect(),
             revision: status.revision.0,
         }
