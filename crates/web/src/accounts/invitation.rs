@@ -1,7 +1,7 @@
 //! The page on which an invited person registers a password and an authenticator app.
 
 use crate::components::{account_fields, forms, layout};
-use crate::login::account::enter_portal;
+use crate::login::account::{account_portal, enter_portal};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -29,7 +29,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             for name in ["invitation", "authenticator"] {
                 context.set_cookie(INVITATION_PATH, name, "");
             }
-            return enter_portal(context, &session).await;
+            // The link is used up, so if no session starts, the holder must sign in. An error page
+            // would offer to resend the form, and would contain the password.
+            let sign_in = account_portal(&session).path() + "sign-in";
+            return enter_portal(context, &session).await.or_else(|_| layout::redirect(&sign_in));
         }
         Err(failure) => failure,
     };

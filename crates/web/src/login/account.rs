@@ -48,8 +48,13 @@ pub(crate) async fn enter_portal(
     context: &RequestContext<'_>,
     session: &v1::AccountSession,
 ) -> PageResult {
-    let is_desk = session.login.is_some_and(|login| login.role() == v1::Role::Desk);
-    let portal = if is_desk { Portal::Desk } else { Portal::Ward };
+    let portal = account_portal(session);
     let next = if context.portal == Some(portal) { context.fields.text("next") } else { "" };
     start_session(context, portal, &session.token, next).await
+}
+
+/// Returns the portal of the account's role.
+pub(crate) fn account_portal(session: &v1::AccountSession) -> Portal {
+    let is_desk = session.login.is_some_and(|login| login.role() == v1::Role::Desk);
+    if is_desk { Portal::Desk } else { Portal::Ward }
 }
