@@ -123,6 +123,10 @@ async fn deploy_protects_what_is_on_the_machines() {
         "# Theirs.\n"
     );
 
+    shell.succeed(&format!("pilot/on 3 mkdir data && {SETUP} --to again"));
+    shell.fail("again/deploy 3", "lacks a key that this node has");
+    shell.succeed("pilot/on 3 cat backup.key | cmp - pilot/operator/backup.key");
+
     shell.succeed("echo 'trust_everyone = true' >> pilot/operator/callers.toml");
     shell.fail("pilot/deploy 3", "callers.toml");
     shell.succeed("! pilot/on 3 grep trust_everyone callers.toml");

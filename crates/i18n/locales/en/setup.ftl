@@ -47,6 +47,7 @@ setup-script-no-binary = this machine has no working /usr/bin/cupo; install the 
 setup-script-other-cluster = this machine already has this node of another cluster; use another machine
 setup-script-not-a-file = only files are installed; move the contents of this folder next to node.toml:
 setup-script-conflict = nothing was installed, because these files also changed on this machine; copy those changes to your originals, or delete the machine's version:
+setup-script-key-missing = nothing was installed, because your identity.toml lacks a key that this node has; deploy from the cluster's newest folder, or finish cupo keys retire. The node's keys are in
 setup-script-preserved = warning: this file was changed on this machine, and is left as it is:
 setup-script-started = installed and started
 setup-script-reloaded = installed and reloaded

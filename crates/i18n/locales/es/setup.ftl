@@ -47,6 +47,7 @@ setup-script-no-binary = esta máquina no tiene un /usr/bin/cupo que funcione; i
 setup-script-other-cluster = esta máquina ya tiene este nodo de otro clúster; usa otra máquina
 setup-script-not-a-file = solo se instalan archivos; mueve el contenido de esta carpeta junto a node.toml:
 setup-script-conflict = no se instaló nada, porque estos archivos también cambiaron en esta máquina; pasa esos cambios a tus originales o borra la versión de la máquina:
+setup-script-key-missing = no se instaló nada, porque a tu identity.toml le falta una llave que este nodo tiene; despliega desde la carpeta más reciente del clúster o termina cupo keys retire. Las llaves del nodo están en
 setup-script-preserved = advertencia: este archivo se modificó en esta máquina y se deja como está:
 setup-script-started = instalado e iniciado
 setup-script-reloaded = instalado y recargado

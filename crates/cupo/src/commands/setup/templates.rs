@@ -120,6 +120,7 @@ pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> S
         ("text_other_cluster", t!(language, "setup-script-other-cluster")),
         ("text_not_a_file", t!(language, "setup-script-not-a-file")),
         ("text_conflict", t!(language, "setup-script-conflict")),
+        ("text_key_missing", t!(language, "setup-script-key-missing")),
         ("text_preserved", t!(language, "setup-script-preserved")),
         ("text_started", t!(language, "setup-script-started")),
         ("text_reloaded", t!(language, "setup-script-reloaded")),

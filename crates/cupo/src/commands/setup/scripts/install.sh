@@ -42,6 +42,16 @@ select_files() {
   [ -z "$conflicts" ] || fail "$text_conflict$conflicts"
 }
 
+# Fails if the installation would delete an identity key of a node that has data. The source is then
+# an old copy of the operator's folder, or a new set-up with the same name.
+check_identity_keys() {
+  local secret keys=$target/identity.toml
+  [[ -d $target/data && -f $keys && " ${files[*]} " = *" identity.toml "* ]] || return 0
+  for secret in $(sed -nE "s/^[^#]*secret *= *[\"']([[:alnum:]+/=_-]+).*/\1/p" "$keys"); do
+    [[ $(<identity.toml) = *"$secret"* ]] || fail "$text_key_missing $keys"
+  done
+}
+
 # Replaces each changed file atomically, because a running node may read it at any moment.
 install_files() {
   local file
@@ -99,6 +109,7 @@ start() {
 install_binary
 output=$("$binary" config check --config node.toml --offline 2>&1 >/dev/null) || fail "$output"
 select_files
+check_identity_keys
 install_files
 echo "$cluster" >"$state.cluster"
 install_unit
