@@ -53,7 +53,8 @@ async fn later_machine_gets_a_new_id_and_the_current_files() {
     shell.succeed(r#"printf '[messages]\nsmtp_login = "mail.txt"\n' >> cluster.toml && cd ../.."#);
     for _ in 0..2 {
         let steps = shell.run("cupo setup pilot --remove 3 --machine 10.0.0.3").err;
-        assert!(steps.contains("cupo cluster replace --dead 3 --node 4 --address 127."), "{steps}");
+        let (_, later) = steps.split_once("cupo cluster remove --node 3\n").expect(&steps);
+        assert!(later.contains("cupo cluster join --node 4 --address 127."), "{steps}");
     }
     shell.succeed(
         "cmp pilot/{operator,node-4}/identity.toml && cmp pilot/{operator,node-4}/mail.txt",
@@ -61,7 +62,8 @@ async fn later_machine_gets_a_new_id_and_the_current_files() {
     shell.succeed(
         "cupo certificate show --in pilot/operator/certificates -o csv | grep 'node/3.*,revoked,'",
     );
-    shell.succeed("cupo setup pilot --remove 4 && cupo setup pilot --machine localhost:7402");
+    let steps = shell.run("cupo setup pilot --remove 4 --machine localhost:7402").err;
+    assert!(steps.contains("replace --dead 4 --node 5 --address localhost:7402"), "{steps}");
     assert_eq!(
         shell.succeed("cd pilot; echo node-*; cat node-5/host"),
         "node-1 node-2 node-5\nlocalhost\n"

@@ -5,7 +5,7 @@ use super::templates;
 use crate::commands::CommandError;
 use crate::limits::SETUP_FILE_BYTES_MAX;
 use auth::BuiltInIssuer;
-use configuration::{CLUSTER_FILE, NodeFlags};
+use configuration::{Address, CLUSTER_FILE, NodeFlags};
 use errors::LocalError;
 use i18n::t;
 use input::files::{self, invalid_file_error, unreadable_error};
@@ -70,6 +70,21 @@ impl Folder {
         self.root.join(format!("node-{node}"))
     }
 
+    fn removed_node(&self, node: u64) -> PathBuf {
+        self.root.join(format!("removed-node-{node}"))
+    }
+
+    /// Returns whether a removed node's folder shows that the node had this address.
+    pub fn had_address(&self, node: u64, address: &Address) -> bool {
+        let directory = self.removed_node(node);
+        let read = |name: &str| fs::read_to_string(directory.join(name)).unwrap_or_default();
+        let port = format!(":{}\"", address.port());
+        let has_port = |line: &str| line.starts_with("listen") && line.contains(&port);
+        // The operator may have put a user's name before the host.
+        read("host").trim().rsplit('@').next() == Some(address.host())
+            && read("node.toml").lines().any(has_port)
+    }
+
     /// Reads the cluster file; `None` if the folder has no cluster yet.
     ///
     /// # Errors
@@ -125,7 +140,7 @@ impl Folder {
 
     /// Renames a removed node's folder. It is not deleted, because it may hold a trial's data.
     pub fn retire_node(&self, node: u64) -> Result<(), LocalError> {
-        let (from, to) = (self.node(node), self.root.join(format!("removed-node-{node}")));
+        let (from, to) = (self.node(node), self.removed_node(node));
         if from.exists() { fs::rename(from, &to).map_err(unwritable(&to)) } else { Ok(()) }
     }
 

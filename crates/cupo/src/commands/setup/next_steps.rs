@@ -34,24 +34,28 @@ pub(super) fn describe(
         false => change.added.contains(&member.node),
     };
     let starting: Vec<&Member> = cluster.members.iter().filter(is_starting).collect();
-    let mut commands = Vec::new();
+    let mut start = Vec::new();
     if cluster.members.iter().all(|member| member.address.is_loopback()) {
-        commands.extend(starting.iter().map(|member| {
+        start.extend(starting.iter().map(|member| {
             let directory = path(&format!("node-{}", member.node));
             format!("env -C {directory} cupo server run --config node.toml &")
         }));
     } else {
-        commands.push(path("deploy"));
+        start.push(path("deploy"));
     }
-    commands.push(format!(". {}", path("operator/env")));
-    if is_first {
-        commands.push("cupo cluster init".to_owned());
-        commands.push("cupo facility template hospitals.xlsx".to_owned());
-        commands.push("cupo facility import hospitals.xlsx".to_owned());
+    let connect = vec![format!(". {}", path("operator/env"))];
+    let commands = if is_first {
+        let init = [
+            "cupo cluster init",
+            "cupo facility template hospitals.xlsx",
+            "cupo facility import hospitals.xlsx",
+        ];
+        [start, connect, init.map(String::from).to_vec()].concat()
     } else {
-        commands.extend(membership_commands(&starting, &args.remove));
-        commands.push("cupo cluster status".to_owned());
-    }
+        // Nodes leave first, because the deployment revokes certificates that a quorum may need.
+        let (removals, additions) = membership_commands(folder, &starting, &args.remove);
+        [connect, removals, start, additions, vec!["cupo cluster status".to_owned()]].concat()
+    };
     let mut paragraphs = vec![t!("setup-next-steps").into()];
     paragraphs.push(Texts::untranslated(format!("  {}", commands.join("\n  "))));
     if is_first {
@@ -89,15 +93,24 @@ fn backup_advice(
     advice
 }
 
-/// Pairs each new node with a removed one that it replaces. The others join or leave.
-fn membership_commands(joining: &[&Member], removed: &[u64]) -> Vec<String> {
-    let mut removed = removed.iter();
-    let joins = joining.iter().map(|Member { node, address }| {
-        let verb =
-            removed.next().map_or("join".to_owned(), |dead| format!("replace --dead {dead}"));
-        format!("cupo cluster {verb} --node {node} --address {}", quote(&address.to_string()))
-    });
-    let mut commands: Vec<String> = joins.collect();
-    commands.extend(removed.map(|node| format!("cupo cluster remove --node {node}")));
-    commands
+/// Returns the commands that remove nodes, and those that add nodes. Each new node replaces a
+/// removed one, unless that one's address is reused, which `cupo cluster replace` rejects.
+fn membership_commands(
+    folder: &Folder,
+    joining: &[&Member],
+    removed: &[u64],
+) -> (Vec<String>, Vec<String>) {
+    let is_reused = |node: &u64| joining.iter().any(|new| folder.had_address(*node, &new.address));
+    let (reused, others): (Vec<u64>, Vec<u64>) = removed.iter().copied().partition(is_reused);
+    let mut others = others.into_iter();
+    let mut additions = Vec::new();
+    for Member { node, address } in joining {
+        let is_taken = reused.iter().any(|old| folder.had_address(*old, address));
+        let dead = if is_taken { None } else { others.next() };
+        let verb = dead.map_or("join".to_owned(), |dead| format!("replace --dead {dead}"));
+        let address = quote(&address.to_string());
+        additions.push(format!("cupo cluster {verb} --node {node} --address {address}"));
+    }
+    let leaving = reused.into_iter().chain(others);
+    (leaving.map(|node| format!("cupo cluster remove --node {node}")).collect(), additions)
 }
