@@ -384,9 +384,6 @@ fn value_parsers_enforce_their_ranges() {
     assert!(values::specialty("0").is_err() && values::specialty("9999").is_err());
     assert!(values::parse_bed_area("unspecified").is_err() && values::author("king:1").is_err());
     assert!(values::parse_person_id("00000000-0000-0000-0000-000000000000").is_err());
-    assert!(
-        values::parse_member("0=127.0.0.1:1").is_err() && values::parse_member("1=here").is_err()
-    );
 }
 
 #[test]

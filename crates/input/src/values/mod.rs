@@ -25,15 +25,6 @@ use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::{Author, BedType, Specialty};
 
-/// A cluster member argument: `1=127.0.0.1:7401`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MemberArgument {
-    /// The node ID.
-    pub node: u64,
-    /// The node's socket address.
-    pub address: String,
-}
-
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn duration(text: &str) -> Result<Duration, ValueError> {
     const INVALID: ValueError = invalid(t!("input-write-duration-500ms-10s"));
@@ -79,16 +70,6 @@ pub fn clues(text: &str) -> Result<Clues, ValueError> {
 pub fn parse_state(text: &str) -> Result<String, ValueError> {
     let number = state::parse_number(text)?;
     Ok(STATES[usize::from(number) - 1].clues_prefix.to_owned())
-}
-
-/// Parses a cluster member: `1=127.0.0.1:7401`.
-pub fn parse_member(text: &str) -> Result<MemberArgument, ValueError> {
-    let parsed = text.split_once('=').and_then(|(node, address)| {
-        let node: u64 = node.parse().ok().filter(|node| *node > 0)?;
-        let address: std::net::SocketAddr = address.parse().ok()?;
-        Some(MemberArgument { node, address: address.to_string() })
-    });
-    parsed.ok_or_else(|| invalid(t!("input-write-each-member-1")))
 }
 
 /// Parses kilometres into metres. The distance must be positive and at most half the Earth's

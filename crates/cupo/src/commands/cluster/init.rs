@@ -6,20 +6,29 @@ use super::upgrade;
 use crate::commands::{CommandError, Context, policy};
 use crate::messages::Notice;
 use client::{Attempt, CallKind, ClientError, call};
-use configuration::check_addresses;
+use configuration::{Address, check_addresses};
 use errors::{Exit, Explain, Explanation, LocalError};
 use i18n::{Texts, t};
-use input::values::MemberArgument;
+use input::values::{ValueError, invalid};
 use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
+
+/// Parses a member's node ID and address: `1=127.0.0.1:7401` or `1=node1.example.mx:7401`.
+pub(super) fn parse_member(text: &str) -> Result<(u64, Address), ValueError> {
+    let parsed = text.split_once('=').and_then(|(node, address)| {
+        let node = node.parse::<u64>().ok().filter(|node| *node > 0)?;
+        Some((node, address.parse::<Address>().ok()?))
+    });
+    parsed.ok_or_else(|| invalid(t!("input-write-each-member-1")))
+}
 
 /// Bootstraps the cluster and prints its members. If no members are given, all servers join.
 ///
 /// # Errors
 /// Fails before bootstrapping if the caller is not an operator, since the policy needs one as its
 /// author. After any other failure, run the command again to resume.
-pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, requested: Vec<(u64, Address)>) -> Result<Exit, CommandError> {
     let session = &context.session;
     // If no author is given, let a signed-in caller proceed: the servers check the role in that
     // case.
@@ -28,8 +37,9 @@ pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Ex
     if !is_operator {
         return Err(LocalError::NotAnOperator.into());
     }
-    let parsed = |member: &MemberArgument| Some((member.node, member.address.parse().ok()?));
-    check_addresses(&requested.iter().filter_map(parsed).collect::<Vec<_>>(), 0)?;
+    check_addresses(&requested, 0)?;
+    let requested: Vec<Member> =
+        requested.into_iter().map(|(id, address)| voter(id, address.to_string())).collect();
     let servers = context.session.broadcast(Attempt::status).await;
     let parsed = servers.iter().filter_map(|(_, response)| response.as_ref().ok());
     let existing = parsed.map(|status| &status.members).find(|members| !members.is_empty());
@@ -40,7 +50,7 @@ pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Ex
         // Already bootstrapped: let the servers reject the request.
         Some(members) => bootstrap(context, members).await?,
         None if requested.is_empty() => bootstrap(context, members_from_statuses(servers)?).await?,
-        None => bootstrap(context, requested.into_iter().map(to_member).collect()).await?,
+        None => bootstrap(context, requested).await?,
     };
     // Install the policy even if raising the feature level fails, because without a policy, access
     // to patient data is not checked.
@@ -66,7 +76,7 @@ fn report_upgrade_failure(context: &Context, error: ClientError) -> Result<Exit,
     Ok(Exit::Success)
 }
 
-fn to_member(MemberArgument { node: id, address }: MemberArgument) -> Member {
+fn voter(id: u64, address: String) -> Member {
     Member { id, address, voter: true, ..Member::default() }
 }
 
@@ -81,8 +91,24 @@ type StatusResponses = Vec<(String, Result<GetStatusResponse, ClientError>)>;
 
 /// Returns a member entry for every server. Fails if any server did not respond.
 fn members_from_statuses(servers: StatusResponses) -> Result<Vec<Member>, ClientError> {
-    let members = servers.into_iter().map(|(address, response)| {
-        response.map(|status| to_member(MemberArgument { node: status.node_id, address }))
-    });
+    let members = servers
+        .into_iter()
+        .map(|(address, response)| response.map(|status| voter(status.node_id, address)));
     members.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn member_has_a_host_name_or_an_ip_address() {
+        for address in ["127.0.0.1:7401", "[::1]:7401", "node1.example.mx:7401"] {
+            let (node, parsed) = parse_member(&format!("2={address}")).expect(address);
+            assert_eq!((node, parsed.to_string().as_str()), (2, address));
+        }
+        for text in ["0=127.0.0.1:1", "1=here", "127.0.0.1:1"] {
+            assert!(parse_member(text).is_err(), "{text}");
+        }
+    }
 }

@@ -9,10 +9,9 @@ pub(crate) mod upgrade;
 use super::cluster::members::ClusterChange;
 use super::{CommandError, Context};
 use clap::Subcommand;
+use configuration::Address;
 use errors::Exit;
 use i18n::{localize, t};
-use input::values;
-use input::values::MemberArgument;
 
 /// Subcommands for cluster membership.
 #[derive(Debug, Subcommand)]
@@ -23,9 +22,9 @@ pub enum ClusterCommand {
     Health(health::HealthArgs),
     #[command(about = localize(t!("help-cluster-init")))]
     Init {
-        #[arg(long = "member", value_parser = values::parse_member, value_name = "N=HOST:PORT",
+        #[arg(long = "member", value_parser = init::parse_member, value_name = "N=HOST:PORT",
             help = localize(t!("help-cluster-init-members")))]
-        members: Vec<MemberArgument>,
+        members: Vec<(u64, Address)>,
     },
     #[command(about = localize(t!("help-cluster-upgrade")))]
     Upgrade {
