@@ -25,6 +25,7 @@ settings-member-changing = node { $node } is restarting or changing its settings
 settings-member-not-ready = node { $node } has not caught up with a leader
 settings-shared-differ = cluster.toml has other shared settings than the cluster; change them with cupo settings apply, or put the previous file back
 settings-too-few-voters = restarting a node would cost the quorum, which needs at least 3 voters for that, not { $voters }; stop the nodes and use cupo config adopt
+settings-voter-drained = restarting a node could cost the quorum while node { $node } is drained; first run cupo cluster undrain --node { $node }
 settings-other-change = another change is unfinished; finish it, or undo it with cupo settings revert
 settings-neither-side = its shared settings match neither the old nor the new ones; stop it and use cupo config adopt
 settings-other-cluster = name and incarnation cannot change; they are { $name } and { $incarnation }

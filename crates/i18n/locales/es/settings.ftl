@@ -25,6 +25,7 @@ settings-member-changing = el nodo { $node } se está reiniciando o está cambia
 settings-member-not-ready = el nodo { $node } no está al día con un líder
 settings-shared-differ = cluster.toml tiene una configuración compartida distinta de la del clúster; cámbiala con cupo settings apply o restaura el archivo anterior
 settings-too-few-voters = reiniciar un nodo haría perder el quórum, porque se necesitan al menos 3 votantes y hay { $voters }; detén los nodos y usa cupo config adopt
+settings-voter-drained = reiniciar un nodo podría hacer perder el quórum mientras el nodo { $node } esté drenado; primero ejecuta cupo cluster undrain --node { $node }
 settings-other-change = hay otro cambio sin terminar; termínalo o deshazlo con cupo settings revert
 settings-neither-side = su configuración compartida no coincide con la anterior ni con la nueva; detenlo y usa cupo config adopt
 settings-other-cluster = name e incarnation no pueden cambiar; sus valores son { $name } y { $incarnation }

@@ -6,6 +6,7 @@ use super::step::{Rejection, Step};
 use super::transition::unready_member;
 use gateway::ControlError;
 use i18n::t;
+use replica::MemberStatus;
 use wire::v1::{
     ChangeSharedSettingsRequest, ChangeSharedSettingsResponse, ErrorReason, MemberSettings,
     SharedSettings, SharedSettingsChange,
@@ -56,10 +57,7 @@ impl Coordinator<'_> {
             let done = is_finished || !validate_only;
             return Ok(ChangeSharedSettingsResponse { done, ..Default::default() });
         };
-        let voters = status.members.iter().filter(|member| member.is_voter).count();
-        if voters < VOTERS_MIN {
-            return Err(self.reject(Rejection::invalid(t!("settings-too-few-voters", voters))));
-        }
+        check_quorum(&status.members).map_err(|rejection| self.reject(rejection))?;
         let change = plan_change(reports, next, &wanted).map_err(|error| self.reject(error))?;
         if reports.iter().any(|report| report.change.as_ref() != Some(&change)) || validate_only {
             self.prepare_all(reports, change, validate_only).await?;
@@ -109,6 +107,24 @@ impl Coordinator<'_> {
     }
 }
 
+/// Checks that a majority of the voters stays available while any one restarts. As in a membership
+/// change, a drained voter counts as unavailable, because it may be stopped at any time.
+fn check_quorum(members: &[MemberStatus]) -> Result<(), Rejection> {
+    let voters = members.iter().filter(|member| member.is_voter).count();
+    if voters < VOTERS_MIN {
+        return Err(Rejection::invalid(t!("settings-too-few-voters", voters)));
+    }
+    let drained: Vec<_> =
+        members.iter().filter(|member| member.is_voter && member.is_drained).collect();
+    let available = (voters - drained.len()).saturating_sub(1);
+    match drained.first().map(|status| status.member.id.0) {
+        Some(node) if available <= voters / 2 => {
+            Err(Rejection::invalid(t!("settings-voter-drained", node)))
+        }
+        _ => Ok(()),
+    }
+}
+
 fn all_agree(reports: &[MemberSettings]) -> bool {
     reports.windows(2).all(|pair| pair[0].shared == pair[1].shared)
 }
@@ -124,5 +140,30 @@ fn plan_change(
         None => Ok(SharedSettingsChange { before: outdated.shared.clone(), after: wanted }),
         Some(change) if change.before == wanted || change.after == wanted => Ok(change.clone()),
         Some(_) => Err(Rejection::invalid(t!("settings-other-change"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use replica::{Member, NodeId};
+
+    #[test]
+    fn drained_voter_does_not_count_towards_the_quorum() {
+        // Node 6 is a drained read replica.
+        let allows_restart = |voters: u64, drained: u64| {
+            let status = |id: u64| MemberStatus {
+                member: Member { id: NodeId(id), address: String::new() },
+                is_voter: id <= voters,
+                is_read_replica: id > voters,
+                is_drained: id <= drained || id > voters,
+                revision: None,
+                level: None,
+                is_silent: false,
+            };
+            check_quorum(&(1..=voters).chain([6]).map(status).collect::<Vec<_>>()).is_ok()
+        };
+        assert!(allows_restart(3, 0) && allows_restart(5, 1));
+        assert!(!allows_restart(2, 0) && !allows_restart(3, 1) && !allows_restart(5, 2));
     }
 }
