@@ -13,14 +13,14 @@ trap 'rm -f "$log"' EXIT
 available() {
   case $1 in
     'a browser') test -d tests/browser/node_modules ;;
-    Garage) command -v garage ;;
-    Helm) command -v helm ;;
+    'Garage') command -v garage ;;
+    'Helm') command -v helm ;;
     'network namespaces') tests/faults/network/check.sh probe ;;
     'permission to mount')
       local tmpfs=(mount -t tmpfs tmpfs "${TMPDIR:-/tmp}")
       unshare -m "${tmpfs[@]}" || unshare -Urm "${tmpfs[@]}"
       ;;
-    Prometheus) command -v prometheus && command -v promtool ;;
+    'Prometheus') command -v prometheus && command -v promtool ;;
     'Python and Node.js') command -v python3 && command -v node ;;
     'released programs') command -v xz && compgen -G "${TEST_RELEASES:-/nonexistent}/*/cupo.xz" ;;
     'the published data') test -f "${TEST_SHARED_DATA:-/nonexistent}/clues_imss_bienestar.csv.gz" ;;

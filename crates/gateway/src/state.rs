@@ -66,6 +66,17 @@ impl GatewayState {
         Ok((self.call_context(request.metadata(), request.extensions())?, request.into_inner()))
     }
 
+    /// Runs `work` while the current identity key cannot change. All work that may link an
+    /// identifier token to a person must derive and propose its tokens in here.
+    pub async fn while_key_is_stable<T>(
+        &self,
+        call: &CallContext,
+        work: impl Future<Output = Result<T, ApiError>>,
+    ) -> Result<T, ApiError> {
+        let keys = &self.settings.identity_keys;
+        keys.while_stable(&self.replica, call.deadline, call.not_after, work).await
+    }
+
     fn call_context(
         &self,
         metadata: &MetadataMap,

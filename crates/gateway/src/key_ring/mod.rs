@@ -14,10 +14,8 @@
 
 mod peers;
 
-use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{KEY_SWITCH_POLL_INTERVAL, KEY_SWITCH_READ_TIMEOUT};
-use crate::state::GatewayState;
 use identity::Keys;
 use ledger::model::Moment;
 use peers::{Choice, Peers};
@@ -205,28 +203,27 @@ impl Drop for InFlight<'_> {
             state.in_doubt_until = state.in_doubt_until.max(self.not_after);
         }
     }
-}
 
-impl GatewayState {
-    /// Runs `work` while the current key cannot change. All work that may link an identifier token
-    /// to a person must derive and propose its tokens in here.
-    pub(crate) async fn while_key_is_stable<T>(
+    /// Runs `work` while the current key cannot change. It waits until `deadline` for a switch to
+    /// end. `not_after` is the last time at which a command of `work` can be applied.
+    pub(crate) async fn while_stable<T>(
         &self,
-        call: &CallContext,
+        replica: &Replica,
+        deadline: Instant,
+        not_after: Moment,
         work: impl Future<Output = Result<T, ApiError>>,
     ) -> Result<T, ApiError> {
-        let ring = &self.settings.identity_keys;
-        let admitted = tokio::time::timeout_at(call.deadline, async {
-            while ring.may_have_missed_switch(&self.replica) {
+        let admitted = tokio::time::timeout_at(deadline, async {
+            while self.may_have_missed_switch(replica) {
                 tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
             }
-            ring.registrations.read().await
+            self.registrations.read().await
         });
-        let _stable = admitted.await.map_err(|_| match self.replica.status().leader {
+        let _stable = admitted.await.map_err(|_| match replica.status().leader {
             Some(_) => ErrorReason::KeySwitchPending,
             None => ErrorReason::NoQuorum,
         })?;
-        let mut in_flight = InFlight { ring, not_after: Some(call.not_after) };
+        let mut in_flight = InFlight { ring: self, not_after: Some(not_after) };
         let result = work.await;
         if !result.as_ref().is_err_and(|error| error.reason() == ErrorReason::OutcomeUnknown) {
             in_flight.not_after = None;
