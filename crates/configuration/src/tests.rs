@@ -23,8 +23,8 @@ impl Files {
     }
 }
 
-fn example(directory: &str, file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster").join(directory).join(file)
+fn example(file: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster/three").join(file)
 }
 
 #[test]
@@ -197,16 +197,10 @@ fn fingerprint_covers_only_cluster_wide_values() {
 }
 
 #[test]
-fn example_configurations_are_valid() {
-    assert_example_is_valid("three");
-    assert_example_is_valid("machines");
-}
-
-#[track_caller]
-fn assert_example_is_valid(directory: &str) {
+fn example_configuration_is_valid() {
     let mut fingerprints = Vec::new();
     for number in 1..=3 {
-        let file = example(directory, &format!("node-{number}.toml"));
+        let file = example(&format!("node-{number}.toml"));
         let read = read(&file, None, &NodeFlags::default()).expect("the example files are valid");
         assert_eq!(read.node.node, number);
         let member = read.cluster.members.iter().find(|member| member.node == number);

@@ -8,8 +8,14 @@ use std::path::{Path, PathBuf};
 type Variables = BTreeSet<String>;
 
 /// Prefixes of the messages whose arguments are only known at run time, not at the call site.
-const DYNAMIC_ARGUMENT_PREFIXES: [&str; 4] =
-    ["reason-", "account-reason-", "problem-", "reminder-text-"];
+const DYNAMIC_ARGUMENT_PREFIXES: [&str; 6] = [
+    "reason-",
+    "account-reason-",
+    "backup-reason-",
+    "settings-reason-",
+    "problem-",
+    "reminder-text-",
+];
 
 /// Messages whose English version quotes a library's error and whose Spanish version does not, so
 /// their variables may differ between languages.

@@ -401,7 +401,7 @@ mod tests {
         };
         assert!(row("matutino").is_ok() && row("8:00-14:00").is_ok());
         let error = row("8:00-15:00").expect_err("they differ").to_string();
-        assert!(error.contains("line 2: hours: differs"), "{error}");
+        assert!(error.contains("line 2: hours: does not match"), "{error}");
     }
 
     #[test]

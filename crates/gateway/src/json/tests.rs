@@ -274,6 +274,7 @@ fn only_person_id_bytes_fields_are_uuids() {
         "fingerprint",
         "inclusion",
         "iris",
+        "journal_head",
         "meta",
         "public_key",
         "root",

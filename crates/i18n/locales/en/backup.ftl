@@ -16,7 +16,7 @@ backup-not-configured = continuous backups are not configured
 backup-not-configured-hint = set to and key under [backup] in cluster.toml, and restart the nodes one at a time
 backup-not-uploading = none of these servers is keeping the backup up to date; only the leader uploads
 
-backup-unreadable = the backups cannot be listed: { $problem }
+backup-reason-unreadable = the backups cannot be listed: { $problem }
 backup-store-failed = the backup destination failed: { $problem }
 backup-store-failed-hint = check that the folder or bucket exists, and its permissions and credentials; if it is lost, restore with --from and --skip-continuous
 backup-listing-invalid = the response is not an S3 listing

@@ -16,7 +16,7 @@ backup-not-configured = no están configurados los respaldos continuos
 backup-not-configured-hint = define to y key en [backup] de cluster.toml, y reinicia los nodos uno por uno
 backup-not-uploading = ninguno de estos servidores mantiene el respaldo al día; solo el líder lo sube
 
-backup-unreadable = no se pueden listar los respaldos: { $problem }
+backup-reason-unreadable = no se pueden listar los respaldos: { $problem }
 backup-store-failed = falló el destino de los respaldos: { $problem }
 backup-store-failed-hint = revisa que la carpeta o el bucket exista, y sus permisos y credenciales; si se perdió, restaura con --from y --skip-continuous
 backup-listing-invalid = la respuesta no es un listado de S3

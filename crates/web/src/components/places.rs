@@ -59,6 +59,17 @@ impl RequestContext<'_> {
         }
     }
 
+    /// Describes a facility's service by its kind, and adds its code if others have the same kind.
+    pub fn service_label(&self, facility: &v1::Facility, service: &str) -> String {
+        let kind = service_kind(facility, service);
+        let label = self.kind_label(kind);
+        let is_alike = |other: &&v1::Service| self.kind_label(other.kind) == label;
+        match facility.services.iter().filter(is_alike).count() {
+            0 | 1 => label,
+            _ => format!("{label} ({})", wire::names::last_segment(service)),
+        }
+    }
+
     /// Describes a care need.
     pub fn need_label(&self, need: Option<&v1::Need>) -> String {
         let kind = need.and_then(|need| need.kind).map(|kind| match kind {

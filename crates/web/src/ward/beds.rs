@@ -20,16 +20,16 @@ use wire::v1;
 pub async fn fetch_ward(context: &RequestContext<'_>, name: &str) -> Result<Ward, PageError> {
     // Reject a ward of another facility, because the counts below are computed from the bookings of
     // the caller's facility.
-    if crate::request::calls::facility_of(name)
-        != context.facility(&context.caller.facility).await?.name
-    {
+    let facility = context.facility(&context.caller.facility).await?;
+    if crate::request::calls::facility_of(name) != facility.name {
         return Err(PageError::NotFound);
     }
+    let label = context.service_label(&facility, name);
     let (name, consistency) = (name.to_owned(), linearizable());
     let response =
         rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }))?;
     let bookings = super::fetch_active_bookings(context, at_least(response.revision)).await?;
-    Ok(Ward::new(response.capacity.unwrap_or_default(), &bookings))
+    Ok(Ward::new(label, response.capacity.unwrap_or_default(), &bookings))
 }
 
 /// Reports a ward's bed count, or "unchanged" if `count` is `None`, and returns the resulting
@@ -95,7 +95,7 @@ async fn change_counts(
         div.card { (wards::render_controls(context, &ward)) }
         p { a href=(HOME) { (t!(context, "web-ward-change-nothing")) } }
     };
-    let mut response = context.page(&context.kind_label(ward.capacity.kind), body)?;
+    let mut response = context.page(&ward.label, body)?;
     *response.status_mut() = StatusCode::BAD_REQUEST;
     Ok(response)
 }
@@ -142,7 +142,7 @@ const fn count_field_name(state: BedState) -> &'static str {
 }
 
 fn count_form(context: &RequestContext<'_>, ward: &Ward, error: Option<&str>) -> PageResult {
-    let Ward { capacity: ward, count, reserved } = ward;
+    let Ward { label, capacity: ward, count, reserved } = ward;
     // If the counts changed since the form was opened, show the current ones, so that stale input
     // is not resubmitted unnoticed.
     let value = |state: BedState| match count.version_token() == context.fields.text("seen") {
@@ -167,7 +167,7 @@ fn count_form(context: &RequestContext<'_>, ward: &Ward, error: Option<&str>) ->
     };
     let fields = with("ward", &ward.name).with("seen", count.version_token());
     let body = html! { (record::render_notice(context)) (forms::form("count", fields, content)) };
-    context.page(&context.kind_label(ward.kind), body)
+    context.page(label, body)
 }
 
 /// Submits a full bed count. If a patient arrived or another count was reported since the form was

@@ -24,8 +24,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             })
             .capacities
     );
-    let wards: Vec<_> =
-        capacities.into_iter().map(|capacity| Ward::new(capacity, &cases.bookings)).collect();
+    let to_ward = |capacity: v1::Capacity| {
+        Ward::new(context.service_label(&cases.facility, &capacity.name), capacity, &cases.bookings)
+    };
+    let wards: Vec<_> = capacities.into_iter().map(to_ward).collect();
     let body = html! {
         div id="totals" {
             div.row id="occupancy" data-live { (wards::render_totals(context, &wards)) }

@@ -3,7 +3,7 @@
 use super::cases::{self, CaseDetails, Cases};
 use super::notice;
 use super::record::{self, BookingAction};
-use crate::components::{datetime, forms, places};
+use crate::components::{datetime, forms};
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::translation::capitalize;
@@ -57,7 +57,7 @@ fn render_patient(
             @if bed.overdue { (record::button(context, bed, BookingAction::NoShow)) }
         } }
         p.whole {
-            (context.kind_label(places::service_kind(facility, &bed.service)))
+            (context.service_label(facility, &bed.service))
             (cases::summary_line(context, &details.patients, &bed.name))
         }
         p.whole { small {

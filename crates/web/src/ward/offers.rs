@@ -86,7 +86,7 @@ fn render_answers(
     let id = last_segment(&asked.referral);
     html! { div.actions.answers.whole {
         @for (index, offer) in offers.iter().enumerate() {
-            @let ward = context.kind_label(places::service_kind(facility, &offer.service));
+            @let ward = context.service_label(facility, &offer.service);
             @let beds = wards.iter().find(|ward| ward.capacity.name == offer.service);
             (forms::form("offer", with("id", id).with("offer", offer.number), html! {
                 button.main[index == 0] {

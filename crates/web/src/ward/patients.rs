@@ -3,8 +3,8 @@
 use super::cases::{self, Cases};
 use super::record::{self, BookingAction};
 use super::{board, notice};
+use crate::components::forms;
 use crate::components::patients::Patients;
-use crate::components::{forms, places};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use i18n::t;
@@ -19,7 +19,7 @@ pub fn booking_label(
 ) -> Markup {
     html! {
         strong { (cases::case_number(context, &commitment.referral, commitment.id)) }
-        " · " (context.kind_label(places::service_kind(facility, &commitment.service)))
+        " · " (context.service_label(facility, &commitment.service))
     }
 }
 

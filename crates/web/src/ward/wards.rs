@@ -40,6 +40,8 @@ const COLUMNS: [(&str, Message); 5] = [
 
 /// A ward and the current state of its beds.
 pub struct Ward {
+    /// The name that tells the ward from the facility's others.
+    pub label: String,
     /// The cluster's record of the ward.
     pub capacity: v1::Capacity,
     /// The beds in each state. A reserved bed is still empty, so it is in [`BedState::Free`].
@@ -50,12 +52,12 @@ pub struct Ward {
 
 impl Ward {
     /// Combines a ward's last report with the facility's active bookings.
-    pub fn new(capacity: v1::Capacity, bookings: &[v1::Commitment]) -> Self {
+    pub fn new(label: String, capacity: v1::Capacity, bookings: &[v1::Commitment]) -> Self {
         let is_expected = |booking: &&v1::Commitment| {
             booking.service == capacity.name && booking.status() != CommitmentStatus::Arrived
         };
         let reserved = bookings.iter().filter(is_expected).count() as u32;
-        Self { count: BedCounts::from_report(&capacity, bookings), reserved, capacity }
+        Self { label, count: BedCounts::from_report(&capacity, bookings), reserved, capacity }
     }
 
     /// Returns whether the ward has a report that is recent enough for its beds to be booked.
@@ -160,7 +162,7 @@ fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     html! { div id=(code) {
         details id={ "report-" (code) } open[is_open] {
             summary.figures {
-                strong { (context.kind_label(capacity.kind)) } " "
+                strong { (ward.label) } " "
                 span.gauge {
                     (render_bar(figures))
                     strong { @if let Some(percent) = percent { (percent) " %" } }
@@ -289,7 +291,7 @@ mod tests {
                 freshness: freshness.into(),
                 ..Default::default()
             };
-            assert_eq!(Ward::new(capacity, &bookings).figures(), figures);
+            assert_eq!(Ward::new(String::new(), capacity, &bookings).figures(), figures);
         }
     }
 }

@@ -120,7 +120,7 @@ rows! {
         t!("backup-not-configured"),
         t!("backup-not-configured-hint");
     341 BACKUP_UNREADABLE: FailedPrecondition, Other,
-        t!("backup-unreadable"),
+        t!("backup-reason-unreadable"),
         t!("backup-store-failed-hint");
     227 UPGRADE_REFUSED: FailedPrecondition, Conflict,
         t!("reason-upgrade-refused"),

@@ -1,7 +1,7 @@
 //! Fetches a facility's schedules, and its slots and appointments on a range of days.
 
+use crate::components::datetime;
 use crate::components::staff::StaffNames;
-use crate::components::{datetime, places};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use calendar::schedule::moment_at_minute;
@@ -10,7 +10,6 @@ use i18n::t;
 use ledger::model::Day;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::names::last_segment;
 use wire::v1::commitment_change::Kind as Change;
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, CommitmentStatus as Status};
@@ -96,11 +95,7 @@ impl Clinic {
 
     /// Returns a service's label, with its code if the facility has several of its kind.
     pub fn service_label(&self, context: &RequestContext<'_>, service: &str) -> String {
-        let kind = places::service_kind(&self.facility, service);
-        match self.facility.services.iter().filter(|other| other.kind == kind).count() {
-            0 | 1 => context.kind_label(kind),
-            _ => format!("{} ({})", context.kind_label(kind), last_segment(service)),
-        }
+        context.service_label(&self.facility, service)
     }
 
     /// Returns a practitioner's name or, if they have none, their staff number.
