@@ -6,9 +6,8 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    AccountChange, AccountId, AddedField, BasisKind, CallerContext, CommitmentId, ConsentReview,
-    Credential, CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation,
-    Status,
+    AccountChange, AccountId, BasisKind, CallerContext, CommitmentId, ConsentReview, Credential,
+    CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation, Status,
 };
 use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, RecordDeath};
 use crate::rejection::Rejection;
@@ -116,8 +115,7 @@ impl ApplyContext<'_> {
             EventKind::PersonErased { person } => {
                 // Records that were merged into this one since are separate again.
                 for person in latest.people.ids_of(*person) {
-                    // Repeat the request of a caller who was authorised then.
-                    (self.author, self.caller.person) = (event.author, AddedField(Some(person)));
+                    self.author = event.author;
                     self.erase_despite_commitments(person, latest);
                 }
             }
@@ -217,7 +215,7 @@ impl ApplyContext<'_> {
     /// erasure: they are kept if they are still live in `latest`, and released otherwise.
     fn erase_despite_commitments(&mut self, person: PersonId, latest: &State) {
         while let Err(Rejection::HasCommitments { named, .. }) =
-            (ErasePerson { person }).apply(self)
+            (ErasePerson { person }).erase(self)
         {
             for id in named {
                 self.settle_commitment(id, latest);

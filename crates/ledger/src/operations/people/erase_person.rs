@@ -37,6 +37,12 @@ impl ErasePerson {
         if context.state.level.supports(Feature::OwnershipChecks) {
             context.check_may_answer_for(Some(id), core::iter::empty())?;
         }
+        self.erase(context)
+    }
+
+    /// Erases the person without checking the caller's authority.
+    pub(crate) fn erase(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (id, _) = context.state.people.person(self.person)?;
         let dependents = dependent_commitments(context, id);
         if !dependents.is_empty() {
             let count = u32::try_from(dependents.len()).unwrap_or(u32::MAX);
