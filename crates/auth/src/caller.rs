@@ -16,6 +16,8 @@ pub struct Caller {
     pub person: Option<PersonId>,
     /// Whether the account holder's identity was verified. Only verified citizens may give consent.
     pub verified: bool,
+    /// Whether the token was issued to a staff account. It is valid only while that account exists.
+    pub is_staff_account: bool,
     /// The token's issue time in Unix seconds; 0 for a certificate.
     pub issued_at: u64,
     /// When the caller's token or certificate expires, in Unix seconds.

@@ -38,7 +38,9 @@ impl TrustedIssuer {
         }
         let (issued_at, expires_at) = validity_period(claims, now)?;
         let subject = claims.get("sub").and_then(Value::as_str).ok_or(AuthError::Malformed)?;
-        let author = if self.issuer.starts_with(BUILT_IN_PREFIX) {
+        let is_built_in = self.issuer.starts_with(BUILT_IN_PREFIX);
+        let is_staff_account = is_built_in && self.issuer.ends_with(ACCOUNTS_SUFFIX);
+        let author = if is_built_in {
             let author =
                 Author::parse(subject).filter(|author| author.principal < EXTERNAL_PRINCIPAL_MIN);
             let author = author.ok_or(AuthError::BadClaim)?;
@@ -47,7 +49,7 @@ impl TrustedIssuer {
             }
             let is_account = AccountProfile::supports_role(author.role)
                 && author.principal >= ACCOUNT_PRINCIPAL_MIN;
-            if self.issuer.ends_with(ACCOUNTS_SUFFIX) && !is_account {
+            if is_staff_account && !is_account {
                 return Err(AuthError::NoRole);
             }
             author
@@ -63,8 +65,16 @@ impl TrustedIssuer {
         };
         let person = optional_claim(claims, &self.claims.person, parse_person_id)?;
         let verified = find_claim(claims, &self.claims.verified) != Some(&Value::Bool(false));
-        let caller =
-            Caller { author, facility, institution, person, verified, issued_at, expires_at };
+        let caller = Caller {
+            author,
+            facility,
+            institution,
+            person,
+            verified,
+            is_staff_account,
+            issued_at,
+            expires_at,
+        };
         Ok(VerifiedToken { caller, bound_to: parse_binding(claims)? })
     }
 

@@ -134,7 +134,16 @@ fn caller_from_certificate(
     }
     let (institution, person, verified) = (None, None, true);
     let (issued_at, expires_at) = (0, certificate.expires_at);
-    Ok(Some(Caller { author, facility, institution, person, verified, issued_at, expires_at }))
+    Ok(Some(Caller {
+        author,
+        facility,
+        institution,
+        person,
+        verified,
+        is_staff_account: false,
+        issued_at,
+        expires_at,
+    }))
 }
 
 /// Combines a token with the connection's certificate. A facility's system may forward its staff's

@@ -157,6 +157,10 @@ impl CallerIdentity {
                 return Err(Rejection::OnlyThePerson.into());
             }
         }
+        // A restore loses the accounts that were created after its point in time.
+        if caller.is_staff_account && view.account_by_login(caller.author).is_none() {
+            return Err(unauthenticated(REVOKED_TOKEN_CODE));
+        }
         let is_token = matches!(self.authentication, Authentication::Token(_));
         let revoked_at = view.tokens_revoked_at(caller.author).filter(|_| is_token);
         match revoked_at {

@@ -332,6 +332,7 @@ mod tests {
             institution: None,
             person: None,
             verified: true,
+            is_staff_account: false,
             issued_at: 0,
             expires_at: 0,
         };

@@ -136,8 +136,16 @@ fn register_operation(identity: &IdentifierTokens, view: &View, request: u128) -
 fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
     let (author, expires_at) = (CitizenSignIn::citizen_author(person), until.seconds());
     let (facility, institution, person) = (None, None, Some(person));
-    let caller =
-        Caller { author, facility, institution, person, verified, issued_at: 0, expires_at };
+    let caller = Caller {
+        author,
+        facility,
+        institution,
+        person,
+        verified,
+        is_staff_account: false,
+        issued_at: 0,
+        expires_at,
+    };
     CallerIdentity {
         author: Some(author),
         person,

@@ -137,6 +137,7 @@ fn authenticated(
         institution: institution.map(code),
         person: own_person.map(person),
         verified: true,
+        is_staff_account: false,
         issued_at: 0,
         expires_at: u64::MAX,
     };

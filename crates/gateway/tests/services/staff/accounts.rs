@@ -3,10 +3,10 @@
 use crate::callers::HOSPITAL;
 use crate::tokens::token_claims;
 use crate::world::{World, reason, request_id};
-use auth::accounts::AuthenticatorKey;
+use auth::accounts::{AuthenticatorKey, StaffAccounts};
 use auth::{Authenticator, BuiltInIssuer, TokenClaims};
 use gateway::Settings;
-use ledger::model::{Clues, Revision, Role};
+use ledger::model::{Author, Clues, InstitutionCode, Revision, Role};
 use replica::{Consistency, Instant};
 use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
@@ -64,6 +64,7 @@ fn code(key: &AuthenticatorKey, steps: u64) -> String {
 struct Cluster {
     world: World,
     issuer: BuiltInIssuer,
+    accounts: Arc<StaffAccounts>,
     operator: String,
 }
 
@@ -83,6 +84,7 @@ impl Cluster {
             std::fs::set_permissions(file, PermissionsExt::from_mode(0o600)).expect("our file");
         }
         let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
+        let accounts = authenticator.staff_accounts().expect("the file configures accounts");
         let authenticator = Some(Arc::new(authenticator));
         let settings = Settings { authenticator, runs_dispatcher: false, ..Settings::default() };
         let world = World::with_settings(3, settings).await;
@@ -91,7 +93,7 @@ impl Cluster {
             world.hospital(clues, 4).await;
         }
         let operator = issuer.issue(&token_claims(1, Role::Operator)).expect("a token");
-        Self { world, issuer, operator }
+        Self { world, issuer, accounts, operator }
     }
 
     async fn client(&self, node: usize) -> AccountServiceClient<Channel> {
@@ -335,4 +337,17 @@ async fn table_of_200_is_all_or_nothing_and_safe_to_repeat() {
     assert!(theirs.iter().chain(&listed).all(|account| account.invitation_link.is_empty()));
     let namesake = NewAccount { display_name: "Otra Muestra".to_owned(), ..nurse("user1") };
     assert_eq!(error(cluster.invite(&cluster.operator, vec![namesake]).await), "USERNAME_TAKEN");
+}
+
+#[tokio::test]
+async fn token_of_an_account_that_a_restore_lost_is_rejected() {
+    let cluster = Cluster::start().await;
+    let login = Author { principal: (1 << 52) - 1, role: Role::Facility };
+    let clues = Clues::parse(HOSPITAL).expect("a valid CLUES");
+    let institution = InstitutionCode::parse("IMB").expect("a valid code");
+    let (token, _) =
+        cluster.accounts.issue_token(login, (clues, institution), None).expect("a token");
+    for caller in cluster.callers(&token, 1).await {
+        assert_eq!(caller.err().as_deref(), Some("LOGIN_UNPROVEN"));
+    }
 }
