@@ -117,14 +117,17 @@ mod tests {
         let (limit, written) = (RateLimit::default(), Written::default());
         let subscriber = tracing_subscriber::registry().with(written.clone()).with(limit.clone());
         let _guard = subscriber.set_default();
-        let fail = |peer: u64, attempt: u64| tracing::warn!(peer, attempt, "call failed");
+        // The logging module's own lines are never limited, so these need another target.
+        let fail = |peer: u64, attempt: u64| {
+            tracing::warn!(target: "replica", peer, attempt, "call failed");
+        };
         let take_written = || written.0.swap(0, Ordering::Relaxed);
         let start = Instant::now();
 
         (1..=100).for_each(|attempt| fail(2, attempt));
         assert_eq!(take_written(), LOG_BURST_LINES);
         fail(3, 1);
-        (0..100).for_each(|_| tracing::debug!("requested detail"));
+        (0..100).for_each(|_| tracing::debug!(target: "replica", "requested detail"));
         assert_eq!(take_written(), 101);
 
         assert_eq!(limit.take_suppressed(Some(start)), []);
