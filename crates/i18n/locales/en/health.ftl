@@ -58,6 +58,10 @@ health-upgrade-unfinished = The cluster is still at feature level { $level }
 health-upgrade-unfinished-remedy = Run `cupo cluster upgrade` once every node has the new release.
 health-node-not-checked = The node responds, but its release has no health checks
 health-node-not-checked-remedy = Use `cupo cluster status` until it is upgraded.
+health-node-not-member = The node responds, but is not a member of the cluster
+health-node-not-member-remedy = Run `cupo cluster join --node { $node } --address { $address }`. If it was removed on purpose, stop it instead.
+health-node-drained = The node is drained
+health-node-drained-remedy = Run `cupo cluster undrain --node { $node }` once its maintenance is over.
 health-other-node-responds = another node is at its address
 
 ## The command.

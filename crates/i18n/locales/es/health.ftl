@@ -58,6 +58,10 @@ health-upgrade-unfinished = El clúster sigue en el nivel de funciones { $level 
 health-upgrade-unfinished-remedy = Ejecuta `cupo cluster upgrade` cuando todos los nodos tengan la versión nueva.
 health-node-not-checked = El nodo responde, pero su versión no tiene verificaciones de salud
 health-node-not-checked-remedy = Usa `cupo cluster status` hasta que se actualice.
+health-node-not-member = El nodo responde, pero no es miembro del clúster
+health-node-not-member-remedy = Ejecuta `cupo cluster join --node { $node } --address { $address }`. Si se quitó a propósito, mejor detenlo.
+health-node-drained = El nodo está drenado
+health-node-drained-remedy = Ejecuta `cupo cluster undrain --node { $node }` cuando termine su mantenimiento.
 health-other-node-responds = hay otro nodo en su dirección
 
 ## The command.

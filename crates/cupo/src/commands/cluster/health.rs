@@ -1,5 +1,5 @@
-//! `cupo cluster health`: asks every member for its problems, and adds those that no member can
-//! report: a node that does not respond, and a lost quorum.
+//! `cupo cluster health`: asks every member for its problems, and adds those that no member
+//! reports: a node that does not respond, is drained or has not joined, and a lost quorum.
 
 use crate::commands::{CommandError, Context};
 use clap::{Args, ValueEnum};
@@ -16,6 +16,10 @@ use wire::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverit
 
 /// The condition of a node whose release has no health checks. It is a notice, and has no alert.
 const NODE_NOT_CHECKED: &str = "CupoNodeNotChecked";
+/// The condition of a listed server that runs outside the cluster. It has no alert.
+const NODE_NOT_MEMBER: &str = "CupoNodeNotMember";
+/// The condition of a drained member. It is a notice, and has no alert.
+const NODE_DRAINED: &str = "CupoNodeDrained";
 
 /// The options of `cupo cluster health`.
 #[derive(Debug, Args)]
@@ -127,12 +131,45 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
     if !may_have_leader && replies.iter().any(|(_, reply)| reply.is_ok()) {
         problems.push(quorum_lost(language));
     }
+    problems.extend(non_members(members, replies, language));
+    problems.extend(members.iter().filter(|it| it.drained).map(|it| node_drained(it.id, language)));
     // Every node reports the problems of the whole cluster, so keep only one of each.
     let key = |it: &HealthProblem| {
         (Reverse(it.severity), it.node_id, it.condition.clone(), it.subject.clone())
     };
     let distinct: BTreeMap<_, _> = problems.into_iter().map(|it| (key(&it), it)).collect();
     distinct.into_values().collect()
+}
+
+/// Returns a warning for each server that responds but is not a member, as after a restore.
+fn non_members(members: &[Member], replies: &[Reply], language: Language) -> Vec<HealthProblem> {
+    // Without members, there is no cluster to join.
+    if members.is_empty() {
+        return Vec::new();
+    }
+    let warnings = replies.iter().filter_map(|(address, reply)| {
+        let node = reply.as_ref().ok()?.node_id;
+        members.iter().all(|member| member.id != node).then(|| HealthProblem {
+            condition: NODE_NOT_MEMBER.to_owned(),
+            severity: HealthSeverity::Warning.into(),
+            node_id: Some(node),
+            subject: address.clone(),
+            cause: t!(language, "health-node-not-member").to_owned(),
+            remedy: t!(language, "health-node-not-member-remedy", node, address = address.clone()),
+        })
+    });
+    warnings.collect()
+}
+
+fn node_drained(node: u64, language: Language) -> HealthProblem {
+    HealthProblem {
+        condition: NODE_DRAINED.to_owned(),
+        severity: HealthSeverity::Notice.into(),
+        node_id: Some(node),
+        subject: String::new(),
+        cause: t!(language, "health-node-drained").to_owned(),
+        remedy: t!(language, "health-node-drained-remedy", node),
+    }
 }
 
 fn node_down(
@@ -236,5 +273,12 @@ mod tests {
         check(&[down(1), down(2)], &["CupoNodeDown 0"; 2], [Exit::Other; 2]);
         let replies = [healthy(1), older_release(2), healthy(3)];
         check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
+        let replies = [1, 2, 3, 4].map(healthy);
+        check(&replies, &["CupoNodeNotMember 4"], [Exit::Other, Exit::Success]);
+        let mut replies = [1, 2, 3].map(healthy);
+        for (_, reply) in &mut replies {
+            reply.as_mut().expect("the node responds").members[1].drained = true;
+        }
+        check(&replies, &["CupoNodeDrained 2"], [Exit::Success; 2]);
     }
 }
