@@ -3,7 +3,7 @@
 use crate::cipher::Cipher;
 use crate::destination::Destination;
 use crate::error::ArchiveError;
-use crate::limits::{OBJECT_BYTES_MAX, TRANSFERS_MAX};
+use crate::limits::{OBJECT_BYTES_MAX, READ_RETRIES_MAX, READ_RETRY_DELAY, TRANSFERS_MAX};
 use crate::objects::{ObjectName, SnapshotName, join_numbers};
 use i18n::Texts;
 use prost::Message;
@@ -13,12 +13,19 @@ use std::fmt;
 pub struct Archive {
     destination: Box<dyn Destination>,
     cipher: Cipher,
+    read_retries: u32,
 }
 
 impl Archive {
     /// Combines a destination with the cluster's key. Connects to nothing.
     pub fn new(destination: impl Destination + 'static, cipher: Cipher) -> Self {
-        Self { destination: Box::new(destination), cipher }
+        Self { destination: Box::new(destination), cipher, read_retries: 0 }
+    }
+
+    /// Repeats failed reads a few times, for a caller that would otherwise have to start over.
+    #[must_use]
+    pub fn with_read_retries(self) -> Self {
+        Self { read_retries: READ_RETRIES_MAX, ..self }
     }
 
     /// Lists the snapshots, oldest first.
@@ -44,8 +51,8 @@ impl Archive {
         from: &[u64],
         until: &[u64],
     ) -> Result<Vec<N>, ArchiveError> {
-        let names = self.destination.list(N::FOLDER, &join_numbers(from), &join_numbers(until));
-        let names = names.map_err(|problem| self.failure(problem))?;
+        let (after, before) = (join_numbers(from), join_numbers(until));
+        let names = self.read(|| self.destination.list(N::FOLDER, &after, &before))?;
         let mut names: Vec<N> = names.iter().filter_map(|name| N::parse(name)).collect();
         names.sort_unstable();
         Ok(names)
@@ -71,11 +78,15 @@ impl Archive {
     /// Downloads and decrypts an object.
     pub(crate) fn get_bytes(&self, name: &impl ObjectName) -> Result<Vec<u8>, ArchiveError> {
         let path = name.path();
-        match self.destination.get(&path, OBJECT_BYTES_MAX) {
-            Ok(Some(object)) => self.cipher.decrypt(&path, object),
-            Ok(None) => Err(ArchiveError::Missing(path)),
-            Err(problem) => Err(self.failure(problem)),
+        match self.read(|| self.destination.get(&path, OBJECT_BYTES_MAX))? {
+            Some(object) => self.cipher.decrypt(&path, object),
+            None => Err(ArchiveError::Missing(path)),
         }
+    }
+
+    /// Returns whether an object exists, without downloading it.
+    pub(crate) fn contains(&self, path: &str) -> Result<bool, ArchiveError> {
+        Ok(self.read(|| self.destination.get(path, 1))?.is_some())
     }
 
     /// Downloads, decrypts and decodes an object.
@@ -90,6 +101,16 @@ impl Archive {
     pub(crate) fn delete(&self, names: &[impl ObjectName]) -> Result<(), ArchiveError> {
         transfer_each(names, |name| self.destination.delete(&name.path()))
             .try_for_each(|(_, result)| result.map_err(|problem| self.failure(problem)))
+    }
+
+    fn read<T>(&self, request: impl Fn() -> Result<T, Texts<String>>) -> Result<T, ArchiveError> {
+        for _ in 0..self.read_retries {
+            if let Ok(response) = request() {
+                return Ok(response);
+            }
+            std::thread::sleep(READ_RETRY_DELAY);
+        }
+        request().map_err(|problem| self.failure(problem))
     }
 
     fn failure(&self, problem: Texts<String>) -> ArchiveError {

@@ -76,7 +76,7 @@ impl Explain for ArchiveError {
                 (t!("backup-store-failed", problem), t!("backup-store-failed-hint"))
             }
             Self::Empty(destination) => (t!("backup-empty", destination), t!("backup-empty-hint")),
-            Self::Missing(object) => (t!("backup-missing", object), t!("backup-damage-hint")),
+            Self::Missing(object) => (t!("backup-missing", object), t!("backup-missing-hint")),
             Self::Corrupt(object) => (t!("backup-corrupt", object), t!("backup-damage-hint")),
             Self::WrongKey(object) => (t!("backup-wrong-key", object), t!("backup-wrong-key-hint")),
             Self::OtherCluster(object) => {

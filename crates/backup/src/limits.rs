@@ -33,7 +33,7 @@ pub const SNAPSHOT_ENTRIES_MAX: u64 = store::limits::LOG_ENTRIES_MAX / 4;
 /// unfinished snapshot relies on.
 pub const SNAPSHOT_SECONDS_MAX: u64 = 6 * 3_600;
 
-/// The interval at which the uploader checks that its newest snapshot is still at the destination.
+/// The interval at which the uploader reads the newest snapshot at the destination again.
 /// It is also the longest delay before a failed snapshot is retried.
 pub const DESTINATION_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -56,3 +56,14 @@ pub const LISTING_BYTES_MAX: usize = 4 << 20;
 
 /// How long the signature of an S3 request is valid. It allows for the store's clock being off.
 pub const SIGNATURE_VALIDITY: Duration = Duration::from_secs(900);
+
+/// The interval at which an idle uploader confirms that its newest objects still exist. It costs
+/// two reads of one byte, and is half of the ten seconds that a backup may lag.
+pub const PRESENCE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+
+/// How often a restore repeats a failed read: enough for a dropped connection or a busy store,
+/// while a wrong setting is still reported within seconds.
+pub const READ_RETRIES_MAX: u32 = 3;
+
+/// The delay before a failed read is repeated. Chosen, not measured.
+pub const READ_RETRY_DELAY: Duration = Duration::from_secs(1);

@@ -180,6 +180,9 @@ pub(crate) struct Manifest {
     pub journal_head: u64,
     #[prost(message, repeated, tag = "4")]
     pub chunks: Vec<ChunkReference>,
+    /// The fingerprints of the uploader's identity keys, by version.
+    #[prost(btree_map = "uint32, fixed64", tag = "5")]
+    pub identity_keys: BTreeMap<u32, u64>,
 }
 
 impl Manifest {

@@ -41,10 +41,11 @@ pub(crate) fn open(config: &Configuration) -> Result<Option<Archive>, ArchiveErr
     Ok(Some(Archive::new(bucket, cipher)))
 }
 
-/// Like [`open`], for a command that needs a destination.
+/// Like [`open`], for a command that needs a destination. Failed reads are repeated.
 pub(crate) fn open_required(config: &Configuration) -> Result<Archive, ArchiveError> {
     let problem = t!("backup-not-configured").into();
-    open(config)?.ok_or(ArchiveError::InvalidSetting { key: "backup.to", problem })
+    let archive = open(config)?.map(Archive::with_read_retries);
+    archive.ok_or(ArchiveError::InvalidSetting { key: "backup.to", problem })
 }
 
 /// Starts uploading to `archive`, if there is one, and adds it to the gateway's settings.

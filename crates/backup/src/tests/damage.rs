@@ -75,3 +75,15 @@ fn other_key_or_cluster_neither_reads_nor_writes() {
     let empty = Archive::new(Folder(to.path().to_owned()), Cipher::new(&[7; 32], "sample"));
     assert!(matches!(download(&empty, None, to.path()), Err(ArchiveError::Empty(_))));
 }
+
+#[test]
+fn download_outlasts_a_few_failed_reads() {
+    let (_node, store, _) = backed_up_cluster();
+    let (archive, to) = (store.retrying_archive(), tempfile::tempdir().unwrap());
+    store.faults.lock().unwrap().failing_reads = u32::MAX;
+    let error = download(&archive, None, to.path()).err();
+    assert!(matches!(error, Some(ArchiveError::DestinationFailed(_))), "{error:?}");
+    store.faults.lock().unwrap().failing_reads = 2;
+    let downloaded = download(&archive, None, to.path()).unwrap();
+    assert_eq!((downloaded.sources.len(), downloaded.damage.len()), (1, 0));
+}

@@ -34,6 +34,8 @@ pub struct Faults {
     pub rejected_prefix: Option<&'static str>,
     /// Whether uploads are acknowledged but stored without their last byte.
     pub truncates: bool,
+    /// How many of the next downloads fail.
+    pub failing_reads: u32,
     pub uploaded: Vec<String>,
 }
 
@@ -50,6 +52,11 @@ impl Destination for FaultyFolder {
     }
 
     fn get(&self, path: &str, bytes_max: usize) -> Result<Option<Vec<u8>>, Texts<String>> {
+        let mut faults = self.1.lock().unwrap();
+        if faults.failing_reads > 0 {
+            faults.failing_reads -= 1;
+            return Err(Texts::untranslated("the store is busy"));
+        }
         self.0.get(path, bytes_max)
     }
 
@@ -88,6 +95,13 @@ impl Store {
         let destination = FaultyFolder(Folder(folder.path().to_owned()), Arc::clone(&faults));
         let archive = Arc::new(Archive::new(destination, Cipher::new(&[7; 32], "sample")));
         Self { folder, faults, archive }
+    }
+
+    /// Returns the same destination as a restore opens it.
+    pub fn retrying_archive(&self) -> Archive {
+        let folder = Folder(self.folder.path().to_owned());
+        let destination = FaultyFolder(folder, Arc::clone(&self.faults));
+        Archive::new(destination, Cipher::new(&[7; 32], "sample")).with_read_retries()
     }
 
     /// Returns the files of all objects of one kind, in order.

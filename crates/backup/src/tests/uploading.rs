@@ -195,3 +195,47 @@ fn new_cluster_of_the_same_name_adds_nothing() {
     }
     assert_eq!(store.faults.lock().unwrap().uploaded, [""; 0]);
 }
+
+#[test]
+fn lost_objects_are_reported_until_a_new_snapshot_replaces_them() {
+    let (node, store, uploader) = backed_up_cluster();
+    let expect_recovery = |seconds| {
+        uploader.upload_log(node.time_in(seconds)).unwrap();
+        let progress = uploader.progress();
+        assert!(matches!(progress.last_error, Some(ArchiveError::Missing(_))), "{progress:?}");
+        assert_eq!(progress.complete_until, None);
+        uploader.maintain_snapshots(node.time_in(seconds)).unwrap();
+        node.write(1);
+        node.upload(&uploader, seconds).unwrap();
+        let progress = uploader.progress();
+        assert!(progress.last_error.is_none() && progress.complete_until.is_some(), "{progress:?}");
+        store.assert_complete(&node);
+    };
+    // The share is unmounted while the cluster is idle.
+    let (path, elsewhere) = (store.folder.path(), tempfile::tempdir().unwrap());
+    let share = elsewhere.path().join("share");
+    fs::rename(path, &share).unwrap();
+    fs::create_dir(path).unwrap();
+    expect_recovery(2 * HOUR + 10);
+
+    fs::remove_dir_all(path).unwrap();
+    fs::rename(&share, path).unwrap();
+    node.write(1);
+    expect_recovery(2 * HOUR + 11);
+
+    fs::remove_file(store.files::<LogName>().last().unwrap()).unwrap();
+    node.write(1);
+    expect_recovery(2 * HOUR + 12);
+}
+
+#[test]
+fn new_identity_key_is_recorded_by_one_early_snapshot() {
+    let (node, store, uploader) = backed_up_cluster();
+    node.replica.agreement().set_identity_keys([(2, 22)].into());
+    for uploader in [&uploader, &uploader, &node.uploader(&store)] {
+        node.upload(uploader, 2 * HOUR + 1).unwrap();
+        assert_eq!(store.archive.snapshots().unwrap().len(), 4);
+    }
+    let recovery = store.restore(None).recovery.unwrap();
+    assert_eq!(recovery.report().identity_keys.get(&2), Some(&22));
+}

@@ -4,8 +4,8 @@
 use super::Uploader;
 use crate::archive::unless_damaged;
 use crate::error::ArchiveError;
-use crate::limits::{OBJECT_BYTES_TARGET, OBJECT_ENTRIES_MAX};
-use crate::objects::{ChainPosition, LogName, LogObject};
+use crate::limits::{OBJECT_BYTES_TARGET, OBJECT_ENTRIES_MAX, PRESENCE_CHECK_INTERVAL};
+use crate::objects::{ChainPosition, LogName, LogObject, ObjectName};
 use ledger::model::Moment;
 use prost::Message;
 use std::ops::Range;
@@ -18,6 +18,7 @@ impl Uploader {
         let staleness = self.replica.staleness().map(|staleness| staleness.as_micros() as u64);
         let confirmed = staleness.map(|age| Moment::from_micros(now.micros().saturating_sub(age)));
         let applied = self.replica.applied_index();
+        self.check_presence(now, applied)?;
         let mut uploaded = match self.state().log {
             Some(uploaded) => uploaded,
             None => self.find_uploaded_log()?,
@@ -46,6 +47,31 @@ impl Uploader {
         Ok(())
     }
 
+    /// Starts over if the newest snapshot or log object has disappeared, as when a share is
+    /// unmounted or mounted again. Checks before every upload, which would otherwise hide a gap.
+    fn check_presence(&self, now: Moment, applied: u64) -> Result<(), ArchiveError> {
+        let state = self.state();
+        let interval = PRESENCE_CHECK_INTERVAL.as_secs();
+        let is_recent = state.found_present.is_some_and(|at| now.seconds_since(at) < interval);
+        if is_recent && state.log.as_ref().is_some_and(|log| log.end > applied) {
+            return Ok(());
+        }
+        // A log object that the snapshot covers may have expired.
+        let covered = state.snapshot.map_or(0, |name| name.log_index);
+        let log = state.log_object.filter(|name| name.last > covered).map(|name| name.path());
+        for path in state.snapshot.map(|name| name.path()).into_iter().chain(log) {
+            if !self.archive.contains(&path)? {
+                self.update(|state| {
+                    state.record_loss(path);
+                    state.log = None;
+                });
+                return Ok(());
+            }
+        }
+        self.update(|state| state.found_present = Some(now));
+        Ok(())
+    }
+
     /// Returns the empty range after the last applied entry.
     fn empty_log(&self) -> Range<u64> {
         let next = self.replica.applied_index() + 1;
@@ -71,8 +97,10 @@ impl Uploader {
             names.pop();
         }
         let extend = |next, name: &LogName| if name.first <= next { name.last + 1 } else { next };
-        self.update(|state| state.snapshot = Some(snapshot));
-        Ok(first..names.iter().fold(first, extend))
+        let end = names.iter().fold(first, extend);
+        let object = names.iter().copied().find(|name| name.last + 1 == end);
+        self.update(|state| (state.snapshot, state.log_object) = (Some(snapshot), object));
+        Ok(first..end)
     }
 
     /// Uploads one object of entries from index `first` on. Returns their number, which is 0 if the
@@ -90,6 +118,7 @@ impl Uploader {
             let name = LogName { incarnation, first_number, last: first + count - 1, first };
             let object = LogObject { entries, revision, journal_head: head };
             self.archive.put(&name, object.encode_to_vec())?;
+            self.update(|state| state.log_object = Some(name));
         }
         Ok(count)
     }

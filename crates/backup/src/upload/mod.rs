@@ -9,8 +9,9 @@ mod snapshot;
 use crate::archive::Archive;
 use crate::error::ArchiveError;
 use crate::limits::{DESTINATION_CHECK_INTERVAL, LOG_BACKLOG_ENTRIES, LOG_INTERVAL, POLL_INTERVAL};
-use crate::objects::SnapshotName;
+use crate::objects::{LogName, SnapshotName};
 use ledger::model::Moment;
+use replica::checkpoint::identity_keys::Fingerprints;
 use replica::{Replica, Role};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -46,8 +47,16 @@ struct State {
     term: Option<u64>,
     /// The newest snapshot of this timeline.
     snapshot: Option<SnapshotName>,
+    /// The identity keys that the newest snapshot records.
+    snapshot_keys: Fingerprints,
     /// The indices of the newest uploaded log entries that have no gap between them.
     log: Option<std::ops::Range<u64>>,
+    /// The object that holds the last of those entries.
+    log_object: Option<LogName>,
+    /// When the newest snapshot and log object were last found to exist.
+    found_present: Option<Moment>,
+    /// The path of an object that disappeared, until a new snapshot makes up for it.
+    lost: Option<String>,
     complete_until: Option<Moment>,
     /// When the destination was last found to be in order, after expired objects were deleted.
     checked: Option<Moment>,
@@ -58,18 +67,29 @@ struct State {
 }
 
 impl State {
-    /// Returns the newest snapshot, if the uploaded log continues it.
+    /// Returns the newest snapshot, if the uploaded log continues it and nothing was lost.
     fn restorable_snapshot(&self) -> Option<SnapshotName> {
         let first = self.log.as_ref()?.start;
-        self.snapshot.filter(|snapshot| first <= snapshot.log_index + 1)
+        self.snapshot.filter(|snapshot| self.lost.is_none() && first <= snapshot.log_index + 1)
+    }
+
+    /// Stops vouching for the backup, because the object at `path` has disappeared.
+    fn record_loss(&mut self, path: String) {
+        tracing::warn!(
+            object = path.as_str(),
+            "backup: the destination lost an object; check that it is mounted; taking a snapshot"
+        );
+        (self.snapshot, self.log_object, self.complete_until) = (None, None, None);
+        self.lost = Some(path);
     }
 
     fn progress(&self) -> Progress {
+        let error = self.log_error.clone().or_else(|| self.snapshot_error.clone());
         Progress {
             is_uploader: self.term.is_some(),
             snapshot_time: self.snapshot.map(|name| Moment::from_micros(name.taken_micros)),
             complete_until: self.complete_until,
-            last_error: self.log_error.clone().or_else(|| self.snapshot_error.clone()),
+            last_error: error.or_else(|| self.lost.clone().map(ArchiveError::Missing)),
         }
     }
 }

@@ -6,10 +6,13 @@ use crate::error::ArchiveError;
 use crate::limits::{
     DESTINATION_CHECK_INTERVAL, REQUEST_TIMEOUT, SNAPSHOT_ENTRIES_MAX, SNAPSHOT_SECONDS_MAX,
 };
-use crate::objects::{ChainPosition, ChunkName, ChunkReference, Manifest, SnapshotName};
+use crate::objects::{
+    ChainPosition, ChunkName, ChunkReference, Manifest, ObjectName, SnapshotName,
+};
 use crate::retention;
 use ledger::model::Moment;
 use prost::Message;
+use replica::checkpoint::identity_keys::Fingerprints;
 use replica::{CheckpointBackup, Role};
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -27,15 +30,29 @@ impl Uploader {
         let term = state.term;
         self.update_in_term(term, |shared| shared.checked = None);
         let (newest, previous) = self.newest_snapshot()?.unzip();
-        state.snapshot = newest.filter(|name| name.timeline() == self.timeline());
-        self.update_in_term(term, |shared| shared.snapshot = state.snapshot);
+        let previous = previous.unwrap_or_default();
+        let newest = newest.filter(|name| name.timeline() == self.timeline());
+        if let Some(known) = state.snapshot.filter(|known| newest < Some(*known)) {
+            state.lost = Some(known.path());
+            self.update_in_term(term, |shared| shared.record_loss(known.path()));
+        }
+        (state.snapshot, state.snapshot_keys) = (newest, previous.identity_keys.clone());
+        self.update_in_term(term, |shared| {
+            (shared.snapshot, shared.snapshot_keys) = (newest, previous.identity_keys.clone());
+        });
         if self.is_snapshot_due(&state, now) {
-            let name = self.upload_snapshot(&previous.unwrap_or_default(), now)?;
+            let keys = self.replica.agreement().identity_keys();
+            let name = self.upload_snapshot(&previous, keys.clone(), now)?;
             let (revision, bytes) = (name.revision, name.bytes);
             tracing::debug!(revision, bytes, "backup: snapshot uploaded");
             state.needs_cleanup = true;
             self.update_in_term(term, |shared| {
                 (shared.snapshot, shared.needs_cleanup) = (Some(name), true);
+                shared.snapshot_keys = keys;
+                // A loss during the upload may include parts of this snapshot.
+                if shared.lost == state.lost {
+                    shared.lost = None;
+                }
             });
         }
         if state.needs_cleanup {
@@ -54,9 +71,13 @@ impl Uploader {
     }
 
     fn is_snapshot_due(&self, state: &State, now: Moment) -> bool {
+        // A restore can verify only the identity keys that its snapshot records.
+        let keys = self.replica.agreement().identity_keys();
+        let has_new_key = keys.keys().any(|version| !state.snapshot_keys.contains_key(version));
         state.restorable_snapshot().is_none_or(|newest| {
             let age = now.seconds_since(Moment::from_micros(newest.taken_micros));
-            age >= self.schedule.snapshot_seconds
+            has_new_key
+                || age >= self.schedule.snapshot_seconds
                 || self.replica.applied_index() >= newest.log_index + SNAPSHOT_ENTRIES_MAX
         })
     }
@@ -64,6 +85,7 @@ impl Uploader {
     fn upload_snapshot(
         &self,
         previous: &Manifest,
+        identity_keys: Fingerprints,
         now: Moment,
     ) -> Result<SnapshotName, ArchiveError> {
         let started = Instant::now();
@@ -74,6 +96,7 @@ impl Uploader {
             log_mark: checkpoint.log_mark(),
             journal_head: ChainPosition::from(checkpoint.journal_end()).head,
             chunks: self.upload_chunks(&checkpoint, previous, now)?,
+            identity_keys,
         };
         if started.elapsed().as_secs() > SNAPSHOT_SECONDS_MAX {
             return Err(ArchiveError::local("the snapshot took too long, and is taken again"));

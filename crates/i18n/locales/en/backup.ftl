@@ -23,6 +23,7 @@ backup-listing-invalid = the response is not an S3 listing
 backup-empty = { $destination } has no snapshot
 backup-empty-hint = check backup.to in cluster.toml, or name another source with --from
 backup-missing = the backup lacks { $object }
+backup-missing-hint = check that the destination is mounted; put the object back from a copy, or restore what is left with --accept-damage; if the cluster is running, wait for the next snapshot
 backup-corrupt = the backup's object { $object } was modified, truncated or renamed, or is not from cupo
 backup-damage-hint = put the object back from a copy, or restore what is left with --accept-damage; if the cluster is running, delete the object and wait for the next snapshot
 backup-wrong-key = the backup's object { $object } was encrypted with another key

@@ -23,6 +23,7 @@ backup-listing-invalid = la respuesta no es un listado de S3
 backup-empty = { $destination } no tiene ninguna instantánea
 backup-empty-hint = revisa backup.to en cluster.toml, o indica otro origen con --from
 backup-missing = al respaldo le falta { $object }
+backup-missing-hint = revisa que el destino esté montado; repón el objeto desde una copia, o restaura lo que queda con --accept-damage; si el clúster está en servicio, espera la siguiente instantánea
 backup-corrupt = el objeto { $object } del respaldo fue modificado, truncado o renombrado, o no es de cupo
 backup-damage-hint = repón el objeto desde una copia, o restaura lo que queda con --accept-damage; si el clúster está en servicio, borra el objeto y espera la siguiente instantánea
 backup-wrong-key = el objeto { $object } del respaldo se cifró con otra llave
