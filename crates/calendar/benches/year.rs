@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 const NOW: Moment = Moment::from_seconds(1_800_000_000);
 
 /// Monday to Friday from 8:00 to 14:00, in slots of 20 minutes.
-const MORNINGS: Shift = Shift {
+const WEEKDAY_MORNING_SHIFT: Shift = Shift {
     weekdays: 0b1_1111,
     from_minute: 480,
     until_minute: 840,
@@ -132,12 +132,12 @@ fn main() {
         |shift, horizon_days| Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() };
     let quotas = AddedField(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
     let _ledgers = [
-        measure("a year", 31_000 / divisor, &schedule_of(MORNINGS, 365), 0),
-        measure("90 days", 2_700 / divisor, &schedule_of(MORNINGS, 90), 120),
+        measure("a year", 31_000 / divisor, &schedule_of(WEEKDAY_MORNING_SHIFT, 365), 0),
+        measure("90 days", 2_700 / divisor, &schedule_of(WEEKDAY_MORNING_SHIFT, 90), 120),
         measure(
             "90 days with quotas",
             2_700 / divisor,
-            &schedule_of(Shift { quotas, ..MORNINGS }, 90),
+            &schedule_of(Shift { quotas, ..WEEKDAY_MORNING_SHIFT }, 90),
             120,
         ),
     ];

@@ -8,7 +8,7 @@ use ledger::model::Moment;
 /// The number of minutes in a day.
 pub const DAY_MINUTES: u16 = 24 * 60;
 
-/// A set of weekdays and a range of the day.
+/// A set of weekdays and a time range that applies on each of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hours {
     /// The days of the week.
@@ -98,7 +98,7 @@ mod tests {
                 "2027-03-18T08:00:00-07:00 2027-03-18T12:00:00-07:00",
             ]
         );
-        // Intervals are clipped to the window.
+        // Intervals are clipped to the requested start and end times.
         assert_eq!(
             formatted("2027-03-11T10:00:00-08:00", "2027-03-11T11:00:00-08:00"),
             ["2027-03-11T10:00:00-08:00 2027-03-11T11:00:00-08:00"]

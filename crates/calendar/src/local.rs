@@ -244,34 +244,37 @@ mod tests {
     #[test]
     fn dates_are_parsed_and_formatted() {
         #[track_caller]
-        fn check(text: &str, expected: Result<&str, DateError>) {
+        fn assert_date_parses_as(text: &str, expected: Result<&str, DateError>) {
             let parsed = LocalDate::parse(text).map(|date| date.to_string());
             assert_eq!(parsed, expected.map(str::to_owned), "{text}");
         }
         let no_such_date = |year, month, day| Err(DateError::NoSuchDate { year, month, day });
-        check("2026-03-08", Ok("2026-03-08"));
-        check("2028-02-29", Ok("2028-02-29"));
-        check("2026-02-29", no_such_date(2026, 2, 29));
-        check("1969-12-31", no_such_date(1969, 12, 31));
-        check("2026-13-01", no_such_date(2026, 13, 1));
-        check("2026-3-8", Err(DateError::NotADate));
-        check("2026-03-08T00", Err(DateError::NotADate));
-        check("+026-03-08", Err(DateError::NotADate));
-        check("", Err(DateError::NotADate));
+        assert_date_parses_as("2026-03-08", Ok("2026-03-08"));
+        assert_date_parses_as("2028-02-29", Ok("2028-02-29"));
+        assert_date_parses_as("2026-02-29", no_such_date(2026, 2, 29));
+        assert_date_parses_as("1969-12-31", no_such_date(1969, 12, 31));
+        assert_date_parses_as("2026-13-01", no_such_date(2026, 13, 1));
+        assert_date_parses_as("2026-3-8", Err(DateError::NotADate));
+        assert_date_parses_as("2026-03-08T00", Err(DateError::NotADate));
+        assert_date_parses_as("+026-03-08", Err(DateError::NotADate));
+        assert_date_parses_as("", Err(DateError::NotADate));
     }
 
     #[test]
     fn times_are_parsed_and_formatted() {
         #[track_caller]
-        fn check(text: &str, expected: Result<&str, DateError>) {
+        fn assert_time_parses_as(text: &str, expected: Result<&str, DateError>) {
             let parsed = LocalTime::parse(text).map(|time| time.to_string());
             assert_eq!(parsed, expected.map(str::to_owned), "{text}");
         }
-        check("08:00", Ok("08:00:00"));
-        check("23:59:59", Ok("23:59:59"));
-        check("24:00", Err(DateError::NoSuchTime { hour: 24, minute: 0, second: 0 }));
-        check("8:00", Err(DateError::NotATime));
-        check("08:00:00:00", Err(DateError::NotATime));
+        assert_time_parses_as("08:00", Ok("08:00:00"));
+        assert_time_parses_as("23:59:59", Ok("23:59:59"));
+        assert_time_parses_as(
+            "24:00",
+            Err(DateError::NoSuchTime { hour: 24, minute: 0, second: 0 }),
+        );
+        assert_time_parses_as("8:00", Err(DateError::NotATime));
+        assert_time_parses_as("08:00:00:00", Err(DateError::NotATime));
     }
 
     #[test]

@@ -82,25 +82,25 @@ mod tests {
     #[test]
     fn municipalities_map_to_their_zones() {
         #[track_caller]
-        fn check(code: u16, expected: Option<&str>) {
+        fn assert_municipality_zone(code: u16, expected: Option<&str>) {
             assert_eq!(zone_of_municipality(code).map(Zone::name), expected, "{code}");
         }
-        check(9_002, Some("America/Mexico_City"));
-        check(2_004, Some("America/Tijuana"));
-        check(8_019, Some("America/Chihuahua"));
-        check(8_037, Some("America/Ciudad_Juarez"));
-        check(8_052, Some("America/Ojinaga"));
-        check(5_025, Some("America/Matamoros"));
-        check(5_030, Some("America/Monterrey"));
-        check(19_005, Some("America/Matamoros"));
-        check(28_041, Some("America/Monterrey"));
-        check(18_020, Some("America/Bahia_Banderas"));
-        check(18_017, Some("America/Mazatlan"));
-        check(31_050, Some("America/Merida"));
-        check(23_005, Some("America/Cancun"));
-        check(26_030, Some("America/Hermosillo"));
-        check(0, None);
-        check(33_001, None);
+        assert_municipality_zone(9_002, Some("America/Mexico_City"));
+        assert_municipality_zone(2_004, Some("America/Tijuana"));
+        assert_municipality_zone(8_019, Some("America/Chihuahua"));
+        assert_municipality_zone(8_037, Some("America/Ciudad_Juarez"));
+        assert_municipality_zone(8_052, Some("America/Ojinaga"));
+        assert_municipality_zone(5_025, Some("America/Matamoros"));
+        assert_municipality_zone(5_030, Some("America/Monterrey"));
+        assert_municipality_zone(19_005, Some("America/Matamoros"));
+        assert_municipality_zone(28_041, Some("America/Monterrey"));
+        assert_municipality_zone(18_020, Some("America/Bahia_Banderas"));
+        assert_municipality_zone(18_017, Some("America/Mazatlan"));
+        assert_municipality_zone(31_050, Some("America/Merida"));
+        assert_municipality_zone(23_005, Some("America/Cancun"));
+        assert_municipality_zone(26_030, Some("America/Hermosillo"));
+        assert_municipality_zone(0, None);
+        assert_municipality_zone(33_001, None);
     }
 
     #[test]

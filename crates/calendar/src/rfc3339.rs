@@ -58,18 +58,18 @@ mod tests {
     #[test]
     fn timestamps_are_parsed() {
         #[track_caller]
-        fn check(text: &str, expected: Result<u64, DateError>) {
+        fn assert_parses_to_micros(text: &str, expected: Result<u64, DateError>) {
             assert_eq!(parse(text).map(Moment::micros), expected, "{text}");
         }
-        check("1970-01-01T00:00:00Z", Ok(0));
-        check("2026-03-08T01:59:00-06:00", Ok(1_772_956_740_000_000));
-        check("2026-03-08T07:59:00.000001Z", Ok(1_772_956_740_000_001));
-        check("2026-03-08T07:59:00.0000019Z", Ok(1_772_956_740_000_001));
-        check("1969-12-31T23:59:59Z", Err(DateError::OutOfRange));
-        check("1970-01-01T00:00:00+01:00", Err(DateError::OutOfRange));
-        check("2026-03-08T07:59:00", Err(DateError::NotRfc3339));
-        check("2026-02-30T07:59:00Z", Err(DateError::NotRfc3339));
-        check("mañana", Err(DateError::NotRfc3339));
+        assert_parses_to_micros("1970-01-01T00:00:00Z", Ok(0));
+        assert_parses_to_micros("2026-03-08T01:59:00-06:00", Ok(1_772_956_740_000_000));
+        assert_parses_to_micros("2026-03-08T07:59:00.000001Z", Ok(1_772_956_740_000_001));
+        assert_parses_to_micros("2026-03-08T07:59:00.0000019Z", Ok(1_772_956_740_000_001));
+        assert_parses_to_micros("1969-12-31T23:59:59Z", Err(DateError::OutOfRange));
+        assert_parses_to_micros("1970-01-01T00:00:00+01:00", Err(DateError::OutOfRange));
+        assert_parses_to_micros("2026-03-08T07:59:00", Err(DateError::NotRfc3339));
+        assert_parses_to_micros("2026-02-30T07:59:00Z", Err(DateError::NotRfc3339));
+        assert_parses_to_micros("mañana", Err(DateError::NotRfc3339));
     }
 
     #[test]
@@ -85,28 +85,32 @@ mod tests {
     #[test]
     fn timestamps_are_formatted() {
         #[track_caller]
-        fn check(micros: u64, zone: &str, expected: [&str; 2]) {
+        fn assert_utc_and_local_text(micros: u64, zone: &str, expected: [&str; 2]) {
             let (moment, zone) =
                 (Moment::from_micros(micros), Zone::parse(zone).expect("valid zone"));
             assert_eq!([format(moment), format_local(moment, zone)], expected);
         }
-        check(
+        assert_utc_and_local_text(
             1_772_956_740_000_000,
             "America/Mexico_City",
             ["2026-03-08T07:59:00Z", "2026-03-08T01:59:00-06:00"],
         );
-        check(
+        assert_utc_and_local_text(
             1_772_956_740_120_000,
             "Asia/Kathmandu",
             ["2026-03-08T07:59:00.120Z", "2026-03-08T13:44:00.120+05:45"],
         );
-        check(
+        assert_utc_and_local_text(
             1_772_956_740_000_001,
             "UTC",
             ["2026-03-08T07:59:00.000001Z", "2026-03-08T07:59:00.000001+00:00"],
         );
         // "Never" is formatted as a time at the end of the year 9999.
-        check(u64::MAX, "America/Tijuana", ["9999-12-30T23:59:59Z", "9999-12-30T15:59:59-08:00"]);
+        assert_utc_and_local_text(
+            u64::MAX,
+            "America/Tijuana",
+            ["9999-12-30T23:59:59Z", "9999-12-30T15:59:59-08:00"],
+        );
     }
 
     proptest! {

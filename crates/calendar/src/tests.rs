@@ -8,7 +8,7 @@ use ledger::model::Moment;
 use proptest::prelude::*;
 use std::ops::Range;
 
-const YEARS: Range<i64> = 1_640_995_200..2_082_758_400;
+const TESTED_UNIX_SECONDS: Range<i64> = 1_640_995_200..2_082_758_400;
 
 fn jiff_zone(zone: Zone) -> TimeZone {
     TimeZone::get(zone.name()).unwrap()
@@ -30,7 +30,7 @@ fn from_jiff(civil: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
 
 /// Checks both directions of conversion against the jiff crate: reads `second` as a timestamp and
 /// converts it to local time, then reads it as a local time and converts it to a timestamp.
-fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
+fn assert_matches_jiff(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
     let local = zone.to_local(moment(at));
     assert_eq!((local.date, local.time), from_jiff(jiff_zone.to_datetime(at)), "{zone} at {at}");
@@ -57,16 +57,16 @@ fn matches_jiff_around_every_clock_change() {
     let mut changes = 0;
     for zone in MEXICAN_ZONES {
         let jiff_zone = jiff_zone(zone);
-        let all = jiff_zone.following(Timestamp::from_second(YEARS.start).unwrap());
+        let all = jiff_zone.following(Timestamp::from_second(TESTED_UNIX_SECONDS.start).unwrap());
         for at in all
             .map(|transition| transition.timestamp().as_second())
-            .take_while(|at| *at < YEARS.end)
+            .take_while(|at| *at < TESTED_UNIX_SECONDS.end)
         {
             // Local time is up to eight hours behind UTC, so start early enough to cover the change
             // in both directions of conversion.
             for second in (at - 10 * 3_600..at + 2 * 3_600).step_by(1_800) {
-                check(zone, &jiff_zone, second - 1);
-                check(zone, &jiff_zone, second);
+                assert_matches_jiff(zone, &jiff_zone, second - 1);
+                assert_matches_jiff(zone, &jiff_zone, second);
             }
             changes += 1;
         }
@@ -77,10 +77,10 @@ fn matches_jiff_around_every_clock_change() {
 proptest! {
     /// Each case makes 1,200 conversions, so `PROPTEST_CASES=8400` makes ten million.
     #[test]
-    fn matches_jiff_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
+    fn matches_jiff_at_any_second(seconds in prop::collection::vec(TESTED_UNIX_SECONDS, 50)) {
         for zone in MEXICAN_ZONES {
             let jiff_zone = jiff_zone(zone);
-            seconds.iter().for_each(|second| check(zone, &jiff_zone, *second));
+            seconds.iter().for_each(|second| assert_matches_jiff(zone, &jiff_zone, *second));
         }
     }
 }

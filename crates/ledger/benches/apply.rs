@@ -11,10 +11,10 @@ use ledger::{Command, Ledger, Operation, Outcome};
 use std::num::NonZeroU128;
 use std::time::{Duration, Instant};
 
-const FACILITIES: u32 = 30_000;
-const SLOTS: u64 = 10_000_000;
-const BOOKINGS: u64 = 1_000_000;
-const BATCH: usize = 512;
+const FACILITY_COUNT: u32 = 30_000;
+const OPEN_SLOT_COUNT: u64 = 10_000_000;
+const LIVE_BOOKING_COUNT: u64 = 1_000_000;
+const COMMANDS_PER_BATCH: usize = 512;
 
 /// A synthetic country of clinics with agendas. Every eighth also has a ward.
 struct SyntheticCountry {
@@ -28,8 +28,8 @@ struct SyntheticCountry {
 
 impl SyntheticCountry {
     fn new(scale: f64) -> Self {
-        let facilities = (f64::from(FACILITIES) * scale) as u32;
-        let slots_per_agenda = SLOTS / u64::from(FACILITIES);
+        let facilities = (f64::from(FACILITY_COUNT) * scale) as u32;
+        let slots_per_agenda = OPEN_SLOT_COUNT / u64::from(FACILITY_COUNT);
         let mut country = Self {
             ledger: Ledger::new(1),
             agendas: facilities,
@@ -66,8 +66,9 @@ impl SyntheticCountry {
         let before = resident_bytes();
         while self.ledger.live_count() < bookings {
             self.millis += 1;
-            let commands: Vec<_> =
-                (0..BATCH).map(|_| Command::without_request_id(self.booking())).collect();
+            let commands: Vec<_> = (0..COMMANDS_PER_BATCH)
+                .map(|_| Command::without_request_id(self.booking()))
+                .collect();
             self.ledger.apply(self.moment(), &commands, &mut Vec::new());
         }
         report("live booking", resident_bytes() - before, self.ledger.live_count());
@@ -77,7 +78,7 @@ impl SyntheticCountry {
     /// distort the memory measurements. That cache is bounded and reported separately.
     fn apply(&mut self, operations: Vec<Operation>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
-        for group in operations.chunks(BATCH) {
+        for group in operations.chunks(COMMANDS_PER_BATCH) {
             let author = Some(Author { principal: 1, role: Role::Operator });
             let command = |act| Command { author, ..Command::without_request_id(act) };
             let commands: Vec<_> = group.iter().cloned().map(command).collect();
@@ -120,7 +121,7 @@ impl SyntheticCountry {
     /// Returns a batch of bookings with request IDs, as the gateway sends them.
     fn bookings(&mut self) -> Vec<Command> {
         self.millis += 1;
-        (0..BATCH)
+        (0..COMMANDS_PER_BATCH)
             .map(|_| {
                 self.request += 1;
                 let uuid = u128::from(self.millis) << 80 | 0x7 << 76 | 0b10 << 62 | self.request;
@@ -171,7 +172,11 @@ fn book_batch(country: &mut SyntheticCountry, views: bool) -> Duration {
     let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
     let granted: Vec<_> = granted.collect();
     // One slot in ten is taken, so about one booking in ten is rejected.
-    assert!(granted.len() > BATCH * 3 / 4, "most bookings should succeed: {:?}", applied[0]);
+    assert!(
+        granted.len() > COMMANDS_PER_BATCH * 3 / 4,
+        "most bookings should succeed: {:?}",
+        applied[0]
+    );
     let cancel = |commitment| Operation::Cancel(Cancel { commitment });
     country.apply(granted.into_iter().map(|granted| cancel(granted.first)).collect());
     elapsed
@@ -181,9 +186,9 @@ fn main() {
     let scale = std::env::var("CUPO_BENCH_SCALE").ok().and_then(|s| s.parse().ok()).unwrap_or(1.0);
     let mut criterion = Criterion::default().configure_from_args().sample_size(20);
     let mut country = SyntheticCountry::new(scale);
-    country.fill((BOOKINGS as f64 * scale) as u64);
+    country.fill((LIVE_BOOKING_COUNT as f64 * scale) as u64);
     let mut group = criterion.benchmark_group("apply");
-    group.throughput(Throughput::Elements(BATCH as u64));
+    group.throughput(Throughput::Elements(COMMANDS_PER_BATCH as u64));
     for (name, views) in [("bookings", false), ("bookings, holding a view per batch", true)] {
         group.bench_function(name, |bencher| {
             bencher.iter_custom(|times| {

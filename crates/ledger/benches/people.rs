@@ -11,13 +11,13 @@ use std::hint::black_box;
 use std::num::{NonZeroU8, NonZeroU128};
 use std::time::{Duration, Instant};
 
-const PEOPLE: u64 = 10_000_000;
+const DEFAULT_PERSON_COUNT: u64 = 10_000_000;
 const FEED_BATCH_LINES: u64 = 256;
-const FACILITIES: u32 = 2_000;
+const FACILITY_COUNT: u32 = 2_000;
 const SLOTS: u32 = 360;
-const CONSENTS: u64 = 100_000;
-const BATCH: usize = 512;
-const ROUNDS: usize = 600;
+const CONSENT_COUNT: u64 = 100_000;
+const COMMANDS_PER_BATCH: usize = 512;
+const TIMING_ROUNDS: usize = 600;
 
 struct PeopleBench {
     ledger: Ledger,
@@ -39,7 +39,7 @@ impl PeopleBench {
             })
         });
         register.apply(institutions.into());
-        register.apply((0..FACILITIES).map(facility).collect());
+        register.apply((0..FACILITY_COUNT).map(facility).collect());
         let shape = AgendaShape {
             start: register.moment().plus_seconds(86_400),
             step_seconds: 1_200,
@@ -50,7 +50,7 @@ impl PeopleBench {
             capacity: 8,
         };
         let publish = |n| Operation::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
-        register.apply((0..FACILITIES).map(publish).collect());
+        register.apply((0..FACILITY_COUNT).map(publish).collect());
         register
     }
 
@@ -121,7 +121,7 @@ impl PeopleBench {
         };
         self.apply(vec![Operation::PutPolicy(PutPolicy { replaces: None, policy })]);
         let (before, until) = (resident_bytes(), self.moment().plus_seconds(90 * 86_400));
-        let consents = CONSENTS.min(self.people);
+        let consents = CONSENT_COUNT.min(self.people);
         let grant = |n| {
             let scope = Scope {
                 purposes: Purposes::ALL,
@@ -145,7 +145,7 @@ impl PeopleBench {
 
     fn apply(&mut self, operations: Vec<Operation>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
-        for group in operations.chunks(BATCH) {
+        for group in operations.chunks(COMMANDS_PER_BATCH) {
             let commands: Vec<_> = group.iter().cloned().map(command).collect();
             let applied = self.ledger.apply(self.moment(), &commands, &mut Vec::new());
             assert!(!matches!(applied[0].outcome, Outcome::Rejected(_)), "{:?}", applied[0]);
@@ -170,14 +170,14 @@ impl PeopleBench {
     fn book(&mut self, kind: PatientKind) -> Duration {
         self.millis += 1;
         let mut hold = || {
-            let half = self.random(u64::from(FACILITIES / 2)) as u32;
+            let half = self.random(u64::from(FACILITY_COUNT / 2)) as u32;
             let facility = 2 * half + u32::from(kind == PatientKind::ByConsent);
             let agenda = AgendaId(facility);
             let index = self.random(u64::from(SLOTS)) as u16;
             let number = match kind {
                 PatientKind::Anonymous => None,
                 PatientKind::OwnInstitution => Some(self.random(self.people)),
-                PatientKind::ByConsent => Some(self.random(CONSENTS.min(self.people))),
+                PatientKind::ByConsent => Some(self.random(CONSENT_COUNT.min(self.people))),
             };
             command(Operation::Hold(Hold {
                 items: vec![HoldItem { candidates: vec![Place::Slot(SlotId { agenda, index })] }],
@@ -190,8 +190,8 @@ impl PeopleBench {
                 overcapacity: None,
             }))
         };
-        let commands: Vec<Command> = (0..BATCH).map(|_| hold()).collect();
-        let (moment, mut events) = (self.moment(), Vec::with_capacity(BATCH));
+        let commands: Vec<Command> = (0..COMMANDS_PER_BATCH).map(|_| hold()).collect();
+        let (moment, mut events) = (self.moment(), Vec::with_capacity(COMMANDS_PER_BATCH));
         // Keep a snapshot of the ledger alive, as readers do, so that the timing includes
         // copy-on-write and dropping the old nodes.
         let published = self.ledger.clone();
@@ -203,7 +203,7 @@ impl PeopleBench {
         let cancel: Vec<Operation> = granted
             .map(|granted| Operation::Cancel(Cancel { commitment: granted.first }))
             .collect();
-        assert_eq!(cancel.len(), BATCH, "{:?}", applied[0]);
+        assert_eq!(cancel.len(), COMMANDS_PER_BATCH, "{:?}", applied[0]);
         self.apply(cancel);
         elapsed
     }
@@ -261,7 +261,7 @@ fn resident_bytes() -> usize {
 
 fn main() {
     let people = std::env::var("CUPO_BENCH_PEOPLE").ok().and_then(|n| n.parse().ok());
-    let mut register = PeopleBench::new(people.unwrap_or(PEOPLE));
+    let mut register = PeopleBench::new(people.unwrap_or(DEFAULT_PERSON_COUNT));
     register.load();
     register.grant_consents();
     // Interleave the variants, so that machine noise affects them equally.
@@ -270,12 +270,12 @@ fn main() {
         (PatientKind::OwnInstitution, 0.0),
         (PatientKind::ByConsent, 0.0),
     ];
-    for _ in 0..ROUNDS {
+    for _ in 0..TIMING_ROUNDS {
         for (kind, seconds) in &mut timings {
             *seconds += register.book(*kind).as_secs_f64();
         }
     }
-    let commands = (ROUNDS * BATCH) as f64;
+    let commands = (TIMING_ROUNDS * COMMANDS_PER_BATCH) as f64;
     for (kind, seconds) in timings {
         let (each, ratio) = (seconds / commands * 1e9, seconds / timings[0].1);
         println!("booking for {kind:?}: {each:.0} ns each, {ratio:.2} times an anonymous booking");

@@ -45,7 +45,7 @@ pub enum Done {
         /// The number of beds registered for the service.
         registered: u32,
     },
-    /// The report was accepted, and leaves more commitments than beds.
+    /// The ward's report was accepted, but the ward now has more holds and bookings than beds.
     Overcommitted {
         /// The number of commitments without a bed.
         by: u32,
@@ -86,7 +86,7 @@ pub enum Done {
         /// The referral's round (its count of changes), which the next command that proposes offers
         /// must quote.
         round: u32,
-        /// The hold or booking that it depends on.
+        /// The hold or booking that currently reserves a place for the referral.
         commitment: Option<CommitmentId>,
     },
     /// Visits of a series were booked.

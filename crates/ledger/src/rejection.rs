@@ -110,8 +110,8 @@ pub enum Rejection {
     },
     /// No operator has confirmed the service's number of beds.
     46 CapacityUnconfirmed,
-    /// The ward tried to acknowledge a bed as free again, but its last report already counts that
-    /// bed as free or no report included the bed's commitment.
+    /// The ward acknowledged a bed as free, but the ledger was not waiting for that bed. For
+    /// example, the bed was already acknowledged, or the latest report did not count it as taken.
     47 NothingToReturn,
     /// The facility has not sent a report yet.
     48 NeverReported,

@@ -22,13 +22,13 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-const SERVICES: u32 = 8;
+const SERVICES_PER_FACILITY: u32 = 8;
 const OPERATIONS_PER_BATCH: usize = 64;
-const CANDIDATES: usize = 8;
+const CANDIDATES_PER_SEARCH: usize = 8;
 /// A clinic's slots per day, its number of five-day weeks, and how many of the first weeks are
 /// full.
 const SLOTS_PER_DAY: u16 = 15;
-const WEEKS: u16 = 15;
+const PUBLISHED_WEEKS: u16 = 15;
 const FULLY_BOOKED_WEEKS: u16 = 2;
 
 fn main() {
@@ -38,7 +38,9 @@ fn main() {
     let mut country = SyntheticCountry::new(facilities);
     let atlas = ServiceIndex::build(&country.ledger);
     let view = Mutex::new(Arc::new(country.ledger.clone()));
-    println!("{facilities} facilities of {SERVICES} services; {searches} searches each");
+    println!(
+        "{facilities} facilities of {SERVICES_PER_FACILITY} services; {searches} searches each"
+    );
     print_timings("no concurrent writes", &atlas, &view, searches);
     let (done, applied, started) = (AtomicBool::new(false), AtomicU64::new(0), Instant::now());
     std::thread::scope(|scope| {
@@ -137,7 +139,7 @@ const fn bed(area: BedArea) -> NeedKind {
 
 fn query(kind: NeedKind, near: Position) -> Query {
     let need = Need { kind, near: Some(near), level: Level::Second, sex: Sex::Any };
-    Query { count_exclusions: false, ..Query::new(need, CANDIDATES) }
+    Query { count_exclusions: false, ..Query::new(need, CANDIDATES_PER_SEARCH) }
 }
 
 fn thread_time() -> Duration {
@@ -172,7 +174,7 @@ impl SyntheticCountry {
             let facility = country.facility(number);
             country.apply(vec![Operation::PutFacility(facility)]);
         }
-        for service in 0..facilities * SERVICES {
+        for service in 0..facilities * SERVICES_PER_FACILITY {
             let report = country.report(ServiceId(service));
             country.apply(vec![report]);
         }
@@ -197,10 +199,10 @@ impl SyntheticCountry {
             rows: 1,
             capacity: 1,
         };
-        let shapes = (0..WEEKS * 7).filter(|day| day % 7 < 5).map(row).collect();
+        let shapes = (0..PUBLISHED_WEEKS * 7).filter(|day| day % 7 < 5).map(row).collect();
         let horizon = Horizon { until: Moment::MAX, ..Horizon::default() };
         let timetable = Arc::new(Timetable { horizon, ..Timetable::default() });
-        let service = ServiceId(self.facilities * SERVICES + number);
+        let service = ServiceId(self.facilities * SERVICES_PER_FACILITY + number);
         let schedule = PutSchedule {
             practitioners: Default::default(),
             service,
@@ -224,7 +226,7 @@ impl SyntheticCountry {
 
     fn facility(&mut self, number: u32) -> PutFacility {
         let institution = ["IMS", "IST", "IMB"][self.random.below(3) as usize];
-        let areas = BedArea::ALL.into_iter().take(SERVICES as usize).enumerate();
+        let areas = BedArea::ALL.into_iter().take(SERVICES_PER_FACILITY as usize).enumerate();
         let services = areas.map(|(at, area)| {
             let bed = BedType { censable: false, ..BedType::standard(area) };
             PutService::new(&format!("bed-{at}"), ServiceKind::Bed(bed)).with_beds(30)
@@ -241,7 +243,7 @@ impl SyntheticCountry {
     /// get free beds, but only one in 2,000 wards of the last (rare) bed type. These shares match
     /// the PostGIS query that this benchmark is compared with.
     fn report(&mut self, service: ServiceId) -> Operation {
-        let rare = service.0 % SERVICES == SERVICES - 1;
+        let rare = service.0 % SERVICES_PER_FACILITY == SERVICES_PER_FACILITY - 1;
         let available = if rare {
             u32::from(self.random.below(2_000) == 0)
         } else {
@@ -290,7 +292,7 @@ impl SyntheticCountry {
                 operations.push(Operation::Cancel(Cancel { commitment }));
             }
             while operations.len() < OPERATIONS_PER_BATCH {
-                let all = u64::from(self.facilities * SERVICES);
+                let all = u64::from(self.facilities * SERVICES_PER_FACILITY);
                 let service = ServiceId(self.random.below(all) as u32);
                 if operations.len() % 2 == 0 {
                     operations.push(self.report(service));

@@ -33,8 +33,9 @@ struct SlotRun {
 }
 
 impl WeeklyPattern {
-    /// Generates the slots of `days` days from `first`. Consecutive days share an agenda, so
-    /// working days give one agenda per week. A clock change starts a new agenda.
+    /// Generates the slots of `days` days from `first`. Consecutive days share an agenda (a grid of
+    /// slots), so a Monday-to-Friday pattern gives one agenda per week. A clock change starts a new
+    /// agenda.
     ///
     /// Slots start at their local time. A slot that would overlap a skipped hour is omitted, and
     /// one that starts in a repeated hour is generated once, at the first occurrence. So slots

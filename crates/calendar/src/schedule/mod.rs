@@ -283,8 +283,8 @@ fn slot_rows(
     let mut rows = subtract_spans(regular, replaced);
     rows.extend(extra);
     let mut rows = subtract_spans(rows, closed);
-    // `overlap` only checks the next two years, so two shifts may still overlap later. In that case
-    // the earlier shift keeps its slots, and the later shift loses the slots that overlap.
+    // `find_overlap` only checks the next two years, so two shifts may still overlap later. In that
+    // case the earlier shift keeps its slots, and the later shift loses the slots that overlap.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
         let left = row.slice_between(from.max(end), until);
@@ -306,8 +306,8 @@ fn closures(
     all.filter(move |closure| (closure.first..=closure.last).contains(&day))
 }
 
-/// Returns the slots of a session during which its practitioner is present. A whole-day absence
-/// removes the shifts that start on that day, including night shifts.
+/// Returns a session's slots, except those during which its practitioner is absent. A whole-day
+/// absence removes the shifts that start on that day, including night shifts.
 fn without_absences(
     schedule: &Schedule,
     shift: &Shift,

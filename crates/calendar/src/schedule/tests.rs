@@ -10,7 +10,7 @@ use ledger::model::{
 };
 
 /// One slot at 8:00 on every day.
-const DAILY: Shift = Shift {
+const DAILY_SHIFT: Shift = Shift {
     weekdays: 0x7f,
     from_minute: 480,
     until_minute: 540,
@@ -25,7 +25,7 @@ const DAILY: Shift = Shift {
     quotas: AddedField(None),
     practitioner: AddedField(None),
 };
-const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
+const NIGHT_SHIFT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY_SHIFT };
 
 fn day(text: &str) -> Day {
     LocalDate::parse(text).unwrap().day_number()
@@ -51,7 +51,7 @@ fn format_slots(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
 /// Generates slots from Saturday, 13 March 2027. Clocks go forward on the 14th, and the 15th is a
 /// holiday.
 #[track_caller]
-fn check(schedule: &Schedule, expected: &str) {
+fn assert_generated_slots(schedule: &Schedule, expected: &str) {
     let now = moment(tijuana(), "2027-03-13", "06:00");
     let (_, shapes) = expand_schedule(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
     assert_eq!(format_slots(tijuana(), &shapes).join(", "), expected);
@@ -59,22 +59,28 @@ fn check(schedule: &Schedule, expected: &str) {
 
 #[test]
 fn shifts_occur_on_their_days_in_local_time() {
-    check(&schedule_with(DAILY, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
-    check(&schedule_with(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY }, 3), "03-16 08:00");
-    check(
-        &schedule_with(NIGHT, 1),
+    assert_generated_slots(&schedule_with(DAILY_SHIFT, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
+    assert_generated_slots(
+        &schedule_with(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY_SHIFT }, 3),
+        "03-16 08:00",
+    );
+    assert_generated_slots(
+        &schedule_with(NIGHT_SHIFT, 1),
         "03-13 23:00, 03-14 00:00, 03-14 01:00, 03-14 03:00, 03-14 23:00",
     );
-    let buffered = Shift { slot_minutes: 20, buffer_minutes: 5, ..DAILY };
-    check(&schedule_with(buffered, 0), "03-13 08:00, 03-13 08:25");
+    let buffered = Shift { slot_minutes: 20, buffer_minutes: 5, ..DAILY_SHIFT };
+    assert_generated_slots(&schedule_with(buffered, 0), "03-13 08:00, 03-13 08:25");
     let (first, last) = (day("2027-03-17"), day("2027-04-06"));
-    let tuesdays = Shift { weekdays: 0b10, ..DAILY };
-    check(
+    let tuesdays = Shift { weekdays: 0b10, ..DAILY_SHIFT };
+    assert_generated_slots(
         &schedule_with(Shift { every_weeks: 2, first, last, ..tuesdays }, 60),
         "03-23 08:00, 04-06 08:00",
     );
     let first_and_last = Shift { month_weeks: 0b1_0001, ..tuesdays };
-    check(&schedule_with(first_and_last, 48), "03-30 08:00, 04-06 08:00, 04-27 08:00");
+    assert_generated_slots(
+        &schedule_with(first_and_last, 48),
+        "03-30 08:00, 04-06 08:00, 04-27 08:00",
+    );
 }
 
 #[test]
@@ -88,19 +94,26 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
             until_minute,
             practitioner: AddedField(None),
         }],
-        ..schedule_with(DAILY, 3)
+        ..schedule_with(DAILY_SHIFT, 3)
     };
-    check(&closed(0, 0), "03-13 08:00, 03-16 08:00");
-    check(&closed(530, 600), "03-13 08:00, 03-16 08:00");
-    check(&closed(540, 600), "03-13 08:00, 03-14 08:00, 03-15 08:00, 03-16 08:00");
-    let extras = vec![Shift { first, last: first, from_minute: 510, until_minute: 570, ..DAILY }];
-    check(&Schedule { extras, ..schedule_with(DAILY, 2) }, "03-13 08:00, 03-14 08:30, 03-15 08:00");
+    assert_generated_slots(&closed(0, 0), "03-13 08:00, 03-16 08:00");
+    assert_generated_slots(&closed(530, 600), "03-13 08:00, 03-16 08:00");
+    assert_generated_slots(&closed(540, 600), "03-13 08:00, 03-14 08:00, 03-15 08:00, 03-16 08:00");
+    let extras =
+        vec![Shift { first, last: first, from_minute: 510, until_minute: 570, ..DAILY_SHIFT }];
+    assert_generated_slots(
+        &Schedule { extras, ..schedule_with(DAILY_SHIFT, 2) },
+        "03-13 08:00, 03-14 08:30, 03-15 08:00",
+    );
 }
 
 #[test]
 fn daily_roll_releases_each_slot_once_in_every_zone() {
-    let schedule =
-        Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..schedule_with(DAILY, 30) };
+    let schedule = Schedule {
+        shifts: vec![DAILY_SHIFT, NIGHT_SHIFT],
+        release_minute: 420,
+        ..schedule_with(DAILY_SHIFT, 30)
+    };
     for zone in MEXICAN_ZONES {
         // Start in 2022, the year in which daylight saving was abolished, and continue through the
         // next year.
@@ -138,13 +151,13 @@ fn clock_change_is_recorded_exactly_even_without_slots() {
 #[test]
 fn shifts_overlap_only_on_days_when_both_occur() {
     let today = day("2027-03-01");
-    assert_eq!(find_overlap(&[DAILY, NIGHT], today), None);
-    let long = Shift { until_minute: 481, ..NIGHT };
+    assert_eq!(find_overlap(&[DAILY_SHIFT, NIGHT_SHIFT], today), None);
+    let long = Shift { until_minute: 481, ..NIGHT_SHIFT };
     assert_eq!(
-        find_overlap(&[DAILY, long], today),
+        find_overlap(&[DAILY_SHIFT, long], today),
         Some(([1, 0], LocalDate::from_day(Day(today.0 + 1))))
     );
-    let alternate = [0, 7].map(|first| Shift { every_weeks: 2, first: Day(first), ..DAILY });
+    let alternate = [0, 7].map(|first| Shift { every_weeks: 2, first: Day(first), ..DAILY_SHIFT });
     assert_eq!(find_overlap(&alternate, today), None);
 }
 
@@ -165,8 +178,8 @@ fn holidays_match_the_federal_labour_law() {
 fn absences_and_holidays_remove_only_affected_shifts() {
     let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
     let of = |number, shift| Shift { practitioner: AddedField(Some(number)), first, ..shift };
-    let night = Shift { slot_minutes: 150, ..NIGHT };
-    let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY }), of(2, night)];
+    let night = Shift { slot_minutes: 150, ..NIGHT_SHIFT };
+    let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY_SHIFT }), of(2, night)];
     let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
         let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
             let practitioner = AddedField(Some(number));
@@ -194,10 +207,13 @@ fn absences_and_holidays_remove_only_affected_shifts() {
 
 #[test]
 fn extra_session_substitutes_unless_shifts_run_in_parallel() {
-    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY };
+    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY_SHIFT };
     let practitioners = |shifts: &[Shift], extra| {
-        let schedule =
-            Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..schedule_with(DAILY, 0) };
+        let schedule = Schedule {
+            shifts: shifts.to_vec(),
+            extras: vec![extra],
+            ..schedule_with(DAILY_SHIFT, 0)
+        };
         let now = moment(tijuana(), "2027-03-13", "06:00");
         let layout = SlotLayout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
         layout.practitioners.unwrap().numbers
@@ -205,24 +221,24 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
     assert_eq!(practitioners(&[of(7)], of(9)), [9]);
     assert_eq!(practitioners(&[of(7), of(8)], of(9)), [7, 8, 9]);
     assert_eq!(practitioners(&[of(7), of(8)], of(8)), [7, 8]);
-    assert_eq!(practitioners(&[of(7), of(8)], DAILY), [0]);
+    assert_eq!(practitioners(&[of(7), of(8)], DAILY_SHIFT), [0]);
 }
 
 #[test]
 fn only_different_practitioners_may_overlap() {
-    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY };
+    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY_SHIFT };
     let pair = |shifts: &[Shift]| {
         practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
     };
     assert_eq!(pair(&[of(7), of(8)]), None);
     assert_eq!(pair(&[of(7), of(8), of(8)]), Some([1, 2]));
-    assert_eq!(pair(&[of(7), DAILY]), Some([0, 1]));
+    assert_eq!(pair(&[of(7), DAILY_SHIFT]), Some([0, 1]));
 }
 
 #[test]
 fn extra_session_inside_a_part_day_closure_has_no_slots() {
     let (first, last) = (day("2027-03-13"), day("2027-03-13"));
-    let extra = Shift { first, last, until_minute: 600, ..DAILY };
+    let extra = Shift { first, last, until_minute: 600, ..DAILY_SHIFT };
     let opens = |until_minute| {
         let closure =
             Closure { first, last, from_minute: 420, until_minute, practitioner: AddedField(None) };

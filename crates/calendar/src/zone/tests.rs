@@ -29,7 +29,7 @@ fn zones_are_found_by_name() {
 #[test]
 fn zones_have_expected_winter_and_summer_offsets() {
     #[track_caller]
-    fn check(zone: &str, year: u16, winter: i32, summer: i32) {
+    fn assert_winter_and_summer_offsets(zone: &str, year: u16, winter: i32, summer: i32) {
         let zone = Zone::parse(zone).expect("valid zone");
         for (day, hours) in [("01-15", winter), ("07-15", summer)] {
             let local = zone.to_local(utc(&format!("{year}-{day}T18:00:00Z")));
@@ -38,34 +38,39 @@ fn zones_have_expected_winter_and_summer_offsets() {
     }
     // These zones had daylight saving for the last time in the summer of 2022. The loops below
     // check the years up to 2035.
-    check("America/Mexico_City", 2022, -6, -5);
-    check("America/Merida", 2022, -6, -5);
-    check("America/Monterrey", 2022, -6, -5);
-    check("America/Mazatlan", 2022, -7, -6);
-    check("America/Bahia_Banderas", 2022, -6, -5);
-    check("America/Chihuahua", 2022, -7, -6);
+    assert_winter_and_summer_offsets("America/Mexico_City", 2022, -6, -5);
+    assert_winter_and_summer_offsets("America/Merida", 2022, -6, -5);
+    assert_winter_and_summer_offsets("America/Monterrey", 2022, -6, -5);
+    assert_winter_and_summer_offsets("America/Mazatlan", 2022, -7, -6);
+    assert_winter_and_summer_offsets("America/Bahia_Banderas", 2022, -6, -5);
+    assert_winter_and_summer_offsets("America/Chihuahua", 2022, -7, -6);
     for year in 2022..=2035 {
-        check("America/Cancun", year, -5, -5);
-        check("America/Hermosillo", year, -7, -7);
-        check("America/Tijuana", year, -8, -7);
-        check("America/Matamoros", year, -6, -5);
+        assert_winter_and_summer_offsets("America/Cancun", year, -5, -5);
+        assert_winter_and_summer_offsets("America/Hermosillo", year, -7, -7);
+        assert_winter_and_summer_offsets("America/Tijuana", year, -8, -7);
+        assert_winter_and_summer_offsets("America/Matamoros", year, -6, -5);
     }
     for year in 2023..=2035 {
-        check("America/Mexico_City", year, -6, -6);
-        check("America/Merida", year, -6, -6);
-        check("America/Monterrey", year, -6, -6);
-        check("America/Mazatlan", year, -7, -7);
-        check("America/Bahia_Banderas", year, -6, -6);
-        check("America/Chihuahua", year, -6, -6);
-        check("America/Ciudad_Juarez", year, -7, -6);
-        check("America/Ojinaga", year, -6, -5);
+        assert_winter_and_summer_offsets("America/Mexico_City", year, -6, -6);
+        assert_winter_and_summer_offsets("America/Merida", year, -6, -6);
+        assert_winter_and_summer_offsets("America/Monterrey", year, -6, -6);
+        assert_winter_and_summer_offsets("America/Mazatlan", year, -7, -7);
+        assert_winter_and_summer_offsets("America/Bahia_Banderas", year, -6, -6);
+        assert_winter_and_summer_offsets("America/Chihuahua", year, -6, -6);
+        assert_winter_and_summer_offsets("America/Ciudad_Juarez", year, -7, -6);
+        assert_winter_and_summer_offsets("America/Ojinaga", year, -6, -5);
     }
 }
 
 #[test]
 fn skipped_and_repeated_times_are_errors() {
     #[track_caller]
-    fn check(zone: &str, date: &str, time: &str, expected: Result<&str, LocalTimeError>) {
+    fn assert_local_time_converts_to(
+        zone: &str,
+        date: &str,
+        time: &str,
+        expected: Result<&str, LocalTimeError>,
+    ) {
         assert_eq!(moment(zone, date, time), expected.map(utc), "{zone} {date} {time}");
     }
     let gap = |resumes| Err(LocalTimeError::Skipped { gap_end: utc(resumes) });
@@ -74,31 +79,96 @@ fn skipped_and_repeated_times_are_errors() {
     };
     // In 2026, the northern border zones change clocks on 8 March and 1 November, like the United
     // States.
-    check("America/Tijuana", "2026-03-08", "01:59:59", Ok("2026-03-08T09:59:59Z"));
-    check("America/Tijuana", "2026-03-08", "02:00", gap("2026-03-08T10:00:00Z"));
-    check("America/Tijuana", "2026-03-08", "02:59:59", gap("2026-03-08T10:00:00Z"));
-    check("America/Tijuana", "2026-03-08", "03:00", Ok("2026-03-08T10:00:00Z"));
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "2026-03-08",
+        "01:59:59",
+        Ok("2026-03-08T09:59:59Z"),
+    );
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "2026-03-08",
+        "02:00",
+        gap("2026-03-08T10:00:00Z"),
+    );
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "2026-03-08",
+        "02:59:59",
+        gap("2026-03-08T10:00:00Z"),
+    );
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "2026-03-08",
+        "03:00",
+        Ok("2026-03-08T10:00:00Z"),
+    );
     let twice = fold("2026-11-01T08:30:00Z", "2026-11-01T09:30:00Z");
-    check("America/Tijuana", "2026-11-01", "01:30", twice);
-    check("America/Tijuana", "2026-11-01", "02:00", Ok("2026-11-01T10:00:00Z"));
+    assert_local_time_converts_to("America/Tijuana", "2026-11-01", "01:30", twice);
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "2026-11-01",
+        "02:00",
+        Ok("2026-11-01T10:00:00Z"),
+    );
     let juarez = fold("2026-11-01T07:30:00Z", "2026-11-01T08:30:00Z");
-    check("America/Ciudad_Juarez", "2026-11-01", "01:30", juarez);
-    check("America/Matamoros", "2026-03-08", "02:30", gap("2026-03-08T08:00:00Z"));
+    assert_local_time_converts_to("America/Ciudad_Juarez", "2026-11-01", "01:30", juarez);
+    assert_local_time_converts_to(
+        "America/Matamoros",
+        "2026-03-08",
+        "02:30",
+        gap("2026-03-08T08:00:00Z"),
+    );
     // The rest of the country has no clock change.
-    check("America/Mexico_City", "2026-03-08", "02:30", Ok("2026-03-08T08:30:00Z"));
-    check("America/Chihuahua", "2026-11-01", "01:30", Ok("2026-11-01T07:30:00Z"));
+    assert_local_time_converts_to(
+        "America/Mexico_City",
+        "2026-03-08",
+        "02:30",
+        Ok("2026-03-08T08:30:00Z"),
+    );
+    assert_local_time_converts_to(
+        "America/Chihuahua",
+        "2026-11-01",
+        "01:30",
+        Ok("2026-11-01T07:30:00Z"),
+    );
     // Clocks last changed nationwide on 30 October 2022. Ciudad Juárez went back to following US
     // time five weeks later.
     let last = fold("2022-10-30T06:30:00Z", "2022-10-30T07:30:00Z");
-    check("America/Mexico_City", "2022-10-30", "01:30", last);
-    check("America/Ciudad_Juarez", "2022-11-29", "12:00", Ok("2022-11-29T18:00:00Z"));
-    check("America/Ciudad_Juarez", "2022-12-01", "12:00", Ok("2022-12-01T19:00:00Z"));
+    assert_local_time_converts_to("America/Mexico_City", "2022-10-30", "01:30", last);
+    assert_local_time_converts_to(
+        "America/Ciudad_Juarez",
+        "2022-11-29",
+        "12:00",
+        Ok("2022-11-29T18:00:00Z"),
+    );
+    assert_local_time_converts_to(
+        "America/Ciudad_Juarez",
+        "2022-12-01",
+        "12:00",
+        Ok("2022-12-01T19:00:00Z"),
+    );
     // Before the Unix epoch.
-    check("Asia/Tokyo", "1970-01-01", "08:59:59", Err(LocalTimeError::OutOfRange));
-    check("Asia/Tokyo", "1970-01-01", "09:00", Ok("1970-01-01T00:00:00Z"));
-    check("America/Tijuana", "9999-12-31", "23:00", Err(LocalTimeError::OutOfRange));
+    assert_local_time_converts_to(
+        "Asia/Tokyo",
+        "1970-01-01",
+        "08:59:59",
+        Err(LocalTimeError::OutOfRange),
+    );
+    assert_local_time_converts_to("Asia/Tokyo", "1970-01-01", "09:00", Ok("1970-01-01T00:00:00Z"));
+    assert_local_time_converts_to(
+        "America/Tijuana",
+        "9999-12-31",
+        "23:00",
+        Err(LocalTimeError::OutOfRange),
+    );
     // Samoa skipped a whole day.
-    check("Pacific/Apia", "2011-12-30", "12:00", gap("2011-12-30T10:00:00Z"));
+    assert_local_time_converts_to(
+        "Pacific/Apia",
+        "2011-12-30",
+        "12:00",
+        gap("2011-12-30T10:00:00Z"),
+    );
 }
 
 #[test]

@@ -180,17 +180,18 @@ pub const ARRIVAL_SECONDS_DEFAULT: u32 = 4 * 3_600;
 /// cover a weekend.
 pub const OUTCOME_WINDOW_SECONDS: u64 = 3 * 86_400;
 
-/// Seconds without a report after which a ward ranks lower.
+/// A ward ranks lower in searches once it has sent no bed report for this many seconds.
 pub const STALE_AFTER_SECONDS: u64 = 30 * 60;
 
-/// Seconds without a report after which no beds are granted in a ward.
+/// A ward's beds cannot be held or booked once it has sent no bed report for this many seconds.
 pub const SILENT_AFTER_SECONDS: u64 = 2 * 3_600;
 
 /// Tolerated clock skew of a bed count's timestamp, in seconds. The ward's clock may have been set
 /// by hand and be a few minutes off.
 pub const BED_COUNT_SKEW_SECONDS: u64 = 300;
 
-/// Half-life of a service's unreliability count, in seconds: a week.
+/// Half-life, in seconds, of a service's unreliability count (the offers that it declined or
+/// ignored despite reporting free capacity): a week.
 pub const UNRELIABILITY_HALF_LIFE_SECONDS: u64 = 7 * 86_400;
 
 /// Number of Mexican states (INEGI).
@@ -360,8 +361,9 @@ pub const CONSENT_REQUESTS_MAX: u64 = 1_000_000;
 /// any more is evicted to make room for the new one.
 pub const CONSENT_REQUESTS_PER_PERSON_MAX: usize = 8;
 
-/// Maximum pending justifications. Beyond it the oldest is dropped from the queue but stays in the
-/// journal, so that this limit never blocks an emergency.
+/// Maximum emergency bookings that still await a justification for lacking consent. Beyond this
+/// limit the oldest is dropped from the queue but stays in the journal, so that this limit never
+/// blocks an emergency.
 pub const JUSTIFICATIONS_MAX: u64 = 1_000_000;
 
 /// Maximum bytes of a sealed envelope. The transfer note that NOM-004 requires takes a few
@@ -372,7 +374,8 @@ pub const ENVELOPE_BYTES_MAX: usize = 20_480;
 /// transit still use.
 pub const ENVELOPE_KEYS_PER_FACILITY_MAX: usize = 8;
 
-/// Maximum envelopes retained. They belong to live cross-institution bookings.
+/// Maximum envelopes (encrypted patient identities) retained. They belong to live cross-institution
+/// bookings.
 pub const ENVELOPES_MAX: u64 = 262_144;
 /// Maximum total size of all envelopes: 1 GiB. See [`ENVELOPES_MAX`].
 pub const TOTAL_ENVELOPE_BYTES_MAX: u64 = 1 << 30;

@@ -21,12 +21,13 @@ pub const ACCOUNTS_MAX: usize = 1 << 20;
 /// Maximum number of accounts per facility, so that one facility cannot fill the table.
 pub const ACCOUNTS_PER_FACILITY_MAX: usize = 4_096;
 
-/// How long a revoked account is retained at least, so that its recent work can still be traced to
-/// its inviters. After that, a new account replaces it if its facility is full.
+/// The minimum time for which a revoked account is kept, so that its recent actions can be traced
+/// to the logins that invited it. After that, it may be removed to make room when its facility
+/// reaches the account limit.
 pub const REVOKED_ACCOUNT_SECONDS_MIN: u64 = 90 * 24 * 60 * 60;
 
-/// The number of an account's most recent inviters that are remembered. Few logins can invite for
-/// one facility.
+/// The maximum number of inviters (logins that sent an invitation) stored per account; the most
+/// recent are kept. Only a few logins may invite staff to any one facility.
 pub const INVITERS_MAX: usize = 8;
 
 /// How long an invitation is valid: long enough to reach staff who work only at weekends.

@@ -16,7 +16,7 @@ pub struct AccountId(pub u64);
 /// The name with which an account's holder signs in. It is unique in the cluster.
 pub type Username = Text<USERNAME_BYTES_MAX>;
 
-/// Whose account it is, and what it may do.
+/// An account's username, facility and permissions.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AccountProfile {
     /// The username.
@@ -30,8 +30,8 @@ pub struct AccountProfile {
 }
 
 impl AccountProfile {
-    /// Whether an account can have this role. The accounts' keys are on every node, so they must
-    /// not grant nationwide access.
+    /// Whether an account can have this role. Every node holds the keys that protect accounts, so
+    /// an account must not have a role with nationwide access.
     #[must_use]
     pub const fn supports_role(role: Role) -> bool {
         matches!(role, Role::Desk | Role::Facility)
@@ -47,12 +47,13 @@ impl AccountProfile {
 /// A staff account.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Account {
-    /// Whose account it is.
+    /// The account's username, facility and permissions.
     pub profile: AccountProfile,
     /// The logins that have invited this account, the latest last. Each saw an invitation link, so
     /// each may have registered the account itself.
     pub inviters: Vec<Author>,
-    /// The revision of the latest invitation. The gateway derives the link from it.
+    /// The ledger revision at which the latest invitation was issued. The gateway derives the
+    /// invitation link from this revision.
     pub invitation: Revision,
     /// When the invitation expires; [`Moment::ZERO`] once it is used or revoked.
     pub invitation_expires: Moment,
@@ -62,13 +63,15 @@ pub struct Account {
     pub sessions_ended: Moment,
     /// Whether the account is revoked.
     pub revoked: bool,
-    /// The time step of the last accepted code. Only later codes are accepted.
+    /// The time step (RFC 6238) of the last accepted authenticator code. Only later codes are
+    /// accepted.
     pub last_step: u64,
     /// The time of the last sign-in; [`Moment::ZERO`] if there was none.
     pub last_sign_in: Moment,
     /// The number of failed sign-ins since the last successful one.
     pub failures: u8,
-    /// Sign-ins are rejected before this time; [`Moment::MAX`] until the next invitation.
+    /// Sign-ins are rejected before this time. [`Moment::MAX`] means that the account stays locked
+    /// until it is invited again.
     pub locked_until: Moment,
 }
 
@@ -95,13 +98,13 @@ impl Account {
 /// The status of an account at one time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AccountStatus {
-    /// Its invitation can be accepted.
+    /// The account has an invitation that can still be accepted.
     Invited,
-    /// It has neither a valid invitation nor a password.
+    /// The account has neither a valid invitation nor a password.
     Expired,
     /// Its holder can sign in.
     Active,
-    /// It has had too many failed sign-ins.
+    /// The account is locked after too many failed sign-ins.
     Locked,
     /// It was revoked.
     Revoked,
@@ -113,7 +116,8 @@ pub enum AccountStatus {
 pub enum AccountChange {
     /// The account was created with its first invitation.
     Invited = 1,
-    /// The account got a new invitation, and lost its secrets and sessions.
+    /// The account got a new invitation, which invalidated its password, authenticator and
+    /// sessions.
     Reinvited = 2,
     /// The invitation was accepted.
     Registered = 3,

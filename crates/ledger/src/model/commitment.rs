@@ -218,7 +218,7 @@ impl Commitment {
         self.extras.as_deref().and_then(|extras| extras.series.0)
     }
 
-    /// Returns the referral that depends on it, if any.
+    /// Returns the referral that this commitment was made for, if any.
     #[must_use]
     pub fn referral(&self) -> Option<ReferralId> {
         self.extras.as_deref().and_then(|extras| extras.referral)

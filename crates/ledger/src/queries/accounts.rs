@@ -61,7 +61,8 @@ impl Ledger {
     }
 
     /// Whether the holder of `current` may also have acted as `earlier`: they are the same login,
-    /// one invited the other's account, or one facility login or manager invited both.
+    /// one of them invited the other's account, or the same facility login or manager invited both
+    /// accounts.
     #[must_use]
     pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
         earlier == current || self.state().accounts.may_share_holder(earlier, current)

@@ -133,8 +133,9 @@ impl Accounts {
 }
 
 impl State {
-    /// Returns the facility whose accounts a login manages: that of a manager's account, or the one
-    /// at which a facility login without an account works.
+    /// Returns the facility whose accounts a login may manage. For a manager's account, that is the
+    /// account's facility. For a facility login that has no account, it is the facility where the
+    /// login works.
     pub fn managed_facility(
         &self,
         login: Author,
@@ -216,8 +217,8 @@ impl ApplyContext<'_> {
         exists
     }
 
-    /// Emits the event for a change to an account. A sign-in names no facility, so that the
-    /// facility's watchers do not see when their colleagues work.
+    /// Emits the event for a change to an account. A sign-in event has no facility, so that staff
+    /// who watch the facility's events do not see when their colleagues work.
     pub fn emit_account_change(&mut self, account: AccountId, change: AccountChange) {
         if let Some(profile) = self.state.accounts.get(account).map(|found| found.profile.clone()) {
             let facility = (change != AccountChange::SignedIn)
@@ -247,18 +248,20 @@ impl ApplyContext<'_> {
                 }
                 can_store
             }
-            // The journal lacks the secrets, so the holder needs a new invitation. The used link
-            // must not work again.
+            // The journal does not store the password or authenticator key, so the holder needs a
+            // new invitation. The invitation link that was already used must not work again.
             AccountChange::Registered => {
                 accounts.update(id, |account| account.invitation_expires = Moment::ZERO);
                 false
             }
-            // The accepted code was at most one step ahead of the clock.
+            // The journal omits the authenticator code's time step, but an accepted code is at most
+            // one step ahead of the clock.
             AccountChange::SignedIn => accounts.update(id, |account| {
                 account.last_step = now.seconds() / AUTHENTICATOR_STEP_SECONDS + 1;
                 (account.last_sign_in, account.failures) = (now, 0);
             }),
-            // Locks are temporary, and further failures lock the account again.
+            // The lock need not be restored: locks are temporary, and further failed sign-ins lock
+            // the account again.
             AccountChange::Locked => true,
             AccountChange::Revoked => self.revoke_account(id),
         }

@@ -58,7 +58,7 @@ pub struct Requests {
     digest: Digest,
 }
 
-/// Whether a request was seen before.
+/// The result of looking up a request ID in the cache of outcomes.
 pub(crate) enum CacheLookup {
     /// The request is a retry, with this cached outcome.
     Hit(CachedOutcome),

@@ -18,8 +18,8 @@ use crate::{Command, Limit, Operation, Outcome, Rejection};
 use alloc::format;
 
 const OPERATOR: Author = Author { principal: 1, role: Role::Operator };
-/// The own login of facility 0.
-const HOSPITAL: Author = Author { principal: 2, role: Role::Facility };
+/// The login that belongs to facility 0 itself, rather than to a staff account.
+const HOSPITAL_LOGIN: Author = Author { principal: 2, role: Role::Facility };
 
 fn upgraded_script() -> Script {
     check("0 o1 level 9 => ok")
@@ -78,7 +78,8 @@ impl Script {
         self.send(OPERATOR, Operation::AcceptInvitation(accept))
     }
 
-    /// Signs in with the code of this time step, or fails to if there is none.
+    /// Signs in with the authenticator code of the given time step. Without a time step, records a
+    /// failed sign-in.
     fn sign_in(&mut self, id: u64, step: Option<u64>) -> Result<(), Rejection> {
         let account = AccountId(id);
         let invitation = self.ledger.account(account).unwrap().invitation;
@@ -97,15 +98,15 @@ impl Script {
 #[test]
 fn invitation_expires_and_is_renewed_by_repeating_it() {
     let mut script = upgraded_script();
-    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    script.send(HOSPITAL_LOGIN, invitation(10, Role::Facility, 0, false)).unwrap();
     script.skip_seconds(INVITATION_SECONDS);
     assert_eq!(script.accept(10), Err(Rejection::InvitationInvalid));
-    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    script.send(HOSPITAL_LOGIN, invitation(10, Role::Facility, 0, false)).unwrap();
     assert_eq!([script.accept(10), script.accept(10)], [Ok(()), Err(Rejection::InvitationInvalid)]);
-    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    script.send(HOSPITAL_LOGIN, invitation(10, Role::Facility, 0, false)).unwrap();
     assert_eq!(script.account_status(10), AccountStatus::Active, "a repeat resets nothing");
-    script.send(HOSPITAL, revocation(10)).unwrap();
-    script.send(HOSPITAL, invitation(10, Role::Facility, 0, false)).unwrap();
+    script.send(HOSPITAL_LOGIN, revocation(10)).unwrap();
+    script.send(HOSPITAL_LOGIN, invitation(10, Role::Facility, 0, false)).unwrap();
     assert_eq!(script.account_status(10), AccountStatus::Revoked, "a repeat reinstates nobody");
 }
 
@@ -143,11 +144,13 @@ fn inviter_cannot_countersign_through_an_invited_account() {
          0 o1 policy consent:all:all asking:hold:all => policy 1
          0 - register 1 registered => person 1",
     );
-    for (inviter, id) in [(HOSPITAL, 10), (HOSPITAL, 11), (OPERATOR, 12), (OPERATOR, 13)] {
+    for (inviter, id) in
+        [(HOSPITAL_LOGIN, 10), (HOSPITAL_LOGIN, 11), (OPERATOR, 12), (OPERATOR, 13)]
+    {
         script.send(inviter, invitation(id, Role::Facility, 0, false)).unwrap();
     }
-    // Account 14 passes from the hospital's login to an operator.
-    script.send(HOSPITAL, invitation(14, Role::Facility, 0, false)).unwrap();
+    // Account 14 is first invited by the hospital's login, and then invited again by an operator.
+    script.send(HOSPITAL_LOGIN, invitation(14, Role::Facility, 0, false)).unwrap();
     script.send(OPERATOR, reinvitation(14)).unwrap();
     let cases = [
         ("f2", "f10", "SameOfficer"),
@@ -199,7 +202,7 @@ fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
     script.send(OPERATOR, revocation(11)).unwrap();
     script.send(OPERATOR, reinvitation(12)).unwrap();
     script.accept(13).unwrap();
-    script.send(HOSPITAL, invitation(14, Role::Facility, 0, false)).unwrap();
+    script.send(HOSPITAL_LOGIN, invitation(14, Role::Facility, 0, false)).unwrap();
 
     let skipped = restored.replay(&script.events[seen..], script.ledger.revision());
     assert_eq!(skipped.len(), 1, "only the registration is lost");

@@ -19,7 +19,7 @@ const SETUP: &str = "
 ";
 
 #[track_caller]
-fn run(table: &str) -> Script {
+fn run_table_after_setup(table: &str) -> Script {
     check(&[SETUP, table].concat())
 }
 
@@ -27,7 +27,8 @@ fn run(table: &str) -> Script {
 /// create any of the affected commitments must also name the patient.
 #[test]
 fn id_alone_does_not_authorise_a_patients_decision() {
-    run("
+    run_table_after_setup(
+        "
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         1 d2 answer 0 no via=counter witness=2 => OtherPerson
         1 c9 answer 0 yes until=90000 => OtherPerson
@@ -40,19 +41,23 @@ fn id_alone_does_not_authorise_a_patients_decision() {
         4 d2 decide 0 release via=counter witness=2 => OtherPerson
         4 c9 decide 0 keep named=2 => OtherPerson
         4 d1 decide 0 keep via=counter witness=2 => kept 1 released 0 undecided 0
-    ");
+    ",
+    );
     // The hold's author and operators may relay the answer without naming the person.
-    run("
+    run_table_after_setup(
+        "
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         0 d2 hold 0-1 person=2 ask=yes for=600 => granted 1 at 0
         1 d1 answer 0 yes until=90000 via=telephone witness=1 => consent 0
         1 o7 answer 1 no via=paper witness=2 => kept 0 released 1 undecided 0
-    ");
+    ",
+    );
 }
 
 #[test]
 fn only_the_person_or_an_operator_can_erase() {
-    run("
+    run_table_after_setup(
+        "
         0 d1 erase 1 => RoleMissing
         0 f1 erase 1 named=1 => RoleMissing
         0 c9 erase 1 => OtherPerson
@@ -60,13 +65,15 @@ fn only_the_person_or_an_operator_can_erase() {
         0 c9 same 2 1 => RoleMissing
         0 c9 erase 1 named=1 => ok
         0 o1 erase 2 => ok
-    ");
+    ",
+    );
 }
 
 /// A patient can move and cancel what a desk booked, and the desk remains the booking's author.
 #[test]
 fn patient_moves_and_cancels_a_desk_booking() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
         0 d1 book OCIMS000015/icu => granted 1 at 0
@@ -77,7 +84,8 @@ fn patient_moves_and_cancels_a_desk_booking() {
         1 c9 transfer 0 0-1 named=1 => granted 2 at 0
         2 d1 transfer 2 0-2 => granted 3 at 0
         3 c9 cancel 3 named=1 => ok
-    ");
+    ",
+    );
     let moved = script.ledger.commitment(CommitmentId(2)).and_then(|moved| moved.author);
     assert_eq!(moved.map(|author| (author.principal, author.role)), Some((1, Role::Desk)));
 }
@@ -85,7 +93,8 @@ fn patient_moves_and_cancels_a_desk_booking() {
 /// A mistyped ID must not mix up two patients' records.
 #[test]
 fn named_person_must_match_the_record() {
-    run("
+    run_table_after_setup(
+        "
         0 c9 grant 1 => consent 0
         0 c9 grant 1 named=2 => OtherPerson
         0 d1 book 0-0 person=1 => granted 0 at 0
@@ -95,18 +104,21 @@ fn named_person_must_match_the_record() {
         # The two persons have been merged by now.
         3 d1 attach 0 named=2 => ok
         3 f3 arrive 0 named=1 => ok
-    ");
+    ",
+    );
 }
 
 /// A facility user who names their facility can act only on its patients.
 #[test]
 fn facility_admits_only_its_own_patients() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0
         1 f5 arrive 0 office=OCIMB000011 => NotYours
         1 f6 arrive 0 office=OCIMS000015 => ok
         2 f7 discharge 0 => ok
-    ");
+    ",
+    );
     let arrived =
         script.events.iter().find(|event| matches!(event.kind, EventKind::Arrived { .. }));
     assert_eq!(arrived.map(|event| event.caller_facility.0), Some(Some(FacilityId(1))));
@@ -115,11 +127,13 @@ fn facility_admits_only_its_own_patients() {
 /// A read of personal data is recorded in the journal even if the caller is anonymous.
 #[test]
 fn recorded_read_is_journalled() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 d1 tell 9 => UnknownPerson
         0 - tell 1 => ok
         0 d1 tell 1 IMS office=OCIMS000015 => ok
-    ");
+    ",
+    );
     let disclosures = script.events.iter().filter_map(|event| match event.kind {
         EventKind::Disclosed { institution, .. } => {
             Some((event.author.is_some(), event.caller_facility.0.is_some(), institution.is_some()))
@@ -131,13 +145,15 @@ fn recorded_read_is_journalled() {
 
 #[test]
 fn bulk_export_requires_a_permitted_role() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 - export journal => RoleMissing
         0 d1 export journal => RoleMissing
         0 a1 export journal => ok
         0 c1 export copy => RoleMissing
         0 - export copy => ok
-    ");
+    ",
+    );
     let exports = script.events.iter().filter_map(|event| match &event.kind {
         EventKind::Exported { kind, to, .. } => Some((*kind, &**to)),
         _ => None,
@@ -176,7 +192,8 @@ fn lower_levels_skip_new_checks_and_operations() {
 /// envelope, but no other data about the patient.
 #[test]
 fn emergency_basis_releases_only_its_bookings_envelope() {
-    run("
+    run_table_after_setup(
+        "
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
         0 d1 attach 0 => ok
         1 f1 open 0 => ok
@@ -185,19 +202,22 @@ fn emergency_basis_releases_only_its_bookings_envelope() {
         2 d1 justify 0 error => kept 0 released 0 undecided 1
         2 f1 open 0 => NeedsPermission
         2 d1 attach 0 => NeedsPermission
-    ");
+    ",
+    );
 }
 
 /// If a booking lost its legal basis and the patient has not yet decided whether to keep it, an
 /// arrival is rejected with that pending decision and its deadline.
 #[test]
 fn undecided_booking_is_rejected_as_awaiting_decision() {
-    let mut script = run("
+    let mut script = run_table_after_setup(
+        "
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
         0 c9 revoke 0 named=1 => kept 0 released 0 undecided 1
         1 f3 arrive 0 => AwaitingDecision
-    ");
+    ",
+    );
     let denied = |script: &Script| {
         let denied = |event: &&crate::Event| matches!(event.kind, EventKind::Denied { .. });
         script.events.iter().filter(denied).count()

@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn distances_match_known_great_circle_distances() {
         #[track_caller]
-        fn check(from: (i32, i32), to: (i32, i32), expected: u32, tolerance: u32) {
+        fn assert_distance(from: (i32, i32), to: (i32, i32), expected: u32, tolerance: u32) {
             let at = |(latitude_e6, longitude_e6)| point(Position { latitude_e6, longitude_e6 });
             let (a, b) = (at(from), at(to));
             let squared = chord_squared(&a, &b);
@@ -67,12 +67,12 @@ mod tests {
                 chord_squared_to_metres(squared)
             );
         }
-        check((19_432_608, -99_133_208), (19_432_608, -99_133_208), 0, 0);
+        assert_distance((19_432_608, -99_133_208), (19_432_608, -99_133_208), 0, 0);
         // Mexico City to Guadalajara, and to Tijuana.
-        check((19_432_608, -99_133_208), (20_666_820, -103_391_820), 464_500, 5_000);
-        check((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
+        assert_distance((19_432_608, -99_133_208), (20_666_820, -103_391_820), 464_500, 5_000);
+        assert_distance((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
         // Points on either side of the date line are close.
-        check((0, 179_999_000), (0, -179_999_000), 222, 2);
+        assert_distance((0, 179_999_000), (0, -179_999_000), 222, 2);
         // The result is accurate on both sides of `SMALL_ASIN_MAX`, where `chord_squared_to_metres`
         // switches from the Taylor series to the exact arcsine.
         for step in -50..50_i32 {
@@ -82,6 +82,6 @@ mod tests {
             assert!((actual - exact).abs() <= 0.500_001, "{actual} {exact}");
         }
         // Antipodal points.
-        check((0, 0), (0, 180_000_000), 20_015_115, 100);
+        assert_distance((0, 0), (0, 180_000_000), 20_015_115, 100);
     }
 }

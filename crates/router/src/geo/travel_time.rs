@@ -146,18 +146,18 @@ mod tests {
     #[test]
     fn estimate_uses_three_speeds() {
         #[track_caller]
-        fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
+        fn assert_travel_seconds(metres: u32, municipality: u16, hour: u64, expected: u32) {
             let routing = Routing::standard();
             let roads = TravelEstimator::new(&routing, None, Some(MEXICO_CITY), at_utc_hour(hour));
             assert_eq!(roads.travel_seconds(metres, municipality), expected);
         }
         // 18:00 UTC is noon in Mexico City, and 08:00 UTC is 02:00.
-        check(0, 9_001, 18, 0);
-        check(1_000, 9_001, 18, 162);
-        check(10_000, 9_001, 18, 1_200 + 210);
-        check(100_000, 9_001, 18, 1_200 + 3_000 + 3_375);
-        check(100_000, 20_067, 18, 1_200 + 3_000 + 4_950);
-        check(100_000, 9_001, 8, 8_332);
+        assert_travel_seconds(0, 9_001, 18, 0);
+        assert_travel_seconds(1_000, 9_001, 18, 162);
+        assert_travel_seconds(10_000, 9_001, 18, 1_200 + 210);
+        assert_travel_seconds(100_000, 9_001, 18, 1_200 + 3_000 + 3_375);
+        assert_travel_seconds(100_000, 20_067, 18, 1_200 + 3_000 + 4_950);
+        assert_travel_seconds(100_000, 9_001, 8, 8_332);
     }
 
     #[test]

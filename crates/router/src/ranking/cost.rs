@@ -60,9 +60,11 @@ impl Cost {
         if emergency {
             return Self { travel, ..Self::default() };
         }
-        let permille =
-            |number: u32, permille: u16| saturate(u64::from(number) * u64::from(permille) / 1_000);
-        let times = |number: u32, seconds: u32| saturate(u64::from(number) * u64::from(seconds));
+        let permille = |number: u32, permille: u16| {
+            saturating_u32(u64::from(number) * u64::from(permille) / 1_000)
+        };
+        let times =
+            |number: u32, seconds: u32| saturating_u32(u64::from(number) * u64::from(seconds));
         Self {
             travel,
             wait: permille(inputs.wait_seconds, routing.wait_permille),
@@ -102,7 +104,7 @@ impl Cost {
     }
 }
 
-fn saturate(seconds: u64) -> u32 {
+fn saturating_u32(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
@@ -110,7 +112,7 @@ fn saturate(seconds: u64) -> u32 {
 mod tests {
     use super::*;
 
-    const INPUTS: CostInputs = CostInputs {
+    const SAMPLE_COST_INPUTS: CostInputs = CostInputs {
         metres: 10_000,
         travel_seconds: 1_410,
         wait_seconds: 86_400,
@@ -124,7 +126,7 @@ mod tests {
 
     #[test]
     fn each_component_follows_its_weight() {
-        let cost = Cost::compute(&INPUTS, &Routing::standard(), false);
+        let cost = Cost::compute(&SAMPLE_COST_INPUTS, &Routing::standard(), false);
         let expected = Cost {
             travel: 1_410,
             wait: 1_728,
@@ -141,7 +143,7 @@ mod tests {
 
     #[test]
     fn emergency_cost_is_only_travel_time() {
-        let cost = Cost::compute(&INPUTS, &Routing::standard(), true);
+        let cost = Cost::compute(&SAMPLE_COST_INPUTS, &Routing::standard(), true);
         assert_eq!(cost, Cost { travel: 1_410, ..Cost::default() });
     }
 
@@ -153,7 +155,7 @@ mod tests {
             report_age_seconds: u32::MAX,
             unreliability: u16::MAX,
             bed_discrepancies: u32::MAX,
-            ..INPUTS
+            ..SAMPLE_COST_INPUTS
         };
         assert_eq!(Cost::compute(&inputs, &Routing::standard(), false).total(), u32::MAX);
     }

@@ -122,7 +122,7 @@ impl<'a> Evaluator<'a> {
         let travel_metres = metres.filter(|_| !self.query.is_teleconsultation());
         let travel_seconds =
             travel_metres.map_or(0, |travel_metres| self.travel.min_seconds(travel_metres));
-        let wait_seconds = saturate(opens.seconds_since(self.now));
+        let wait_seconds = saturating_u32(opens.seconds_since(self.now));
         let cost_inputs =
             CostInputs { travel_seconds, wait_seconds, load_permille, ..CostInputs::default() };
         Cost::compute(&cost_inputs, self.routing, self.emergency).total()
@@ -234,13 +234,13 @@ impl<'a> Evaluator<'a> {
             travel_seconds: travel_metres.map_or(0, |travel_metres| {
                 self.travel.travel_seconds(travel_metres, indexed.municipality)
             }),
-            wait_seconds: start.map_or(0, |start| saturate(start.seconds_since(self.now))),
+            wait_seconds: start.map_or(0, |start| saturating_u32(start.seconds_since(self.now))),
             load_permille: match ward {
                 Some(_) if wastes_isolation(indexed.kind, self.query.need.kind) => 1_000,
                 ward => ward.map_or(0, Ward::load_permille),
             },
             report_age_seconds: ward
-                .map_or(0, |ward| saturate(self.now.seconds_since(ward.last_heard))),
+                .map_or(0, |ward| saturating_u32(self.now.seconds_since(ward.last_heard))),
             unreliability: service.unreliability.count_at(self.now),
             bed_discrepancies: ward.map_or(0, count_discrepancies),
             crossing: false,
@@ -308,8 +308,8 @@ impl<'a> Evaluator<'a> {
         if self.query.availability_only && self.query.requester.person.is_none() {
             return Ok(None);
         }
-        // Count on requesting consent only in a check for the current time, not in one that
-        // simulates the day of a future visit.
+        // Assume that consent can be requested only when checking for the current time, not when
+        // simulating the day of a future visit.
         let request_consent = self.query.requester.request_consent && at.now == self.now;
         let request_consent =
             request_consent && !self.query.denied_institutions.contains(&at.institution);
@@ -340,7 +340,7 @@ fn count_discrepancies(ward: &Ward) -> u32 {
     claimed.saturating_add(ward.overcommitted()).saturating_add(contradicted)
 }
 
-fn saturate(seconds: u64) -> u32 {
+fn saturating_u32(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 

@@ -9,7 +9,7 @@ use ledger::Rejection;
 pub enum Exclusion {
     /// The service or its facility is closed.
     Closed = 1,
-    /// The service belongs to an institution that was not requested.
+    /// The service belongs to an institution that the query does not list.
     OtherInstitution = 2,
     /// The service is not of the requested type.
     OtherType = 3,

@@ -1,4 +1,4 @@
-//! Ranks places for a need, best first.
+//! Ranks the beds or slots that meet a patient's need, best first.
 
 pub(crate) mod candidate;
 pub(crate) mod cost;

@@ -12,7 +12,7 @@ use crate::model::moment::Moment;
 pub struct Need {
     /// A bed or a slot.
     pub kind: NeedKind,
-    /// The origin for travel times. If unset, distance is ignored.
+    /// The position from which travel times are measured. If unset, distance is ignored.
     pub near: Option<Position>,
     /// The minimum level of care; [`Level::NotApplicable`] for any.
     pub level: Level,

@@ -46,7 +46,7 @@ pub struct BedCount {
     /// Not usable, for example for lack of staff or oxygen, building work, or a neighbour in
     /// isolation.
     pub blocked: u32,
-    /// Would be opened only in a surge.
+    /// Reserve beds that the ward opens only during a surge in demand.
     pub surge: u32,
     /// Closed (HL7 v2 table 0116, bed status `C`).
     pub closed: u32,

@@ -118,7 +118,7 @@ pub struct BedType {
     pub area: BedArea,
     /// The age group that it is suitable for.
     pub age: AgeGroup,
-    /// Whether it is in isolation.
+    /// Whether it is an isolation bed.
     pub isolation: bool,
     /// Whether it has a mechanical ventilator.
     pub ventilator: bool,

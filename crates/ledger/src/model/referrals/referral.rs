@@ -82,7 +82,7 @@ pub struct Referral {
     pub announced_arrival: Moment,
     /// The time of the last escalation; `None` while the stage's timer is running.
     pub escalated: Option<Moment>,
-    /// The hold or booking that it depends on.
+    /// The hold or booking that currently reserves a place for this referral.
     pub commitment: Option<CommitmentId>,
     /// All open offers and the most recent finished ones.
     pub offers: Vec<Offer>,

@@ -54,7 +54,8 @@ pub struct ReferralTimes {
     pub expire_seconds: u32,
     /// The search radius settings. If unset, searches cover the whole country from the start.
     pub search_radius: AddedField<SearchRadius>,
-    /// The rule for sending emergency patients to a full ward. If unset, that never happens.
+    /// The rule for sending emergency patients to a full ward. If unset, referrals are never sent
+    /// to one automatically.
     pub overcapacity: AddedField<Overcapacity>,
 }
 

@@ -143,7 +143,7 @@ pub struct Agenda {
     pub closed: AddedField<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
     pub sessions: AddedField<Arc<Sessions>>,
-    /// The slot index of each completed visit.
+    /// The slot index of each visit that has been completed in this agenda.
     pub served: AddedField<Arc<SlotList>>,
     /// The number of past weeks that have been removed from memory (evicted); set only for a
     /// *weekly* agenda. A weekly agenda is generated from a schedule and has one row of slots per
@@ -203,8 +203,8 @@ impl Agenda {
         index(from).max(self.slot_range().start)..index(before)
     }
 
-    /// Returns the slots that will next be removed from memory, and when. A weekly agenda removes
-    /// its oldest week; any other agenda removes all its slots at once.
+    /// Returns the next slots to be removed from memory, and the time of their removal. A weekly
+    /// agenda removes its oldest week; any other agenda removes all its slots at once.
     #[must_use]
     pub fn next_eviction(&self) -> (Range<u16>, Moment) {
         let Range { start, end } = self.slot_range();
@@ -285,7 +285,7 @@ impl Agenda {
 mod tests {
     use super::*;
 
-    const MORNING: AgendaShape = AgendaShape {
+    const MORNING_SHAPE: AgendaShape = AgendaShape {
         start: Moment::from_seconds(1_000_000),
         step_seconds: 1_200,
         length_seconds: 900,
@@ -300,9 +300,9 @@ mod tests {
         #[track_caller]
         fn check(start: u64, columns: u16, rows: u16, expected: bool) {
             let other =
-                AgendaShape { start: Moment::from_seconds(start), columns, rows, ..MORNING };
-            assert_eq!(MORNING.overlaps(&other), expected);
-            assert_eq!(other.overlaps(&MORNING), expected);
+                AgendaShape { start: Moment::from_seconds(start), columns, rows, ..MORNING_SHAPE };
+            assert_eq!(MORNING_SHAPE.overlaps(&other), expected);
+            assert_eq!(other.overlaps(&MORNING_SHAPE), expected);
         }
         let row = 18 * 1_200;
         check(1_000_000, 18, 20, true);
@@ -318,18 +318,18 @@ mod tests {
         let between = AgendaShape {
             start: Moment::from_seconds(1_000_000 + 900),
             length_seconds: 300,
-            ..MORNING
+            ..MORNING_SHAPE
         };
-        assert!(!MORNING.overlaps(&between) && !between.overlaps(&MORNING));
+        assert!(!MORNING_SHAPE.overlaps(&between) && !between.overlaps(&MORNING_SHAPE));
         let longer = AgendaShape { length_seconds: 301, ..between };
-        assert!(MORNING.overlaps(&longer) && longer.overlaps(&MORNING));
+        assert!(MORNING_SHAPE.overlaps(&longer) && longer.overlaps(&MORNING_SHAPE));
     }
 
     #[test]
     fn slots_are_found_by_index_and_by_time() {
         #[track_caller]
         fn check(seconds: u64, expected: u32) {
-            assert_eq!(MORNING.first_slot_from(Moment::from_seconds(seconds)), expected);
+            assert_eq!(MORNING_SHAPE.first_slot_from(Moment::from_seconds(seconds)), expected);
         }
         check(0, 0);
         check(1_000_000, 0);
@@ -342,16 +342,19 @@ mod tests {
         check(1_000_000 + 19 * 86_400 + 17 * 1_200 + 1, 360);
         check(9_000_000, 360);
         for index in 0..360 {
-            assert_eq!(MORNING.first_slot_from(MORNING.slot_start(index)), u32::from(index));
+            assert_eq!(
+                MORNING_SHAPE.first_slot_from(MORNING_SHAPE.slot_start(index)),
+                u32::from(index)
+            );
         }
         for row_seconds in [0, 1, 1_200, 86_400] {
-            let row = AgendaShape { rows: 1, row_seconds, ..MORNING };
+            let row = AgendaShape { rows: 1, row_seconds, ..MORNING_SHAPE };
             for index in 0..18 {
                 assert_eq!(row.first_slot_from(row.slot_start(index)), u32::from(index));
             }
             assert_eq!(row.first_slot_from(row.end()), 18);
         }
-        assert_eq!(MORNING.slot_end(0).seconds_since(MORNING.slot_start(0)), 900);
-        assert_eq!(MORNING.end(), MORNING.slot_end(359));
+        assert_eq!(MORNING_SHAPE.slot_end(0).seconds_since(MORNING_SHAPE.slot_start(0)), 900);
+        assert_eq!(MORNING_SHAPE.end(), MORNING_SHAPE.slot_end(359));
     }
 }

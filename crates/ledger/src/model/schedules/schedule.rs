@@ -33,11 +33,11 @@ pub struct Shift {
     pub first: Day,
     /// Its last day.
     pub last: Day,
-    /// Whether it is held on official holidays too.
+    /// Whether the shift also takes place on official holidays.
     pub on_holidays: bool,
     /// Its slot quotas.
     pub quotas: AddedField<Quotas>,
-    /// The staff number of the practitioner who works it.
+    /// The staff number of the practitioner who works this shift.
     pub practitioner: AddedField<u32>,
 }
 

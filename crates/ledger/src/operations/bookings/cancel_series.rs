@@ -1,4 +1,4 @@
-//! Cancel the rest of a series.
+//! Cancel a visit and the later visits of its series.
 
 use crate::model::{CommitmentId, Ending};
 use crate::state::ApplyContext;

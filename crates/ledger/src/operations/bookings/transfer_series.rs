@@ -1,4 +1,4 @@
-//! Move the rest of a series.
+//! Move a visit and the later visits of its series.
 
 use super::book_series::{free_slots_at, is_unavailable};
 use crate::model::{Booker, CommitmentId, Horizon, Moment, Place};

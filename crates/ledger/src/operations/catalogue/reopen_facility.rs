@@ -7,8 +7,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Reopens a closed facility and all its services. Nothing is granted there until its wards report
-/// and its agendas are published. An open facility is unchanged.
+/// Reopens a closed facility and all its services. A service cannot be booked until its ward sends
+/// a bed report or an agenda is published. An open facility is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReopenFacility {
     /// The facility.

@@ -6,7 +6,7 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Reopens a closed service. Nothing is granted there until its ward reports or its agendas are
+/// Reopens a closed service. It cannot be booked until its ward sends a bed report or an agenda is
 /// published. An open service is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReopenService {

@@ -29,7 +29,7 @@ pub struct ErasePerson {
 
 impl ErasePerson {
     /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::OtherPerson`] if a citizen does not name themselves,
+    /// [`Rejection::OtherPerson`] if a citizen does not act on their own behalf,
     /// [`Rejection::HasCommitments`] for commitments that depend on the person's consents or
     /// orders.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {

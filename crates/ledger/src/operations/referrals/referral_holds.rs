@@ -1,5 +1,5 @@
-//! Taking a place for a referral. It is an ordinary hold with the usual legal checks, made on
-//! behalf of the referral's author.
+//! Reserves a place for a referral. The reservation is an ordinary hold with the usual legal
+//! checks, made on behalf of the referral's author.
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{

@@ -21,7 +21,8 @@ pub struct RequestReferral {
     pub origin: Option<FacilityId>,
     /// The patient, if known.
     pub person: Option<PersonId>,
-    /// The care that the patient needs. It must include the origin for travel times.
+    /// The care that the patient needs. It must include the position from which travel times are
+    /// measured.
     pub need: Need,
     /// The triage level assigned by a staff member.
     pub triage: Option<Triage>,

@@ -11,9 +11,9 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Completes a pending return, by booking a visit at the referring facility or by giving a reason
-/// for waiving the return. These are the only two ways in which a referral from a facility can be
-/// closed as `Returned`.
+/// Completes a discharged patient's referral back to the referring facility (the *return*), by
+/// booking a visit at the referring facility or by giving a reason for waiving the return. These
+/// are the only two ways in which a referral from a facility can be closed as `Returned`.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReturnReferral {
     /// The referral.

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 const INVALID_SCHEDULE: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
 
-/// The slots in a schedule command.
+/// The slots, sessions and practitioners that a schedule command carries.
 #[derive(Clone, Copy)]
 pub(crate) struct ScheduleLayout<'a> {
     pub horizon: &'a Horizon,

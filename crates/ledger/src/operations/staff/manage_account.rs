@@ -7,20 +7,21 @@ use crate::model::{
 use crate::state::{ApplyContext, State};
 use crate::{Done, EventKind, Rejection, StaffEvent};
 
-/// Creates an account with an invitation. Repeating it changes nothing, except that it renews an
-/// expired invitation, so a table of staff can be sent again.
+/// Creates an account with an invitation. Repeating the command only renews an expired invitation,
+/// so a whole staff list can safely be imported again.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct InviteAccount {
     /// The ID that a new account gets.
     pub account: AccountId,
-    /// Whose account it is.
+    /// The account's username, facility and permissions.
     pub profile: AccountProfile,
     /// The holder's display name.
     pub name: DisplayName,
 }
 
 impl InviteAccount {
-    /// Runs every check but the limit on accounts. Returns the existing account, if there is one.
+    /// Validates the invitation, except for the limit on the number of accounts. Returns the
+    /// existing account, if there is one.
     pub(crate) fn check(
         &self,
         state: &State,
@@ -40,8 +41,9 @@ impl InviteAccount {
         let facility = state.surviving_facility(existing.profile.facility);
         let is_same_profile =
             AccountProfile { facility, ..existing.profile.clone() } == self.profile;
-        // A namesake must not get the link of another person's invitation. Holders who have signed
-        // in may have changed their display name since.
+        // Compare display names, so that a different person with the same username does not get
+        // this account's invitation link. Holders who have signed in may have changed their display
+        // name since.
         let member = StaffMember::Login { author: existing.profile.login(id) };
         let is_same_name = existing.last_sign_in > Moment::ZERO
             || state.display_names.get(member).is_none_or(|name| *name == self.name);

@@ -1,4 +1,4 @@
-//! Operations about staff.
+//! Operations on staff accounts, display names and reviews of unusual access.
 
 pub(crate) mod manage_account;
 pub(crate) mod put_display_name;

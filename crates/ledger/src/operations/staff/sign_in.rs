@@ -24,7 +24,7 @@ pub struct AcceptInvitation {
 impl AcceptInvitation {
     /// Rejections: [`Rejection::InvitationInvalid`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        find(context, self.account, self.invitation, AccountStatus::Invited)
+        account_if_unchanged(context, self.account, self.invitation, AccountStatus::Invited)
             .ok_or(Rejection::InvitationInvalid)?;
 
         let now = context.moment;
@@ -43,18 +43,20 @@ impl AcceptInvitation {
 pub struct SignIn {
     /// The account.
     pub account: AccountId,
-    /// The invitation with which the verified secrets were registered.
+    /// The revision of the invitation under which the password and authenticator that the gateway
+    /// checked were registered.
     pub invitation: Revision,
-    /// The code's time step.
+    /// The time step (RFC 6238) of the authenticator code that was entered.
     pub step: u64,
-    /// The same secrets under the current key and hashing cost, if the stored ones are outdated.
+    /// A replacement for the stored password hash and authenticator key, set if those use an
+    /// outdated encryption key or hashing cost.
     pub secrets: Option<Encrypted>,
 }
 
 impl SignIn {
     /// Rejects with [`Rejection::SignInRejected`] if the account is not active or the code is used.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        find(context, self.account, self.invitation, AccountStatus::Active)
+        account_if_unchanged(context, self.account, self.invitation, AccountStatus::Active)
             .filter(|account| self.step > account.last_step)
             .ok_or(Rejection::SignInRejected)?;
 
@@ -68,13 +70,15 @@ impl SignIn {
     }
 }
 
-/// Counts a sign-in in which either the password or the code was right, and locks the account after
-/// too many. Attempts with neither are not counted, so a stranger cannot lock an account.
+/// Counts a failed sign-in in which only one of the password and the authenticator code was
+/// correct, and locks the account after too many failures. Attempts with both wrong are not
+/// counted, so a stranger cannot lock an account.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordSignInFailure {
     /// The account.
     pub account: AccountId,
-    /// The invitation with which the verified secrets were registered.
+    /// The revision of the invitation under which the password and authenticator that the gateway
+    /// checked were registered.
     pub invitation: Revision,
 }
 
@@ -82,7 +86,8 @@ impl RecordSignInFailure {
     /// Rejects with [`Rejection::SignInRejected`] if the account is not active. So attempts during
     /// a lock do not extend it.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let account = find(context, self.account, self.invitation, AccountStatus::Active);
+        let account =
+            account_if_unchanged(context, self.account, self.invitation, AccountStatus::Active);
         let failures = account.ok_or(Rejection::SignInRejected)?.failures.saturating_add(1);
 
         let lock = lock_end(failures, context.moment);
@@ -96,7 +101,8 @@ impl RecordSignInFailure {
     }
 }
 
-/// Returns the end of the lock that this many consecutive failures cause, if they cause one.
+/// Returns the time until which an account is locked after this many consecutive failed sign-ins,
+/// or `None` if they are too few to lock it.
 fn lock_end(failures: u8, now: Moment) -> Option<Moment> {
     if failures >= SIGN_IN_FAILURES_MAX {
         return Some(Moment::MAX);
@@ -106,8 +112,9 @@ fn lock_end(failures: u8, now: Moment) -> Option<Moment> {
     Some(now.plus_seconds(seconds.min(LOCK_SECONDS_MAX)))
 }
 
-/// Returns an account if it has this status, and no newer invitation than the gateway saw.
-fn find<'a>(
+/// Returns the account `id` if it has this `status` and its latest invitation is still
+/// `invitation`, the one that the gateway verified.
+fn account_if_unchanged<'a>(
     context: &'a ApplyContext<'_>,
     id: AccountId,
     invitation: Revision,

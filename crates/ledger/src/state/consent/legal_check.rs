@@ -60,7 +60,7 @@ pub(crate) struct Patient<'a> {
 
 /// The result of looking for one kind of legal basis.
 enum BasisLookup {
-    /// A basis exists, with this ID.
+    /// A legal basis exists; the value is the ID of its record.
     Found(u64),
     /// No basis exists. Carries a specific reason, if there is one.
     Missing(Option<Rejection>),

@@ -1,4 +1,4 @@
-//! The caller's relationship to the patient: self, care provider, or none.
+//! Checks whether the caller is the patient, acts for the patient, or is unrelated to them.
 
 use crate::model::{CommitmentId, Feature, PersonId, Role};
 use crate::rejection::Rejection;

@@ -35,7 +35,7 @@ impl Referral {
 }
 
 impl ApplyContext<'_> {
-    /// Handles an offer's timeout. A held place is released with it.
+    /// Handles an offer's timeout. If the offer holds a place, that place is released.
     pub fn on_offer_timer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) => self.end_commitment(hold, Ending::Expired),

@@ -13,12 +13,12 @@ use proptest::prelude::*;
 
 /// The confirmed number of beds. The next two constants are the fewest and the most beds that the
 /// simulated ward actually has.
-const BEDS: u32 = 5;
-const BEDS_MIN: usize = 3;
-const BEDS_MAX: usize = 8;
+const CONFIRMED_BEDS: u32 = 5;
+const ACTUAL_BEDS_MIN: usize = 3;
+const ACTUAL_BEDS_MAX: usize = 8;
 const WARD: ServiceId = ServiceId(0);
 
-/// One random step.
+/// One randomly chosen action in the simulation of the ward.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     /// A desk holds a bed for `seconds`, or books it.
@@ -84,7 +84,7 @@ impl Scenario {
         let mut scenario = Self {
             ledger: Ledger::new(INCARNATION),
             now: Moment::from_seconds(START_SECONDS),
-            beds: (0..BEDS).map(|_| Bed::Free).collect(),
+            beds: (0..CONFIRMED_BEDS).map(|_| Bed::Free).collect(),
             notifications: VecDeque::new(),
             highest_known: 0,
             ended: BTreeSet::new(),
@@ -102,7 +102,7 @@ impl Scenario {
         scenario.apply(Operation::PutInstitution(PutInstitution { code, institution }));
         let bed =
             BedType { ventilator: true, censable: false, ..BedType::standard(BedArea::Intensive) };
-        let ward = PutService::new("icu", ServiceKind::Bed(bed)).with_beds(BEDS);
+        let ward = PutService::new("icu", ServiceKind::Bed(bed)).with_beds(CONFIRMED_BEDS);
         scenario
             .apply(Operation::PutFacility(PutFacility::example("OCIMB000011", Vec::from([ward]))));
         scenario
@@ -158,11 +158,11 @@ impl Scenario {
     }
 
     fn resize(&mut self, opens: bool) {
-        if opens && self.beds.len() < BEDS_MAX {
+        if opens && self.beds.len() < ACTUAL_BEDS_MAX {
             self.beds.push(Bed::Free);
         }
         let free = self.beds.iter().position(|bed| *bed == Bed::Free);
-        if let (false, Some(free)) = (opens || self.beds.len() <= BEDS_MIN, free) {
+        if let (false, Some(free)) = (opens || self.beds.len() <= ACTUAL_BEDS_MIN, free) {
             self.beds.remove(free);
         }
     }
@@ -288,7 +288,7 @@ impl Scenario {
 
     /// Returns the ward's beds beyond the confirmed number, which are never granted.
     fn unconfirmed_beds(&self) -> usize {
-        self.beds.len().saturating_sub(BEDS as usize)
+        self.beds.len().saturating_sub(CONFIRMED_BEDS as usize)
     }
 
     /// Delivers all notifications and a final report, then checks that no bed has leaked.
@@ -362,10 +362,10 @@ proptest! {
         let mut scenario = Scenario::new();
         for step in steps {
             scenario.step(step);
-            prop_assert!(scenario.live_commitments().len() <= BEDS as usize);
+            prop_assert!(scenario.live_commitments().len() <= CONFIRMED_BEDS as usize);
         }
         scenario.drain_and_check();
-        let beds = scenario.beds.len().min(BEDS as usize);
+        let beds = scenario.beds.len().min(CONFIRMED_BEDS as usize);
         prop_assert_eq!(scenario.available() as usize, beds.saturating_sub(scenario.live_commitments().len()));
     }
 }

@@ -22,11 +22,11 @@ const SEVERAL_SEARCHES: &str = "
     3 f2 book OCIMS000015/icu person=1 => granted 2 at 0
 ";
 
-fn stages(script: &Script) -> Vec<Stage> {
+fn referral_stages(script: &Script) -> Vec<Stage> {
     script.ledger.referrals_from(ReferralId(0)).map(|(_, record)| record.stage).collect()
 }
 
-fn statuses<const N: usize>(script: &Script, ids: [u64; N]) -> [Option<Status>; N] {
+fn commitment_statuses<const N: usize>(script: &Script, ids: [u64; N]) -> [Option<Status>; N] {
     ids.map(|id| script.ledger.commitment(CommitmentId(id)).map(|record| record.status))
 }
 
@@ -37,13 +37,13 @@ fn arrival_in_a_bed_ends_other_bed_searches() {
     use Stage::{Closed, Offered, Searching};
     let elsewhere = Closed(crate::model::CloseReason::TakenElsewhere);
     let script = check(&format!("0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
-    assert_eq!(stages(&script), [elsewhere, elsewhere, Searching, Searching]);
-    assert_eq!(statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
+    assert_eq!(referral_stages(&script), [elsewhere, elsewhere, Searching, Searching]);
+    assert_eq!(commitment_statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
     // At the first feature level, the patient's arrival does not end their other referrals and
     // holds.
     let script = check(&format!("{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
-    assert_eq!(stages(&script), [Offered, Searching, Searching, Searching]);
-    assert_eq!(statuses(&script, [0, 1]), [Some(Status::Held); 2]);
+    assert_eq!(referral_stages(&script), [Offered, Searching, Searching, Searching]);
+    assert_eq!(commitment_statuses(&script, [0, 1]), [Some(Status::Held); 2]);
 }
 
 #[test]
@@ -60,7 +60,11 @@ fn direct_transfer_closes_the_matching_referral() {
         5 f2 accept 0 1 => ReferralClosed
         ",
     );
-    assert_eq!(stages(&script)[1], Stage::Searching, "a referral for other care must continue");
+    assert_eq!(
+        referral_stages(&script)[1],
+        Stage::Searching,
+        "a referral for other care must continue"
+    );
 }
 
 /// Arriving in one bed cancels the bed booked elsewhere. A referral that led to the bed in which
@@ -82,8 +86,8 @@ fn arrival_cancels_a_bed_booked_elsewhere() {
         9 f2 arrive 2 => ok
         ",
     );
-    assert_eq!(stages(&script)[1], Stage::Arrived);
-    assert_eq!(statuses(&script, [0]), [Some(Status::Ended(Ending::Cancelled))]);
+    assert_eq!(referral_stages(&script)[1], Stage::Arrived);
+    assert_eq!(commitment_statuses(&script, [0]), [Some(Status::Ended(Ending::Cancelled))]);
 }
 
 #[test]
@@ -92,8 +96,8 @@ fn death_closes_referrals_and_releases_holds() {
         "0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
     ));
     let died = Stage::Closed(crate::model::CloseReason::Died);
-    assert_eq!(stages(&script), [died, died, died, Stage::Searching]);
-    assert_eq!(statuses(&script, [0, 1]), [RELEASED; 2]);
+    assert_eq!(referral_stages(&script), [died, died, died, Stage::Searching]);
+    assert_eq!(commitment_statuses(&script, [0, 1]), [RELEASED; 2]);
 }
 
 #[test]

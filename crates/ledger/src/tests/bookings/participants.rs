@@ -9,12 +9,12 @@ use alloc::format;
 /// Runs a test table in which agenda 0 has a room's slots and agenda 1 a specialist's slots, at the
 /// same three hours.
 #[track_caller]
-fn check(level: u16, table: &str) -> Script {
+fn run_table_at_level(level: u16, table: &str) -> Script {
     let specialist = "0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 => agenda 1";
     publishing::check(&format!("0 o1 level {level} => ok\n{specialist}\n{table}"))
 }
 
-fn place(script: &Script, id: u64) -> (u32, u16) {
+fn agenda_and_slot_of(script: &Script, id: u64) -> (u32, u16) {
     match script.ledger.commitment(CommitmentId(id)).unwrap().place {
         Place::Slot(SlotId { agenda: AgendaId(agenda), index }) => (agenda, index),
         Place::Bed(_) => panic!("expected a slot, found a bed"),
@@ -23,7 +23,7 @@ fn place(script: &Script, id: u64) -> (u32, u16) {
 
 #[test]
 fn participants_move_atomically() {
-    let script = check(
+    let script = run_table_at_level(
         7,
         "
         1 d1 book 1-0 + 0-0 person=1 => granted 0 at 0,0
@@ -36,7 +36,7 @@ fn participants_move_atomically() {
         3 d2 book 1-0 + 0-0 => granted 5 at 0,0
         ",
     );
-    assert_eq!([3, 4].map(|id| place(&script, id)), [(1, 2), (0, 2)]);
+    assert_eq!([3, 4].map(|id| agenda_and_slot_of(&script, id)), [(1, 2), (0, 2)]);
     let specialist = script.ledger.commitment(CommitmentId(3)).unwrap();
     assert_eq!((specialist.group.count, specialist.modality()), (2, Some(Modality::Telephone)));
 }
@@ -55,7 +55,7 @@ fn participant_moves_into_longer_slot_from_level_eight() {
     };
     crate::tests::check(&table(7, "SideCannotFollow"));
     let script = crate::tests::check(&table(8, "granted 2 at 0,0"));
-    assert_eq!([2, 3].map(|id| place(&script, id)), [(1, 4), (0, 2)]);
+    assert_eq!([2, 3].map(|id| agenda_and_slot_of(&script, id)), [(1, 4), (0, 2)]);
 }
 
 #[test]
@@ -71,19 +71,26 @@ fn changing_rooms_keeps_the_specialists_slot() {
         3 d2 book 1-0 => Taken
         ",
     );
-    assert_eq!([2, 3].map(|id| place(&script, id)), [(1, 0), (2, 0)]);
+    assert_eq!([2, 3].map(|id| agenda_and_slot_of(&script, id)), [(1, 0), (2, 0)]);
 }
 
 #[test]
 fn group_move_needs_same_time_and_level_seven() {
-    check(7, "1 d1 book 1-0 + 0-1 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
-    check(6, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
+    run_table_at_level(
+        7,
+        "1 d1 book 1-0 + 0-1 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether",
+    );
+    run_table_at_level(
+        6,
+        "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether",
+    );
 }
 
 #[test]
 fn blocked_room_strands_video_visit_but_not_phone_visit() {
     let stranded = |script: &Script| [0, 1].map(|id| script.ledger.is_stranded(CommitmentId(id)));
-    let mut script = check(7, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 f3 block 0 0 1 => ok");
+    let mut script =
+        run_table_at_level(7, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 f3 block 0 0 1 => ok");
     assert_eq!(stranded(&script), [true; 2]);
     script.line("3 d1 modality 0 Telephone");
     assert_eq!(stranded(&script), [false; 2]);
@@ -105,7 +112,7 @@ fn freed_slot_goes_to_the_waiting_list_first() {
             "
         )
     };
-    check(6, &table("2 d2 book 0-2 => granted 1 at 0"));
+    run_table_at_level(6, &table("2 d2 book 0-2 => granted 1 at 0"));
     // The slot is after the first waiting patient's time window, so it is offered to the second.
     let passed_on = "
         2 d2 book 0-2 => Taken
@@ -115,7 +122,7 @@ fn freed_slot_goes_to_the_waiting_list_first() {
         5 c3 transfer 2 0-1 => granted 3 at 0
         5 d2 book 0-2 => granted 4 at 0
     ";
-    check(7, &table(passed_on));
+    run_table_at_level(7, &table(passed_on));
 }
 
 #[test]
@@ -129,6 +136,6 @@ fn death_cancels_future_bookings_from_level_seven() {
             3 d2 book 0-1 => {then}
             "
         );
-        check(level, &table);
+        run_table_at_level(level, &table);
     }
 }

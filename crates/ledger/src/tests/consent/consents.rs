@@ -16,7 +16,7 @@ const SETUP: &str = "
 ";
 
 #[track_caller]
-fn run(table: &str) -> Script {
+fn run_table_after_setup(table: &str) -> Script {
     check(&[SETUP, table].concat())
 }
 
@@ -24,7 +24,8 @@ fn run(table: &str) -> Script {
 /// who used their consent.
 #[test]
 fn anonymous_cross_institution_booking_is_rejected() {
-    run("
+    run_table_after_setup(
+        "
         0 c1 grant 1 => consent 0
         0 - hold 0-0 person=1 => RoleMissing
         0 - book 0-0 person=1 => RoleMissing
@@ -32,13 +33,15 @@ fn anonymous_cross_institution_booking_is_rejected() {
         0 - book OCIMS000015/icu person=1 => granted 1 at 0
         0 - transfer 1 0-1 => RoleMissing
         0 d1 transfer 1 0-1 => granted 2 at 0
-    ");
+    ",
+    );
 }
 
 /// A disclosure without a legal basis is journalled, even for an anonymous caller.
 #[test]
 fn denied_disclosure_is_journalled() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 - look 9 IMB => UnknownPerson
         0 - look 1 => RoleMissing
         0 - look 1 IMS => RoleMissing
@@ -52,7 +55,8 @@ fn denied_disclosure_is_journalled() {
         0 c1 grant 1 => consent 0
         0 - look 1 IMB => RoleMissing
         0 d1 look 1 IMB => ok
-    ");
+    ",
+    );
     let denied = |event: &&crate::Event| matches!(event.kind, EventKind::Denied { .. });
     let authors = script.events.iter().filter(denied).map(|event| event.author.is_some());
     assert_eq!(authors.collect::<Vec<_>>(), [false, true]);
@@ -60,7 +64,8 @@ fn denied_disclosure_is_journalled() {
 
 #[test]
 fn consent_needs_own_credential_or_a_witness() {
-    run("
+    run_table_after_setup(
+        "
         0 - grant 1 => RoleMissing
         0 d1 grant 1 => RoleMissing
         0 a1 grant 1 via=counter witness=3 => RoleMissing
@@ -76,12 +81,14 @@ fn consent_needs_own_credential_or_a_witness() {
         9 d1 grant 1 via=paper witness=3 => consent 1
         9 c1 erase 1 => ok
         9 c1 grant 1 => PersonErased
-    ");
+    ",
+    );
 }
 
 #[test]
 fn consent_is_limited_by_purpose_institution_and_time() {
-    let script = run("
+    let script = run_table_after_setup(
+        "
         0 d1 hold 0-0 person=1 => NeedsPermission
         0 c1 grant 1 for=tele+documents => consent 0
         0 c1 grant 1 at=IMS => consent 1
@@ -98,7 +105,8 @@ fn consent_is_limited_by_purpose_institution_and_time() {
         100 d1 confirm 1 => ok
         # The newest consent that covers the booking is cited.
         100 c1 revoke 2 => kept 0 released 0 undecided 0
-    ");
+    ",
+    );
     let denied = script.events.iter().find_map(|event| match event.kind {
         EventKind::Denied { person, action, institution, .. } => {
             Some((person, action, institution))
@@ -114,7 +122,8 @@ fn consent_is_limited_by_purpose_institution_and_time() {
 
 #[test]
 fn revocation_takes_effect_at_its_revision() {
-    run("
+    run_table_after_setup(
+        "
         0 c1 grant 1 => consent 0
         0 d1 hold 0-0 person=1 for=600 => granted 0 at 0
         0 d1 book 0-1 person=1 => granted 1 at 0
@@ -130,23 +139,28 @@ fn revocation_takes_effect_at_its_revision() {
         # A booking that was kept is valid for its visit only, and cannot be transferred.
         1 d1 transfer 1 0-2 => NeedsPermission
         2 f3 arrive 1 => ok
-    ");
-    run("
+    ",
+    );
+    run_table_after_setup(
+        "
         0 c1 grant 1 => consent 0
         0 c1 grant 1 until=3601 => consent 1
         0 d1 book 0-0 person=1 => granted 0 at 0
         # Another legal basis takes over the booking.
         0 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         0 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0
-    ");
+    ",
+    );
     // One hold of the group is also covered by another consent, but the revocation still ends the
     // whole group.
-    run("
+    run_table_after_setup(
+        "
         0 c1 grant 1 until=3601 => consent 0
         0 c1 grant 1 => consent 1
         0 d1 hold 0-0 + 0-1 person=1 => granted 0 at 0,0
         0 c1 revoke 1 => kept 0 released 2 undecided 0
-    ");
+    ",
+    );
 }
 
 #[test]
@@ -183,13 +197,14 @@ fn undecided_booking_falls_back_to_policy_default() {
          600 c1 decide 0 keep => NothingToDecide",
     ];
     for case in cases {
-        run(&[undecided, case].concat());
+        run_table_after_setup(&[undecided, case].concat());
     }
 }
 
 #[test]
 fn consent_must_outlast_the_arrival_deadline() {
-    run("
+    run_table_after_setup(
+        "
         # The default is four hours.
         0 c1 grant 1 until=14400 => consent 0
         0 d1 book OCIMB000011/icu person=1 => PermissionTooShort
@@ -202,7 +217,8 @@ fn consent_must_outlast_the_arrival_deadline() {
         14399 f1 arrive 1 => ok
         14400 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         14401 f1 discharge 1 => ok
-    ");
+    ",
+    );
 }
 
 #[test]
@@ -243,30 +259,35 @@ fn place_is_held_while_consent_is_requested() {
          60 c1 erase 1 => ok",
     ];
     for case in cases {
-        run(&[requested, case].concat());
+        run_table_after_setup(&[requested, case].concat());
     }
     // Without a duration, a hold lasts until the request's deadline, or five minutes if there is no
     // request.
-    run("
+    run_table_after_setup(
+        "
         0 o1 policy asking:hold:all consent:all:all answer=900 replaces=1 => policy 2
         0 d1 hold 0-0 person=1 ask=yes for=0 => granted 0 at 0
         0 d1 hold OCIMS000015/icu person=1 ask=yes for=0 => granted 1 at 0
         300 d1 confirm 1 => Expired
         899 c1 answer 0 yes until=90000 => consent 0
         899 d1 confirm 0 => ok
-    ");
+    ",
+    );
     // The patient's answer is accepted only if the consent lasts until the bed's arrival deadline,
     // even if the hold is confirmed at the last possible moment.
-    run("
+    run_table_after_setup(
+        "
         0 o1 policy asking:hold:all consent:all:all answer=7200 replaces=1 => policy 2
         0 d1 hold OCIMB000011/icu person=1 ask=yes for=7200 => granted 0 at 0
         600 c1 answer 0 yes until=14401 => OutOfBounds ScopeTime
         600 c1 answer 0 yes until=21600 => OutOfBounds ScopeTime
         600 c1 answer 0 yes until=21601 => consent 0
         7199 d1 confirm 0 => ok
-    ");
+    ",
+    );
     // A consent is not a sufficient basis unless the policy accepts it.
-    run("
+    run_table_after_setup(
+        "
         0 o1 policy asking:hold:all consent:book:booking order:hold:all replaces=1 => policy 2
         0 d1 hold 0-0 + 0-1 person=1 ask=yes for=600 => granted 0 at 0,0
         0 f3 publish OCIMB000023/tele start=3600 step=3600 => agenda 1
@@ -277,9 +298,11 @@ fn place_is_held_while_consent_is_requested() {
         # If a legal basis is no longer needed, none is cited.
         0 c1 answer 1 yes until=90000 => consent 1
         0 d1 confirm 2 => ok
-    ");
+    ",
+    );
     // The consent from a request covers only what was requested.
-    run("
+    run_table_after_setup(
+        "
         0 d1 hold 0-0 person=1 ask=yes => granted 0 at 0
         0 c1 answer 0 yes until=90000 => consent 0
         0 d1 hold OCIMB000011/icu person=1 => granted 1 at 0
@@ -288,11 +311,13 @@ fn place_is_held_while_consent_is_requested() {
         0 o1 facility OCSSA000018 icu:beds=4! => facility 3
         0 f4 report OCSSA000018/icu #1 total=4 free=2 through=0 => ok
         0 d1 hold OCSSA000018/icu person=1 => NeedsPermission
-    ");
+    ",
+    );
 }
 
 /// Revoking a consent updates all commitments that depend on it in one command, so their number is
-/// limited. No transfer, confirmation or revocation of another consent may push it over the limit.
+/// limited. That number must not exceed the limit after a transfer, a confirmation, or the
+/// revocation of a different consent.
 #[test]
 fn dependents_of_one_consent_are_limited() {
     let mut table = String::from(
@@ -320,7 +345,7 @@ fn dependents_of_one_consent_are_limited() {
          3 d1 cancel 6 => ok
          3 d1 transfer 1 1-3 => granted 260 at 0
     ";
-    run(&table);
+    run_table_after_setup(&table);
 }
 
 /// At a person's limit of pending consent requests, a request that no longer has a hold is evicted
@@ -353,7 +378,7 @@ fn consent_requests_without_holds_are_evicted() {
         10 c1 answer 0 yes until=100000 => consent 0
         10 d1 confirm 0 => ok
     ";
-    let script = run(&table);
+    let script = run_table_after_setup(&table);
     let is_expiry =
         |event: &&crate::Event| matches!(event.kind, EventKind::ConsentRequestExpired { .. });
     assert_eq!(script.events.iter().filter(is_expiry).count(), 2);

@@ -12,7 +12,7 @@ const BOOKING: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 
 /// Returns a test ledger whose policy keeps patient details for a day, and two people with stored
 /// phone numbers. The first person also has a bed with a case summary.
-fn setup() -> (Script, [PersonId; 2]) {
+fn script_with_stored_details() -> (Script, [PersonId; 2]) {
     let mut script = check(
         "
         0 o1 policy consent:all:all unaffiliated=IMB => policy 1
@@ -65,7 +65,7 @@ fn set_retention(script: &mut Script, days: Option<u16>) {
 
 #[test]
 fn details_are_kept_while_active_and_for_the_retention_period() {
-    let (mut script, people) = setup();
+    let (mut script, people) = script_with_stored_details();
     for (line, kept, has_summary) in [
         ("86399 - tick", [true, true], true),
         ("86400 - tick", [true, false], true),
@@ -81,7 +81,7 @@ fn details_are_kept_while_active_and_for_the_retention_period() {
 
 #[test]
 fn policy_without_details_hides_and_destroys_them() {
-    let (mut script, [person, _]) = setup();
+    let (mut script, [person, _]) = script_with_stored_details();
     set_retention(&mut script, None);
     assert_eq!((script.ledger.details(person), script.ledger.case_summary(BOOKING)), (None, None));
     assert_eq!(script.ledger.next_due(), Some(script.ledger.moment()));
@@ -91,7 +91,7 @@ fn policy_without_details_hides_and_destroys_them() {
 
 #[test]
 fn erasure_destroys_details_and_summaries_of_merged_records() {
-    let (mut script, _) = setup();
+    let (mut script, _) = script_with_stored_details();
     assert_eq!(script.line("1 o1 same 1 2"), "person 2");
     assert_eq!(script.ledger.details_count(), 1);
     assert_eq!(script.line("2 o1 erase 2"), "ok");
@@ -100,7 +100,7 @@ fn erasure_destroys_details_and_summaries_of_merged_records() {
 
 #[test]
 fn only_a_different_phone_clears_its_verification() {
-    let (mut script, [person, _]) = setup();
+    let (mut script, [person, _]) = script_with_stored_details();
     let verify =
         |byte| Operation::VerifyPhone(VerifyPhone { person, phone: encrypted_value(byte) });
     assert_eq!(apply(&mut script, verify(2)), Err(Rejection::PhoneChanged));
@@ -114,7 +114,7 @@ fn only_a_different_phone_clears_its_verification() {
 
 #[test]
 fn replay_reports_a_lost_change_and_drops_the_outdated_value() {
-    let (mut script, [person, other]) = setup();
+    let (mut script, [person, other]) = script_with_stored_details();
     let (mut restored, known) = (script.ledger.clone(), script.events.len());
     apply(&mut script, put_phone(person, 2)).unwrap();
     assert_eq!(restored.replay(&script.events[known..], script.ledger.revision()).len(), 1);

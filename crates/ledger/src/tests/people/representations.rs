@@ -18,13 +18,13 @@ const FAMILY_SETUP: &str = "
 ";
 
 #[track_caller]
-fn check(table: &str) -> Script {
+fn run_table_with_family(table: &str) -> Script {
     crate::tests::check(&[FAMILY_SETUP, table].concat())
 }
 
 #[test]
 fn parent_consents_and_books_while_representing() {
-    let script = check(
+    let script = run_table_with_family(
         "
         0 c3 grant 1 until=600000 named=1 agent=3 => NotRepresented
         0 c2 grant 1 until=900000 named=1 agent=2 => OnlyThePerson
@@ -40,7 +40,7 @@ fn parent_consents_and_books_while_representing() {
 
 #[test]
 fn helper_manages_bookings_but_cannot_consent() {
-    check(
+    run_table_with_family(
         "
         0 d1 represent 3 1 helper 10 => person 1
         0 c3 grant 1 until=600000 named=1 agent=3 => OnlyThePerson
@@ -54,7 +54,7 @@ fn helper_manages_bookings_but_cannot_consent() {
 
 #[test]
 fn staff_add_a_representation_and_either_party_ends_it() {
-    check(
+    run_table_with_family(
         "
         0 c3 represent 3 1 parent 10 named=3 => RoleMissing
         0 d1 represent 1 1 parent 10 => SamePerson
@@ -71,7 +71,7 @@ fn staff_add_a_representation_and_either_party_ends_it() {
 
 #[test]
 fn representation_survives_merge_but_not_death_or_erasure() {
-    let script = check(
+    let script = run_table_with_family(
         "
         0 - register 4 newborn => person 4
         0 d1 represent 2 4 parent 10 => person 4
@@ -90,7 +90,7 @@ fn representation_duration_and_count_are_limited() {
     let person = |n| format!("0 - register {n} registered => person {n}\n");
     let child = |n| format!("{}0 d1 represent 2 {n} parent 10 => person {n}\n", person(n));
     let children: String = (10..25).map(child).collect();
-    check(&format!(
+    run_table_with_family(&format!(
         "{children}
         0 d1 represent 3 1 parent 0 => OutOfBounds RepresentationDays
         0 d1 represent 3 1 parent 6576 => OutOfBounds RepresentationDays
@@ -107,7 +107,7 @@ fn representation_duration_and_count_are_limited() {
 
 #[test]
 fn own_desk_changes_booking_when_patient_is_present() {
-    check(
+    run_table_with_family(
         "
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0
         0 d2 cancel 0 office=OCIMS000015 => NotYours

@@ -113,7 +113,7 @@ fn request_checks_role_need_person_and_limits() {
 #[test]
 fn total_number_of_referrals_is_limited() {
     #[track_caller]
-    fn check(count: u64, expected: &Outcome) {
+    fn assert_outcome_at_referral_count(count: u64, expected: &Outcome) {
         let mut ledger = Ledger::new(0);
         ledger.set_referral_count_for_test(count);
         let kind = NeedKind::Slot {
@@ -143,8 +143,11 @@ fn total_number_of_referrals_is_limited() {
     }
     let (referral, stage) = (ReferralId(0), Stage::Requested);
     let entered = Done::Referral { referral, stage, round: 0, commitment: None };
-    check(REFERRALS_MAX - 1, &Outcome::Done(entered));
-    check(REFERRALS_MAX, &Outcome::Rejected(Rejection::TooManyReferrals));
+    assert_outcome_at_referral_count(REFERRALS_MAX - 1, &Outcome::Done(entered));
+    assert_outcome_at_referral_count(
+        REFERRALS_MAX,
+        &Outcome::Rejected(Rejection::TooManyReferrals),
+    );
 }
 
 #[test]

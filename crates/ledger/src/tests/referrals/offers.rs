@@ -14,7 +14,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Returns the outcomes of a referral's offers.
-fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
+fn offer_outcomes(script: &Script, id: u64) -> Vec<OfferAnswer> {
     let referral = script.ledger.referral(ReferralId(id)).expect("the referral exists");
     referral.offers.iter().map(|offer| offer.answer).collect()
 }
@@ -129,7 +129,7 @@ fn failed_acceptance_does_not_lower_reliability() {
             62 - tick => ok
             "
         ));
-        assert_eq!(answers(&script, 0), [answer]);
+        assert_eq!(offer_outcomes(&script, 0), [answer]);
         let unreliability =
             script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
         assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(incidents));
@@ -191,8 +191,8 @@ fn first_accepted_invitation_ends_the_others() {
     );
     let (lost, accepted) = (OfferAnswer::Lost, OfferAnswer::Accepted);
     let declined = OfferAnswer::Refused(crate::model::DeclineReason::NeedsHigherLevel);
-    assert_eq!(answers(&script, 0), [lost, accepted, declined]);
-    assert_eq!(answers(&script, 1), [lost, accepted]);
+    assert_eq!(offer_outcomes(&script, 0), [lost, accepted, declined]);
+    assert_eq!(offer_outcomes(&script, 1), [lost, accepted]);
     let arrival_seconds =
         script.ledger.commitment(CommitmentId(1)).map(|booking| booking.arrival_seconds);
     assert_eq!(arrival_seconds, Some(9));
@@ -251,8 +251,8 @@ fn automatic_service_accepts_immediately() {
         ",
     );
     use OfferAnswer::{Accepted, Ended, Lost};
-    assert_eq!(answers(&script, 0), [Ended, Lost, Accepted]);
-    assert_eq!(answers(&script, 1), [Ended, Ended]);
+    assert_eq!(offer_outcomes(&script, 0), [Ended, Lost, Accepted]);
+    assert_eq!(offer_outcomes(&script, 1), [Ended, Ended]);
 }
 
 /// A policy that allows holding a place while consent is requested, and one referral.
@@ -274,7 +274,7 @@ fn accepted_offer_is_booked_when_consent_arrives() {
     ));
     let booked = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.status);
     assert_eq!(
-        (booked, answers(&script, 0)),
+        (booked, offer_outcomes(&script, 0)),
         (Some(Status::Booked), [OfferAnswer::Accepted].into())
     );
     assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Agreed Accepted");
@@ -320,7 +320,7 @@ fn declined_or_missing_consent_does_not_penalise_ward() {
             _ => None,
         });
         assert_eq!(ended_at.map(|ended_at| ended_at.min(102)), Some(ended), "{answer}");
-        assert_eq!(answers(&script, 0)[0], OfferAnswer::Declined);
+        assert_eq!(offer_outcomes(&script, 0)[0], OfferAnswer::Declined);
         let unreliability =
             script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.unreliability);
         assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(0));

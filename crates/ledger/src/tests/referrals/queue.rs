@@ -9,7 +9,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use proptest::prelude::*;
 
-fn queue(script: &Script, service: &str) -> Vec<u64> {
+fn queued_referral_ids(script: &Script, service: &str) -> Vec<u64> {
     script.ledger.queue_for(script.service(service), usize::MAX).map(|(id, _)| id.0).collect()
 }
 
@@ -26,17 +26,17 @@ fn queue_order_and_positions_follow_priority() {
         5 f2 refuse 4 1 bed => referral 4 Searching round 2
         ",
     );
-    assert_eq!(queue(&script, "OCIMB000011/icu"), [2, 0, 4, 1]);
+    assert_eq!(queued_referral_ids(&script, "OCIMB000011/icu"), [2, 0, 4, 1]);
     // A service that declined is skipped for that referral.
-    assert_eq!(queue(&script, "OCIMS000015/icu"), [2, 0, 1]);
-    assert_eq!(queue(&script, "OCIMB000011/ward"), [3]);
-    assert_eq!(queue(&script, "OCIMB000023/tele"), [5]);
-    assert_eq!(queue(&script, "OCIMB000023/card"), [0_u64; 0]);
+    assert_eq!(queued_referral_ids(&script, "OCIMS000015/icu"), [2, 0, 1]);
+    assert_eq!(queued_referral_ids(&script, "OCIMB000011/ward"), [3]);
+    assert_eq!(queued_referral_ids(&script, "OCIMB000023/tele"), [5]);
+    assert_eq!(queued_referral_ids(&script, "OCIMB000023/card"), [0_u64; 0]);
     let position = |id| script.ledger.queue_position(ReferralId(id));
     let positions: Vec<_> = (0..8).map(position).collect();
     assert_eq!(positions, [Some(1), Some(3), Some(0), Some(0), Some(2), Some(0), None, None]);
     let women = check_with_referrals("2 f1 intake OCIMB000011/icu female=1 => ok");
-    assert_eq!(queue(&women, "OCIMB000011/icu"), [0_u64; 0]);
+    assert_eq!(queued_referral_ids(&women, "OCIMB000011/icu"), [0_u64; 0]);
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn overtaking_is_limited_and_emergencies_go_first() {
         1209602 d1 refer tele triage=red => referral 6 Searching round 0
         ",
     );
-    assert_eq!(queue(&script, "OCIMB000023/tele"), [6, 5, 3, 2, 4]);
+    assert_eq!(queued_referral_ids(&script, "OCIMB000023/tele"), [6, 5, 3, 2, 4]);
 }
 
 /// The triage levels by their names in test tables.
@@ -80,7 +80,7 @@ proptest! {
             );
         }
         let script = check_with_referrals(&lines);
-        let queue = queue(&script, "OCIMB000011/icu");
+        let queue = queued_referral_ids(&script, "OCIMB000011/icu");
         let bound = QUEUE_DELAY_SECONDS.seconds_for(Triage::Blue);
         for (at, id) in queue.iter().enumerate() {
             let referral_at = script.ledger.referral(ReferralId(*id)).expect("the queued referral exists");

@@ -11,7 +11,7 @@ use crate::{EventKind, ReferralEvent};
 use alloc::format;
 use alloc::vec::Vec;
 
-fn status(script: &Script, id: u64) -> Option<Status> {
+fn commitment_status(script: &Script, id: u64) -> Option<Status> {
     script.ledger.commitment(CommitmentId(id)).map(|record| record.status)
 }
 
@@ -26,7 +26,7 @@ fn higher_urgency_shortens_open_offers() {
         603 f2 accept 1 1 => OfferOver
         ",
     );
-    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Expired)));
+    assert_eq!(commitment_status(&script, 0), Some(Status::Ended(Ending::Expired)));
     assert_eq!(
         event_names(&script, 1),
         "Requested Triaged Decided Offered Triaged Offered OfferEnded"
@@ -79,7 +79,7 @@ fn nearer_place_replaces_the_held_one_atomically() {
         5 d1 triage 0 OCIMS000015/icu advice=notify triage=red => referral 0 Accepted round 3 by 1
         ",
     );
-    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Released)));
+    assert_eq!(commitment_status(&script, 0), Some(Status::Ended(Ending::Released)));
     let answers =
         script.ledger.referral(ReferralId(1)).expect("the referral is open").offers.iter();
     let answers: Vec<_> = answers.map(|offer| offer.answer).collect();
@@ -152,7 +152,7 @@ fn any_desk_manages_a_self_referral() {
         6 d5 cancel 1 => NotYours
         "
     ));
-    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
+    assert_eq!(commitment_status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn emergency_in_transit_replaces_the_earlier_referral() {
         6 - notify 2 OCIMB000011/icu => AlreadyHeld
         ",
     );
-    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
+    assert_eq!(commitment_status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn apply(script: &mut Script, seconds: u64, command: Command) -> Outcome {
     outcome
 }
 
-fn run(script: &mut Script, seconds: u64, operation: Operation) -> Outcome {
+fn apply_anonymously(script: &mut Script, seconds: u64, operation: Operation) -> Outcome {
     apply(script, seconds, Command::without_request_id(operation))
 }
 
@@ -60,7 +60,7 @@ fn late_proposals_of_an_old_leader_change_nothing() {
         (record(1, Medium::Phone, true), (Topic::Closed, 3, false)),
         (record(2, Medium::Phone, false), (Topic::Closed, 1, false)),
     ] {
-        run(&mut script, 2, operation.clone());
+        apply_anonymously(&mut script, 2, operation.clone());
         let delivery = script.ledger.commitment(BOOKING).unwrap().delivery().unwrap();
         let actual = (delivery.message.topic, delivery.pending, delivery.accepted);
         assert_eq!(actual, expected, "after {operation:?}");
@@ -95,10 +95,14 @@ fn code_is_void_after_one_use_too_many_guesses_or_its_expiry() {
         let enter = |hash, request| {
             Operation::EnterCode(EnterCode { person, hash: [hash; 16], request: [request; 16] })
         };
-        run(&mut script, 2, Operation::IssueCode(IssueCode { person, hash: [7; 16] }));
-        (0..wrong_guesses).for_each(|_| drop(run(&mut script, 2, enter(8, 1))));
-        run(&mut script, 2 + delay, enter(7, 2));
-        run(&mut script, 2 + delay, enter(7, 3));
+        apply_anonymously(
+            &mut script,
+            2,
+            Operation::IssueCode(IssueCode { person, hash: [7; 16] }),
+        );
+        (0..wrong_guesses).for_each(|_| drop(apply_anonymously(&mut script, 2, enter(8, 1))));
+        apply_anonymously(&mut script, 2 + delay, enter(7, 2));
+        apply_anonymously(&mut script, 2 + delay, enter(7, 3));
         let used_by = script.ledger.one_time_code(person).unwrap().used_by;
         assert_eq!(used_by, is_accepted.then_some([2; 16]), "{wrong_guesses} {delay}");
     }
@@ -108,7 +112,11 @@ fn code_is_void_after_one_use_too_many_guesses_or_its_expiry() {
 fn person_gets_a_limited_number_of_codes_a_day() {
     let (mut script, person) = script_with_booking();
     let mut issue = |seconds| {
-        run(&mut script, seconds, Operation::IssueCode(IssueCode { person, hash: [7; 16] }))
+        apply_anonymously(
+            &mut script,
+            seconds,
+            Operation::IssueCode(IssueCode { person, hash: [7; 16] }),
+        )
     };
     for _ in 0..CODES_PER_PERIOD_MAX {
         assert!(matches!(issue(2), Outcome::Done(_)));

@@ -8,22 +8,22 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Runs a table at level 8. The first schedule replaces the slots of agenda 0 from the common
-/// setup.
+/// Runs a test table at feature level 8, which enables weekly agendas. The first schedule replaces
+/// the slots of agenda 0 from the common setup.
 #[track_caller]
-fn check(table: &str) -> Script {
+fn run_table_with_weekly_agendas(table: &str) -> Script {
     super::quotas::check(&format!("0 o1 level 8 => ok\n{table}"))
 }
 
 /// Returns the ID, columns and rows of each agenda.
-fn shapes(script: &Script) -> Vec<(u32, u16, u16)> {
+fn agenda_dimensions(script: &Script) -> Vec<(u32, u16, u16)> {
     let all = script.ledger.agendas_from(AgendaId(0));
     all.map(|(id, agenda)| (id.0, agenda.shape.columns, agenda.shape.rows)).collect()
 }
 
 #[test]
 fn weekly_agenda_grows_until_a_week_is_missing() {
-    let script = check(
+    let script = run_table_with_weekly_agendas(
         "
         1 f3 hours CARD 24 25 96 192 193 until=200 => ok
         2 d1 book 1-3 => granted 0 at 0
@@ -32,7 +32,7 @@ fn weekly_agenda_grows_until_a_week_is_missing() {
         3600 d1 book 1-4 => granted 1 at 0
         ",
     );
-    assert_eq!(shapes(&script), [(1, 2, 3), (2, 1, 1), (3, 1, 1)]);
+    assert_eq!(agenda_dimensions(&script), [(1, 2, 3), (2, 1, 1), (3, 1, 1)]);
     let hours: Vec<_> = free_slots(&script).into_iter().map(|(hour, _)| hour).collect();
     assert_eq!(hours, [24, 25, 96, 192, 361, 432]);
 }
@@ -40,7 +40,7 @@ fn weekly_agenda_grows_until_a_week_is_missing() {
 #[test]
 fn week_is_evicted_three_days_after_it_ends() {
     let until = |last: &str| {
-        check(&format!(
+        run_table_with_weekly_agendas(&format!(
             "
             1 f3 hours CARD 24 192 360 until=400 => ok
             2 d1 book 1-1 => granted 0 at 0
@@ -65,19 +65,21 @@ fn schedule_change_trims_and_restores_unused_weeks() {
         3 d1 book 1-0 => Blocked
         3 d1 book 1-2 => UnknownSlot
     ";
-    let script = check(changed);
-    assert_eq!(shapes(&script), [(1, 1, 2), (2, 1, 4)]);
+    let script = run_table_with_weekly_agendas(changed);
+    assert_eq!(agenda_dimensions(&script), [(1, 1, 2), (2, 1, 4)]);
     let agenda = script.ledger.agenda(AgendaId(1)).expect("the agenda has a booking");
     assert_eq!([0, 1].map(|index| agenda.is_hidden(index)), [true, false]);
 
-    let script = check(&format!("{changed}4 f3 hours CARD 24 192 360 528 until=600 => ok"));
-    assert_eq!(shapes(&script), [(1, 1, 4)]);
+    let script = run_table_with_weekly_agendas(&format!(
+        "{changed}4 f3 hours CARD 24 192 360 528 until=600 => ok"
+    ));
+    assert_eq!(agenda_dimensions(&script), [(1, 1, 4)]);
     assert_eq!(free_slots(&script), [(24, 1), (360, 1), (528, 1)]);
 }
 
 #[test]
 fn blocked_time_stays_blocked_in_a_new_row() {
-    let script = check(
+    let script = run_table_with_weekly_agendas(
         "
         1 f3 hours CARD 24 193 until=600 => ok
         2 f3 block 2 0 1 => ok
@@ -89,7 +91,7 @@ fn blocked_time_stays_blocked_in_a_new_row() {
 
 #[test]
 fn identical_weeks_share_quotas_and_changes_affect_only_new_weeks() {
-    let script = check(
+    let script = run_table_with_weekly_agendas(
         "
         1 f3 hours CARD 24 25 192 193 until=200 quotas=10000 => ok
         3600 - roll CARD 360 361 until=400 quotas=10000 => ok
@@ -112,7 +114,8 @@ fn week_keeps_its_overbooking_rate_and_overbooked_places() {
     let terms = |limit| format!("cap=10 quotas=00000 until=600 overbook={limit} => ok\n");
     let hours = |limit| format!("3700 f3 hours CARD 24 25 192 193 {}", terms(limit));
     let free_places = |table: &str| -> Vec<u8> {
-        let all = free_slots(&check(&format!("{missed}{table}"))).into_iter();
+        let all =
+            free_slots(&run_table_with_weekly_agendas(&format!("{missed}{table}"))).into_iter();
         all.filter(|(hour, _)| *hour >= 24).map(|(_, free_places)| free_places).collect()
     };
     let rolled = format!("{}3700 - roll CARD 360 361 {}", hours(5), terms(10));
@@ -134,5 +137,5 @@ fn agendas_from_earlier_levels_are_unchanged() {
         3600 - roll CARD 360 361 528 529 until=600 => ok
         ",
     );
-    assert_eq!(shapes(&script), [(1, 2, 1), (2, 2, 1), (3, 2, 2)]);
+    assert_eq!(agenda_dimensions(&script), [(1, 2, 1), (2, 2, 1), (3, 2, 2)]);
 }

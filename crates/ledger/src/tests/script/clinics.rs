@@ -1,4 +1,4 @@
-//! The verbs about clinics in the test table language. Slots are given by their start hours: `hours
+//! Parses the commands for clinics in test tables. Slots are given by their start hours: `hours
 //! SERVICE 1 2 3`. `staff=7,8` gives these hours to each of the practitioners 7 and 8.
 
 use super::{START_SECONDS, Script, number};

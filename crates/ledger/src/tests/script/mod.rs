@@ -46,7 +46,8 @@ pub struct Script {
     pub events: Vec<Event>,
 }
 
-/// Runs a table after the lines of [`BASE_SETUP`].
+/// Runs the commands of a test table after those of [`BASE_SETUP`], and asserts each expected
+/// outcome.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let mut script = Script { ledger: Ledger::new(INCARNATION), events: Vec::new() };
@@ -304,7 +305,7 @@ impl Script {
         HoldItem { candidates: candidates.map(|place| self.place(place)).collect() }
     }
 
-    /// Parses a place.
+    /// Parses a place: `CLUES/service` for a bed, or `agenda-index` for a slot.
     pub fn place(&self, text: &str) -> Place {
         match text.split_once('-') {
             Some((agenda, index)) if !text.contains('/') => Place::Slot(SlotId {

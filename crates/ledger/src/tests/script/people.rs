@@ -1,4 +1,4 @@
-//! The verbs about people and consent in the test table language.
+//! Parses the commands for people and consent in test tables.
 //!
 //! Days and seconds are counted from the start of the test. Several purposes, actions or
 //! institutions are separated by `+`; `all` means all of them.

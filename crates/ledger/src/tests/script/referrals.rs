@@ -1,4 +1,4 @@
-//! The verbs about referrals in the test table language.
+//! Parses the commands for referrals in test tables.
 //!
 //! A need is `icu` or `ward` (beds), or `card` or `tele` (slots of the specialty that the common
 //! setup offers). Triage levels and suggestions are colours. An offer is identified by its

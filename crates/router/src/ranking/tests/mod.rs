@@ -68,7 +68,7 @@ fn limit_and_radius_bound_the_search() {
 #[test]
 fn exclusions_are_counted_by_reason() {
     #[track_caller]
-    fn check(prepare: impl FnOnce(&mut World), query: &Query, expected: Exclusion) {
+    fn assert_excluded(prepare: impl FnOnce(&mut World), query: &Query, expected: Exclusion) {
         let mut world = World::new();
         prepare(&mut world);
         let ranking = world.rank(query);
@@ -83,42 +83,42 @@ fn exclusions_are_counted_by_reason() {
     let one_free_bed = |world: &mut World| {
         world.add_ward(1, 1);
     };
-    check(one_free_bed, &only, Exclusion::OtherInstitution);
-    check(one_free_bed, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
-    check(one_free_bed, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
-    check(one_free_bed, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
+    assert_excluded(one_free_bed, &only, Exclusion::OtherInstitution);
+    assert_excluded(one_free_bed, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
+    assert_excluded(one_free_bed, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
+    assert_excluded(one_free_bed, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
     let full = |world: &mut World| {
         let service = world.add_ward(1, 1);
         world.book(Place::Bed(service));
     };
-    check(full, &beds, Exclusion::Full);
+    assert_excluded(full, &beds, Exclusion::Full);
     let silent = |world: &mut World| {
         world.add_ward(1, 1);
         world.now = START.plus_seconds(121 * MINUTE);
     };
-    check(silent, &beds, Exclusion::Silent);
+    assert_excluded(silent, &beds, Exclusion::Silent);
     let unconfirmed = |world: &mut World| {
         world.facility(1, ServiceKind::Bed(WARD), "IMB");
     };
-    check(unconfirmed, &beds, Exclusion::Unconfirmed);
+    assert_excluded(unconfirmed, &beds, Exclusion::Unconfirmed);
     let unreported = |world: &mut World| {
         let service = world.facility(1, ServiceKind::Bed(WARD), "IMB");
         world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: 1 }));
     };
-    check(unreported, &beds, Exclusion::NeverReported);
+    assert_excluded(unreported, &beds, Exclusion::NeverReported);
     let closed = |world: &mut World| {
         let service = world.add_ward(1, 1);
         let facility = world.ledger.service(service).expect("the service is registered").facility;
         world.apply_ok(Operation::CloseFacility(CloseFacility { facility }));
     };
-    check(closed, &beds, Exclusion::Closed);
+    assert_excluded(closed, &beds, Exclusion::Closed);
     let no_slots = |world: &mut World| {
         world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     };
-    check(no_slots, &slot_need(0, 86_400), Exclusion::NoSlots);
+    assert_excluded(no_slots, &slot_need(0, 86_400), Exclusion::NoSlots);
     let third = Need { level: Level::Third, ..beds.need };
-    check(one_free_bed, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
-    check(
+    assert_excluded(one_free_bed, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
+    assert_excluded(
         one_free_bed,
         &Query { skipped_services: vec![ServiceId(0)], ..bed_need() },
         Exclusion::Passed,

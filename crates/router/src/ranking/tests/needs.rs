@@ -10,9 +10,9 @@ use std::sync::Arc;
 
 /// The number of facilities: a third of Mexico's real number. 10,000 exhaustive scans take seconds
 /// at this size, and half a minute at full size.
-const FACILITIES: u32 = 10_000;
+const FACILITY_COUNT: u32 = 10_000;
 
-const NEEDS: u32 = 10_000;
+const RANDOM_NEED_COUNT: u32 = 10_000;
 
 impl Country {
     fn query(&mut self) -> Query {
@@ -36,7 +36,7 @@ impl Country {
             query.institutions = self.random_institutions();
         }
         if self.rng.percent_chance(20) {
-            query.known_at_facility = Some(FacilityId(self.rng.below(FACILITIES)));
+            query.known_at_facility = Some(FacilityId(self.rng.below(FACILITY_COUNT)));
         }
         query
     }
@@ -92,12 +92,12 @@ impl Country {
 
 #[test]
 fn ranking_matches_exhaustive_scan_in_synthetic_country() {
-    let mut country = Country::new(FACILITIES);
+    let mut country = Country::new(FACILITY_COUNT);
     let travel_times = Arc::new(country.travel_times());
     let estimated = ServiceIndex::build(&country.world.ledger);
     let measured = ServiceIndex::build(&country.world.ledger).with_travel_times(travel_times);
     let mut met = 0;
-    for number in 0..NEEDS {
+    for number in 0..RANDOM_NEED_COUNT {
         let mut query = country.query();
         let atlas = if number % 2 == 0 { &estimated } else { &measured };
         let world = &country.world;
@@ -112,5 +112,8 @@ fn ranking_matches_exhaustive_scan_in_synthetic_country() {
         assert_eq!(found, exhaustive_scan(world, atlas, &query), "need {number}: {query:?}");
         met += u32::from(!found.is_empty());
     }
-    assert!(met > NEEDS / 2, "only {met} needs had candidates: too few to test the order");
+    assert!(
+        met > RANDOM_NEED_COUNT / 2,
+        "only {met} needs had candidates: too few to test the order"
+    );
 }

@@ -9,7 +9,7 @@ use ledger::operations::Arrive;
 
 /// Sets up two wards, the first slightly nearer. Checks that the nearer one ranks first with all
 /// penalty weights at zero, and second after applying `prepare` and `set_weight`.
-fn check(
+fn assert_weight_reverses_order(
     prepare: impl FnOnce(&mut World, ServiceId),
     set_weight: impl FnOnce(&mut Routing),
     query: &Query,
@@ -51,7 +51,7 @@ fn check(
 
 #[test]
 fn load_weight_favours_the_emptier_ward() {
-    check(
+    assert_weight_reverses_order(
         |world, near| {
             world.now = world.now.plus_seconds(1);
             world.report(near, 1);
@@ -65,12 +65,12 @@ fn load_weight_favours_the_emptier_ward() {
 fn newcomer_weight_favours_the_known_facility() {
     let known_at_facility = Some(ledger::model::FacilityId(1));
     let query = Query { known_at_facility, ..bed_need() };
-    check(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
+    assert_weight_reverses_order(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
 }
 
 #[test]
 fn divergence_weight_penalises_inconsistent_reports() {
-    check(
+    assert_weight_reverses_order(
         |world, near| {
             world.book(Place::Bed(near));
             world.apply_ok(Operation::Arrive(Arrive { commitment: CommitmentId(0) }));
@@ -84,7 +84,7 @@ fn divergence_weight_penalises_inconsistent_reports() {
 
 #[test]
 fn age_weight_penalises_old_reports() {
-    check(
+    assert_weight_reverses_order(
         |world, near| {
             world.now = world.now.plus_seconds(1_800);
             let far = ServiceId(near.0 + 1);

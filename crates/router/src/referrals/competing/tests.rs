@@ -9,7 +9,7 @@ use ledger::model::{
 use ledger::operations::{InitialOffering, RequestReferral};
 
 /// Returns a referral request from `kilometres` east of the origin.
-fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
+fn referral_request_at(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
     let near = Some(Position { latitude_e6: 0, longitude_e6: kilometres * 8_993 });
     let need = Need { near, sex, ..need(bed(AgeGroup::Any, false, false)) };
     RequestReferral {
@@ -26,7 +26,7 @@ fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
 /// Checks whether a new green referral at the origin is initially offered the nearby free bed while
 /// the `waiting` referrals are queued.
 #[track_caller]
-fn check(waiting: &[RequestReferral], expected: bool) {
+fn assert_initial_offer_made(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();
     let levels = |seconds| ByTriage([seconds; 5]);
     world.policy_with_radius(SearchRadius {
@@ -39,7 +39,7 @@ fn check(waiting: &[RequestReferral], expected: bool) {
     }
     world.add_ward(1, 1);
     let author = Author { principal: 1, role: Role::Desk };
-    let request = request(Triage::Green, 0, Sex::Any);
+    let request = referral_request_at(Triage::Green, 0, Sex::Any);
     let advice = plan_initial_offers(
         &ServiceIndex::build(&world.ledger),
         &world.ledger,
@@ -52,18 +52,18 @@ fn check(waiting: &[RequestReferral], expected: bool) {
 
 #[test]
 fn earlier_referral_for_the_same_place_has_priority() {
-    check(&[], true);
-    check(&[request(Triage::Green, 0, Sex::Any)], false);
-    check(&[request(Triage::Red, 0, Sex::Any)], false);
+    assert_initial_offer_made(&[], true);
+    assert_initial_offer_made(&[referral_request_at(Triage::Green, 0, Sex::Any)], false);
+    assert_initial_offer_made(&[referral_request_at(Triage::Red, 0, Sex::Any)], false);
 }
 
 #[test]
 fn lower_priority_or_distant_referral_does_not_compete() {
-    check(&[request(Triage::Blue, 0, Sex::Any)], true);
+    assert_initial_offer_made(&[referral_request_at(Triage::Blue, 0, Sex::Any)], true);
     // The bed is outside this non-urgent referral's current radius.
-    check(&[request(Triage::Green, 900, Sex::Any)], true);
+    assert_initial_offer_made(&[referral_request_at(Triage::Green, 900, Sex::Any)], true);
     // Distant referrals do not compete, but only `COMPETITORS_CHECKED_MAX` are checked. With more
     // than that ahead in the queue, no initial offer is made.
-    check(&vec![request(Triage::Green, 900, Sex::Any); 200], true);
-    check(&vec![request(Triage::Green, 900, Sex::Any); 300], false);
+    assert_initial_offer_made(&vec![referral_request_at(Triage::Green, 900, Sex::Any); 200], true);
+    assert_initial_offer_made(&vec![referral_request_at(Triage::Green, 900, Sex::Any); 300], false);
 }

@@ -78,7 +78,7 @@ fn referral_is_replanned_only_when_due() {
     world.now = world.now.plus_seconds(3_600);
     world.report(ward, 5);
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 15)), [0], "the offer expired unanswered");
-    // A new queue plans every referral.
+    // A newly created dispatch queue remembers no attempts, so it plans every referral.
     assert_eq!(referral_ids(&world.plan_pass(&mut DispatchQueue::default(), 0)), [0]);
 }
 

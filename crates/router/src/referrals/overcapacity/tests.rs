@@ -33,7 +33,12 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
     // kilometres away. `expected` is the number of candidates offered and whether they are over
     // capacity.
     #[track_caller]
-    fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {
+    fn assert_overcapacity_choice(
+        triage: Triage,
+        way_seconds: u32,
+        free_at: i32,
+        expected: (usize, bool),
+    ) {
         let mut world = World::new();
         world.policy_with_overcapacity(way_seconds);
         world.add_ward(2, 0);
@@ -50,14 +55,14 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
         assert_eq!(world.ledger.find_violation(), None);
     }
     // Travelling to a free bed 15 km away takes half an hour; 100 km takes hours.
-    check(Triage::Red, 3_600, 15, (1, false));
-    check(Triage::Orange, 3_600, 100, (1, true));
-    check(Triage::Red, 3_600, 0, (1, true));
-    check(Triage::Red, 3_600, 1, (1, false));
+    assert_overcapacity_choice(Triage::Red, 3_600, 15, (1, false));
+    assert_overcapacity_choice(Triage::Orange, 3_600, 100, (1, true));
+    assert_overcapacity_choice(Triage::Red, 3_600, 0, (1, true));
+    assert_overcapacity_choice(Triage::Red, 3_600, 1, (1, false));
     // A free bed that is nearer than every full ward is chosen at any distance.
-    check(Triage::Red, 0, 1, (1, false));
-    // A non-urgent patient waits.
-    check(Triage::Green, 3_600, 0, (0, false));
+    assert_overcapacity_choice(Triage::Red, 0, 1, (1, false));
+    // A non-urgent patient is not sent to a full ward.
+    assert_overcapacity_choice(Triage::Green, 3_600, 0, (0, false));
 }
 
 #[test]

@@ -84,13 +84,18 @@ impl World {
 #[test]
 fn offer_mode_depends_on_triage_level() {
     #[track_caller]
-    fn check(triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
-        check_with_policy(true, triage, mode, places, stage);
+    fn assert_plan_with_and_without_policy(
+        triage: Triage,
+        mode: OfferMode,
+        places: usize,
+        stage: Stage,
+    ) {
+        assert_offer_plan(true, triage, mode, places, stage);
         // Without a policy, the default timeouts and counts apply.
-        check_with_policy(false, triage, mode, places, stage);
+        assert_offer_plan(false, triage, mode, places, stage);
     }
     #[track_caller]
-    fn check_with_policy(
+    fn assert_offer_plan(
         policy: bool,
         triage: Triage,
         mode: OfferMode,
@@ -111,11 +116,11 @@ fn offer_mode_depends_on_triage_level() {
         assert_eq!(world.plan(id), None, "nothing has changed");
         assert_eq!(world.ledger.find_violation(), None);
     }
-    check(Triage::Red, OfferMode::Notified, 5, Stage::Accepted);
-    check(Triage::Orange, OfferMode::Notified, 5, Stage::Accepted);
-    check(Triage::Yellow, OfferMode::Invited, 3, Stage::Offered);
-    check(Triage::Green, OfferMode::Held, 5, Stage::Offered);
-    check(Triage::Blue, OfferMode::Held, 5, Stage::Offered);
+    assert_plan_with_and_without_policy(Triage::Red, OfferMode::Notified, 5, Stage::Accepted);
+    assert_plan_with_and_without_policy(Triage::Orange, OfferMode::Notified, 5, Stage::Accepted);
+    assert_plan_with_and_without_policy(Triage::Yellow, OfferMode::Invited, 3, Stage::Offered);
+    assert_plan_with_and_without_policy(Triage::Green, OfferMode::Held, 5, Stage::Offered);
+    assert_plan_with_and_without_policy(Triage::Blue, OfferMode::Held, 5, Stage::Offered);
 }
 
 /// While an invitation is pending, lower-priority patients are sent elsewhere.
@@ -136,7 +141,7 @@ fn bed_with_higher_priority_invitation_is_not_offered() {
 #[test]
 fn initial_offers_match_the_plan_made_after_commit() {
     #[track_caller]
-    fn check(triage: Option<Triage>) {
+    fn assert_initial_offers_match_worker(triage: Option<Triage>) {
         let mut world = World::new();
         for kilometres in 1..=5 {
             world.add_ward(kilometres, 2);
@@ -168,10 +173,10 @@ fn initial_offers_match_the_plan_made_after_commit() {
         assert_eq!(advice.0, planned);
         assert_eq!(advice.0.is_some(), triage.is_some());
     }
-    check(None);
-    check(Some(Triage::Red));
-    check(Some(Triage::Yellow));
-    check(Some(Triage::Green));
+    assert_initial_offers_match_worker(None);
+    assert_initial_offers_match_worker(Some(Triage::Red));
+    assert_initial_offers_match_worker(Some(Triage::Yellow));
+    assert_initial_offers_match_worker(Some(Triage::Green));
 }
 
 #[test]
@@ -215,7 +220,7 @@ fn declined_offer_moves_to_next_ward_then_retries_all() {
 #[test]
 fn institution_is_skipped_after_consent_is_not_given() {
     #[track_caller]
-    fn check(answer: Option<ConsentAnswer>) {
+    fn assert_institution_skipped(answer: Option<ConsentAnswer>) {
         let mut world = World::new();
         world.policy(Routing::standard());
         let others = [1, 2].map(|kilometres| world.add_ward_for("SSA", kilometres, 5));
@@ -249,8 +254,8 @@ fn institution_is_skipped_after_consent_is_not_given() {
         assert_eq!(world.stage(id), Stage::Searching);
         assert_eq!(world.plan_and_apply(id).candidates, [Place::Bed(own)]);
     }
-    check(Some(ConsentAnswer::No));
-    check(None);
+    assert_institution_skipped(Some(ConsentAnswer::No));
+    assert_institution_skipped(None);
 }
 
 #[test]
@@ -268,7 +273,8 @@ fn declining_ward_is_offered_again_after_a_delay() {
             world.apply_as(Role::Facility, Operation::AnswerOffer(answer)),
             Outcome::Done(_)
         ));
-        // The worker plans every minute, for slightly longer than the answer timeout.
+        // Simulate the background worker: plan once a minute, until just after the time allowed for
+        // answering an offer.
         let usual = ReferralTimes::standard().answer.seconds_for(triage);
         for minute in 0..=usual / 60 {
             if world.plan(id).is_some() {
@@ -307,7 +313,7 @@ fn duplicate_offers_from_a_worker_are_rejected() {
 #[test]
 fn arrival_deadline_covers_travel_time_to_distant_bed() {
     #[track_caller]
-    fn check(kilometres: i32, expected: impl FnOnce(u32) -> u32) {
+    fn assert_arrival_seconds(kilometres: i32, expected: impl FnOnce(u32) -> u32) {
         let mut world = World::new();
         world.add_ward(kilometres, 2);
         let id = world.refer(Triage::Red);
@@ -315,14 +321,14 @@ fn arrival_deadline_covers_travel_time_to_distant_bed() {
         let travel_seconds = planned.decision.rows[0].travel_seconds;
         assert_eq!(planned.arrival_seconds, expected(travel_seconds), "{travel_seconds} s");
     }
-    check(10, |_| 0);
-    check(900, |travel_seconds| travel_seconds + 7_200);
+    assert_arrival_seconds(10, |_| 0);
+    assert_arrival_seconds(900, |travel_seconds| travel_seconds + 7_200);
 }
 
 #[test]
 fn known_facility_is_preferred_except_in_an_emergency() {
     #[track_caller]
-    fn check(triage: Triage, first: usize) {
+    fn assert_first_ranked_ward(triage: Triage, first: usize) {
         let mut world = World::new();
         world.policy(Routing::standard());
         // One more kilometre costs less than the five-minute penalty for a facility that does not
@@ -340,8 +346,8 @@ fn known_facility_is_preferred_except_in_an_emergency() {
             );
         }
     }
-    check(Triage::Green, 1);
-    check(Triage::Red, 0);
+    assert_first_ranked_ward(Triage::Green, 1);
+    assert_first_ranked_ward(Triage::Red, 0);
 }
 
 #[test]
@@ -414,7 +420,7 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
     // (both in kilometres), the new triage level, and how many of the free beds should be offered
     // instead of the held one.
     #[track_caller]
-    fn check(held_km: i32, free: &[i32], triage: Triage, expected: usize) {
+    fn assert_nearer_beds_offered(held_km: i32, free: &[i32], triage: Triage, expected: usize) {
         let mut world = World::new();
         world.policy(Routing::standard());
         world.add_ward(held_km, 1);
@@ -436,12 +442,12 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
         assert_eq!(referral.stage == Stage::Accepted, triage == Triage::Red);
         assert_eq!(world.ledger.find_violation(), None);
     }
-    check(40, &[5], Triage::Red, 1);
+    assert_nearer_beds_offered(40, &[5], Triage::Red, 1);
     // The bed 60 km away is farther than the held one, so it is not offered even as a fallback for
     // the bed 5 km away.
-    check(40, &[5, 60], Triage::Red, 1);
-    check(5, &[40], Triage::Red, 0);
-    check(40, &[5], Triage::Yellow, 0);
+    assert_nearer_beds_offered(40, &[5, 60], Triage::Red, 1);
+    assert_nearer_beds_offered(5, &[40], Triage::Red, 0);
+    assert_nearer_beds_offered(40, &[5], Triage::Yellow, 0);
 }
 
 #[test]

@@ -6,20 +6,20 @@ use ledger::Operation;
 use ledger::model::{ByTriage, DeclineReason, ReferralId, Role, SearchRadius, Stage, Triage};
 use ledger::operations::{AnswerOffer, OfferReply};
 
-const HOUR: u32 = 3_600;
-const QUARTER_HOUR: u64 = 900;
+const HOUR_SECONDS: u32 = 3_600;
+const QUARTER_HOUR_SECONDS: u64 = 900;
 
 /// A search radius that starts at one hour of travel for every triage level. It doubles every 15
 /// minutes, or without a wait for blue (the least urgent level).
 const SEARCH_RADIUS: SearchRadius = SearchRadius {
-    radius: ByTriage([HOUR; 5]),
+    radius: ByTriage([HOUR_SECONDS; 5]),
     widen_after: ByTriage([900, 900, 900, 900, 0]),
     growth: 2,
 };
 
 /// Sets up a full ward 20 km away and a ward with a free bed `kilometres` away. On mountain roads
 /// at night, 300 km take seven and a half hours, and 60 km less than two.
-fn world(reach: SearchRadius, kilometres: i32) -> World {
+fn world_with_free_bed_at(reach: SearchRadius, kilometres: i32) -> World {
     let mut world = World::new();
     world.policy_with_radius(reach);
     world.add_ward(20, 0);
@@ -31,12 +31,12 @@ fn world(reach: SearchRadius, kilometres: i32) -> World {
 fn radius_hours(world: &World, id: ReferralId) -> Option<u32> {
     let referral = world.ledger.referral(id).expect("the referral exists");
     let decision = referral.decision.as_ref().expect("a decision is recorded");
-    decision.radius_seconds.0.map(|seconds| seconds / HOUR)
+    decision.radius_seconds.0.map(|seconds| seconds / HOUR_SECONDS)
 }
 
 #[test]
 fn non_urgent_search_starts_near_and_widens_over_time() {
-    let mut world = world(SEARCH_RADIUS, 300);
+    let mut world = world_with_free_bed_at(SEARCH_RADIUS, 300);
     let id = world.refer(Triage::Green);
     for within in [1, 2, 4] {
         let empty_result = world.plan_and_apply(id);
@@ -50,7 +50,7 @@ fn non_urgent_search_starts_near_and_widens_over_time() {
                 .any(|excluded| excluded.reason == far && excluded.count == 1)
         );
         assert_eq!(world.plan(id), None, "nothing has changed");
-        world.now = world.now.plus_seconds(QUARTER_HOUR);
+        world.now = world.now.plus_seconds(QUARTER_HOUR_SECONDS);
     }
     assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
     assert_eq!((radius_hours(&world, id), world.stage(id)), (Some(8), Stage::Offered));
@@ -58,7 +58,7 @@ fn non_urgent_search_starts_near_and_widens_over_time() {
 
 #[test]
 fn level_without_a_wait_widens_immediately() {
-    let mut world = world(SEARCH_RADIUS, 300);
+    let mut world = world_with_free_bed_at(SEARCH_RADIUS, 300);
     let id = world.refer(Triage::Blue);
     assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
     assert_eq!(radius_hours(&world, id), Some(8), "the radius is no wider than necessary");
@@ -67,7 +67,7 @@ fn level_without_a_wait_widens_immediately() {
 #[test]
 fn emergency_search_ignores_the_radius() {
     for triage in [Triage::Red, Triage::Orange] {
-        let mut world = world(SEARCH_RADIUS, 300);
+        let mut world = world_with_free_bed_at(SEARCH_RADIUS, 300);
         let id = world.refer(triage);
         assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
         assert_eq!((radius_hours(&world, id), world.stage(id)), (None, Stage::Accepted));
@@ -76,7 +76,7 @@ fn emergency_search_ignores_the_radius() {
 
 #[test]
 fn search_widens_immediately_when_all_nearby_decline() {
-    let mut world = world(SEARCH_RADIUS, 60);
+    let mut world = world_with_free_bed_at(SEARCH_RADIUS, 60);
     let near = world.add_ward(10, 1);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).decision.rows[0].service, near);
@@ -93,7 +93,7 @@ fn search_widens_immediately_when_all_nearby_decline() {
 #[test]
 fn overdue_referral_is_searched_nationwide() {
     let widen_after = ByTriage([90 * 86_400; 5]);
-    let mut world = world(SearchRadius { widen_after, ..SEARCH_RADIUS }, 300);
+    let mut world = world_with_free_bed_at(SearchRadius { widen_after, ..SEARCH_RADIUS }, 300);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).candidates, []);
     // A green referral is escalated after two hours without a place, and from then on the whole
