@@ -6,7 +6,7 @@ use audit::{Head, Jurisdiction, Signer, leaf_hash, next_chain_head, verify};
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use std::hint::black_box;
 
-const EVENTS: u64 = 200_000;
+const TOTAL_EVENT_COUNT: u64 = 200_000;
 
 fn payload(first: u64, count: u64) -> Vec<u8> {
     let mut bytes = vec![8, 1, 16];
@@ -37,11 +37,11 @@ fn build_export(per_batch: u64) -> Vec<u8> {
         from: home,
         to: home,
         base: at.clone(),
-        last_revision: EVENTS,
+        last_revision: TOTAL_EVENT_COUNT,
         public_key: signer.public_key(),
     };
     let mut out = export::encode_preamble(&header);
-    let batches = EVENTS / per_batch;
+    let batches = TOTAL_EVENT_COUNT / per_batch;
     for batch in 1..=batches {
         let (first, last) = (at.revision + 1, at.revision + per_batch);
         let payload = payload(first, per_batch);
@@ -74,11 +74,11 @@ fn head(at: &BaseState) -> Head {
 
 fn bench(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("verify");
-    group.throughput(Throughput::Elements(EVENTS)).sample_size(10);
+    group.throughput(Throughput::Elements(TOTAL_EVENT_COUNT)).sample_size(10);
     for per_batch in [10, 200] {
         let export = build_export(per_batch);
         let verified = |export: &Vec<u8>| verify(&export[..], &[]).expect("the export is valid");
-        assert_eq!(verified(&export).events, EVENTS);
+        assert_eq!(verified(&export).events, TOTAL_EVENT_COUNT);
         group.bench_function(format!("{per_batch} events per batch"), |bencher| {
             bencher.iter_batched(
                 || &export,

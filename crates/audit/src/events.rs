@@ -27,9 +27,9 @@ pub(crate) fn summarize_events(
     let (mut event_count, mut revision, mut moment) = (0, first, since);
     while let Some((number, wire_type)) = input.read_field_key()? {
         match (number, wire_type) {
-            (2, VARINT) => base = input.varint()?,
-            (3, FIXED64) => base_moment = input.fixed64()?,
-            (4, DELIMITED) => {
+            (2, WIRE_TYPE_VARINT) => base = input.varint()?,
+            (3, WIRE_TYPE_FIXED64) => base_moment = input.fixed64()?,
+            (4, WIRE_TYPE_DELIMITED) => {
                 let (revision_delta, moment_delta) =
                     read_deltas(ProtobufReader(input.delimited()?))?;
                 let event_revision = base.wrapping_add(revision_delta);
@@ -54,23 +54,23 @@ fn read_deltas(mut input: ProtobufReader<'_>) -> Result<(u64, u64), &'static str
     let (mut revision, mut moment) = (0, 0);
     while let Some((number, wire_type)) = input.read_field_key()? {
         match (number, wire_type) {
-            (10, VARINT) => revision = input.varint()?,
-            (11, VARINT) => moment = input.varint()?,
+            (10, WIRE_TYPE_VARINT) => revision = input.varint()?,
+            (11, WIRE_TYPE_VARINT) => moment = input.varint()?,
             _ => input.skip(wire_type)?,
         }
     }
     Ok((revision, moment))
 }
 
-const VARINT: u8 = 0;
-const FIXED64: u8 = 1;
-const DELIMITED: u8 = 2;
-const FIXED32: u8 = 5;
+const WIRE_TYPE_VARINT: u8 = 0;
+const WIRE_TYPE_FIXED64: u8 = 1;
+const WIRE_TYPE_DELIMITED: u8 = 2;
+const WIRE_TYPE_FIXED32: u8 = 5;
 
 /// The unread bytes of a protobuf message.
 struct ProtobufReader<'a>(&'a [u8]);
 
-const TRUNCATED: &str = "the events end in the middle of a value";
+const TRUNCATED_MESSAGE: &str = "the events end in the middle of a value";
 
 impl<'a> ProtobufReader<'a> {
     fn read_field_key(&mut self) -> Result<Option<(u64, u8)>, &'static str> {
@@ -95,29 +95,29 @@ impl<'a> ProtobufReader<'a> {
                 return Ok(value);
             }
         }
-        Err(TRUNCATED)
+        Err(TRUNCATED_MESSAGE)
     }
 
     fn fixed64(&mut self) -> Result<u64, &'static str> {
-        let (bytes, rest) = self.0.split_first_chunk().ok_or(TRUNCATED)?;
+        let (bytes, rest) = self.0.split_first_chunk().ok_or(TRUNCATED_MESSAGE)?;
         self.0 = rest;
         Ok(u64::from_le_bytes(*bytes))
     }
 
     fn delimited(&mut self) -> Result<&'a [u8], &'static str> {
-        let length = usize::try_from(self.varint()?).map_err(|_| TRUNCATED)?;
-        let (bytes, rest) = self.0.split_at_checked(length).ok_or(TRUNCATED)?;
+        let length = usize::try_from(self.varint()?).map_err(|_| TRUNCATED_MESSAGE)?;
+        let (bytes, rest) = self.0.split_at_checked(length).ok_or(TRUNCATED_MESSAGE)?;
         self.0 = rest;
         Ok(bytes)
     }
 
     fn skip(&mut self, wire_type: u8) -> Result<(), &'static str> {
         match wire_type {
-            VARINT => self.varint().map(drop),
-            FIXED64 => self.fixed64().map(drop),
-            DELIMITED => self.delimited().map(drop),
-            FIXED32 => {
-                self.0 = self.0.get(4..).ok_or(TRUNCATED)?;
+            WIRE_TYPE_VARINT => self.varint().map(drop),
+            WIRE_TYPE_FIXED64 => self.fixed64().map(drop),
+            WIRE_TYPE_DELIMITED => self.delimited().map(drop),
+            WIRE_TYPE_FIXED32 => {
+                self.0 = self.0.get(4..).ok_or(TRUNCATED_MESSAGE)?;
                 Ok(())
             }
             _ => Err("the events contain an unknown protobuf wire type"),
@@ -143,18 +143,18 @@ mod tests {
     #[test]
     fn events_are_counted_and_their_order_is_checked() {
         #[track_caller]
-        fn check(events: &[(u8, u8)], expected: Result<EventSummary, &str>) {
+        fn assert_summary(events: &[(u8, u8)], expected: Result<EventSummary, &str>) {
             let result = summarize_events(&batch(events), 5, 7, 90);
             match (&result, &expected) {
                 (Err(result), Err(expected)) => assert!(result.contains(expected), "{result}"),
                 _ => assert_eq!(result, expected),
             }
         }
-        check(&[], Ok(EventSummary { event_count: 0, moment: 90 }));
-        check(&[(0, 0), (1, 0), (2, 3)], Ok(EventSummary { event_count: 3, moment: 103 }));
-        check(&[(3, 0)], Err("not in its batch"));
-        check(&[(1, 0), (0, 0)], Err("goes back"));
-        check(&[(0, 3), (0, 2)], Err("moment goes back"));
+        assert_summary(&[], Ok(EventSummary { event_count: 0, moment: 90 }));
+        assert_summary(&[(0, 0), (1, 0), (2, 3)], Ok(EventSummary { event_count: 3, moment: 103 }));
+        assert_summary(&[(3, 0)], Err("not in its batch"));
+        assert_summary(&[(1, 0), (0, 0)], Err("goes back"));
+        assert_summary(&[(0, 3), (0, 2)], Err("moment goes back"));
     }
 
     #[test]

@@ -45,13 +45,13 @@ pub struct SignedHead {
 }
 
 /// The first line of the signed text, which acts as a domain separator.
-const TITLE: &str = "cupo head 1";
+const SIGNED_TEXT_TITLE: &str = "cupo head 1";
 
 impl Head {
     /// Returns the text that is signed.
     #[must_use]
     pub fn text(&self) -> String {
-        let mut lines = Writer::new(TITLE);
+        let mut lines = Writer::new(SIGNED_TEXT_TITLE);
         lines.line("cluster", &self.cluster);
         lines.line("incarnation", self.incarnation);
         lines.line("node", self.node);
@@ -100,7 +100,7 @@ impl SignedHead {
     /// # Errors
     /// Identifies the line that is missing or invalid.
     pub fn parse(text: &str) -> Result<Self, TextError> {
-        let mut lines = Reader::new(text, TITLE)?;
+        let mut lines = Reader::new(text, SIGNED_TEXT_TITLE)?;
         let head = Head::read(&mut lines)?;
         let (key, signature) = (lines.bytes("key")?, lines.bytes("signature")?);
         lines.finish()?;

@@ -11,8 +11,8 @@ use ledger::model::{Clues, CommitmentId, PersonId};
 use std::hint::black_box;
 use std::num::NonZeroU128;
 
-const DAY: i32 = 20_556;
-const SECOND: u64 = DAY as u64 * 86_400;
+const TODAY_UNIX_DAYS: i32 = 20_556;
+const TODAY_UNIX_SECONDS: u64 = TODAY_UNIX_DAYS as u64 * 86_400;
 
 fn person(number: u128) -> PersonId {
     PersonId(NonZeroU128::new(number + 1).expect("number + 1 is nonzero"))
@@ -27,13 +27,18 @@ fn issuer() -> Issuer {
 }
 
 fn signed_credential() -> SignedCredential {
-    let (issued, expires) = (Day(DAY), Day(DAY + 3_650));
+    let (issued, expires) = (Day(TODAY_UNIX_DAYS), Day(TODAY_UNIX_DAYS + 3_650));
     let credential = Credential { person: person(7), generation: 1, issued, expires };
     issuer().issue(credential).expect("dates are in order")
 }
 
 fn keys() -> PublishedKeys {
-    let key = PublishedKey::from_issuer(&issuer(), Day(DAY), Day(DAY + 365), Day(DAY + 4_000));
+    let key = PublishedKey::from_issuer(
+        &issuer(),
+        Day(TODAY_UNIX_DAYS),
+        Day(TODAY_UNIX_DAYS + 365),
+        Day(TODAY_UNIX_DAYS + 4_000),
+    );
     PublishedKeys::new(vec![key.expect("dates are in order")]).expect("a single key is valid")
 }
 
@@ -54,7 +59,8 @@ fn tokens(c: &mut Criterion) {
 fn credentials(c: &mut Criterion) {
     let (issuer, signed, verifier) = (issuer(), signed_credential(), Verifier::new(keys()));
     let text = signed.to_text();
-    let presented = PresentationTime { day: Day(DAY + 1), at_seconds: SECOND };
+    let presented =
+        PresentationTime { day: Day(TODAY_UNIX_DAYS + 1), at_seconds: TODAY_UNIX_SECONDS };
     let credential = verifier.verify(&signed, presented).expect("valid credential").credential;
     println!("a credential has {} bytes, {} characters", signed.as_bytes().len(), text.len());
     let mut group = c.benchmark_group("credential");
@@ -77,7 +83,8 @@ fn lists(c: &mut Criterion) {
     group.sample_size(10);
     for count in [1_000, 100_000, 1_000_000] {
         let revoked = (0..count).map(|number| (person(number), 1));
-        let list = RevocationList::new(SECOND, SECOND + 1, revoked).expect("times are in order");
+        let list = RevocationList::new(TODAY_UNIX_SECONDS, TODAY_UNIX_SECONDS + 1, revoked)
+            .expect("times are in order");
         let signed = list.sign(&issuer());
         let per_entry = signed.len() as f64 / count as f64;
         println!("{count} revoked: {} bytes, {per_entry:.2} per entry", signed.len());

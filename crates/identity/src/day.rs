@@ -113,24 +113,24 @@ mod tests {
     #[test]
     fn dates_parse_to_day_numbers() {
         #[track_caller]
-        fn check(text: &str, expected: Option<i32>) {
+        fn assert_parsed_day(text: &str, expected: Option<i32>) {
             assert_eq!(Day::parse(text).map(|day| day.0), expected, "{text}");
         }
-        check("1970-01-01", Some(0));
-        check("1969-12-31", Some(-1));
-        check("2000-02-29", Some(11_016));
-        check("2026-04-13", Some(20_556));
-        check("9999-12-31", Some(2_932_896));
-        check("1900-02-29", None);
-        check("2026-02-30", None);
-        check("2026-13-01", None);
-        check("2026-00-01", None);
-        check("2026-01-00", None);
-        check("0000-01-01", None);
-        check("2026/01/01", None);
-        check("2026-1-1", None);
-        check("+026-01-01", None);
-        check("2026-01-0é", None);
+        assert_parsed_day("1970-01-01", Some(0));
+        assert_parsed_day("1969-12-31", Some(-1));
+        assert_parsed_day("2000-02-29", Some(11_016));
+        assert_parsed_day("2026-04-13", Some(20_556));
+        assert_parsed_day("9999-12-31", Some(2_932_896));
+        assert_parsed_day("1900-02-29", None);
+        assert_parsed_day("2026-02-30", None);
+        assert_parsed_day("2026-13-01", None);
+        assert_parsed_day("2026-00-01", None);
+        assert_parsed_day("2026-01-00", None);
+        assert_parsed_day("0000-01-01", None);
+        assert_parsed_day("2026/01/01", None);
+        assert_parsed_day("2026-1-1", None);
+        assert_parsed_day("+026-01-01", None);
+        assert_parsed_day("2026-01-0é", None);
     }
 
     #[test]

@@ -77,20 +77,20 @@ mod tests {
     #[test]
     fn parse_validates_length_digits_and_checksum() {
         #[track_caller]
-        fn check(text: &str, expected: Result<(), NssError>) {
+        fn assert_parse_result(text: &str, expected: Result<(), NssError>) {
             assert_eq!(Nss::parse(text).map(drop), expected, "{text}");
         }
         // Made-up sequential numbers with valid check digits.
-        check("12345678903", Ok(()));
-        check("98765432103", Ok(()));
-        check("00000000018", Ok(()));
-        check("12345678904", Err(NssError::WrongCheckDigit));
-        check("21345678903", Err(NssError::WrongCheckDigit));
-        check("00000000000", Err(NssError::AllZeros));
-        check("1234567890", Err(NssError::WrongLength { characters: 10 }));
-        check("123456789033", Err(NssError::WrongLength { characters: 12 }));
-        check("1234567890A", Err(NssError::NotADigit { position: 11 }));
-        check("１2345678903", Err(NssError::NotADigit { position: 1 }));
+        assert_parse_result("12345678903", Ok(()));
+        assert_parse_result("98765432103", Ok(()));
+        assert_parse_result("00000000018", Ok(()));
+        assert_parse_result("12345678904", Err(NssError::WrongCheckDigit));
+        assert_parse_result("21345678903", Err(NssError::WrongCheckDigit));
+        assert_parse_result("00000000000", Err(NssError::AllZeros));
+        assert_parse_result("1234567890", Err(NssError::WrongLength { characters: 10 }));
+        assert_parse_result("123456789033", Err(NssError::WrongLength { characters: 12 }));
+        assert_parse_result("1234567890A", Err(NssError::NotADigit { position: 11 }));
+        assert_parse_result("１2345678903", Err(NssError::NotADigit { position: 1 }));
     }
 
     #[test]

@@ -94,7 +94,7 @@ mod tests {
     #[test]
     fn new_validates_and_uppercases_label() {
         #[track_caller]
-        fn check(label: &str, expected: Result<&str, TemporaryIdError>) {
+        fn assert_parsed_label(label: &str, expected: Result<&str, TemporaryIdError>) {
             let identifier = TemporaryId::new(TemporaryKind::Newborn, facility(), label);
             assert_eq!(
                 identifier.as_ref().map(TemporaryId::label),
@@ -102,15 +102,18 @@ mod tests {
                 "{label}"
             );
         }
-        check("rn-2026/0007", Ok("RN-2026/0007"));
-        check("X", Ok("X"));
-        check(&"7".repeat(32), Ok(&"7".repeat(32)));
-        check(&"7".repeat(33), Err(TemporaryIdError::InvalidLength { characters: 33 }));
-        check("", Err(TemporaryIdError::InvalidLength { characters: 0 }));
-        check("RN 7", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
-        check("RNÑ", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
-        check("12345678903", Err(TemporaryIdError::IsPermanentId));
-        check("zaxa400101hdfbbb03", Err(TemporaryIdError::IsPermanentId));
+        assert_parsed_label("rn-2026/0007", Ok("RN-2026/0007"));
+        assert_parsed_label("X", Ok("X"));
+        assert_parsed_label(&"7".repeat(32), Ok(&"7".repeat(32)));
+        assert_parsed_label(
+            &"7".repeat(33),
+            Err(TemporaryIdError::InvalidLength { characters: 33 }),
+        );
+        assert_parsed_label("", Err(TemporaryIdError::InvalidLength { characters: 0 }));
+        assert_parsed_label("RN 7", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
+        assert_parsed_label("RNÑ", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
+        assert_parsed_label("12345678903", Err(TemporaryIdError::IsPermanentId));
+        assert_parsed_label("zaxa400101hdfbbb03", Err(TemporaryIdError::IsPermanentId));
     }
 
     #[test]

@@ -173,8 +173,8 @@ impl History {
 mod tests {
     use super::*;
 
-    /// Midnight in Mexico City.
-    const START: u64 = 20_000 * DAY_SECONDS + UTC_OFFSET_SECONDS;
+    /// The Unix time at which the tests start: a midnight in Mexico City.
+    const START_UNIX_SECONDS: u64 = 20_000 * DAY_SECONDS + UTC_OFFSET_SECONDS;
 
     const fn beds(free: u32) -> Beds {
         Beds { reporting: 10, free, stale: 0 }
@@ -185,7 +185,7 @@ mod tests {
         let silent = Beds { stale: 30, ..Beds::default() };
         let mut history = History::default();
         history.record(
-            START,
+            START_UNIX_SECONDS,
             [("OCIMB000011", 1, beds(3)), ("OCIMB000011", 2, silent), ("DFIMS000013", 2, beds(1))],
         );
         let last = |region, area| history.0[&(region, area)].daily[0].beds;
@@ -198,9 +198,9 @@ mod tests {
     #[test]
     fn history_is_bounded_and_forgets_closed_hospitals() {
         let mut history = History::default();
-        history.record(START, [("DFIMS000013", 2, beds(1))]);
-        let end = START + 60 * DAY_SECONDS;
-        for time in (START..=end).step_by(SAMPLE_SECONDS as usize) {
+        history.record(START_UNIX_SECONDS, [("DFIMS000013", 2, beds(1))]);
+        let end = START_UNIX_SECONDS + 60 * DAY_SECONDS;
+        for time in (START_UNIX_SECONDS..=end).step_by(SAMPLE_SECONDS as usize) {
             history.record(time, [("OCIMB000011", 2, beds(3))]);
         }
         let lengths = history.0.values().map(|series| (series.recent.len(), series.daily.len()));
@@ -213,9 +213,9 @@ mod tests {
     fn day_keeps_its_last_sample_and_today_is_not_finished() {
         let mut history = History::default();
         for (seconds, free) in [(0, 9), (DAY_SECONDS - 1, 5), (DAY_SECONDS, 1)] {
-            history.record(START + seconds, [("OCIMB000011", 2, beds(free))]);
+            history.record(START_UNIX_SECONDS + seconds, [("OCIMB000011", 2, beds(free))]);
         }
-        let now = START + DAY_SECONDS;
+        let now = START_UNIX_SECONDS + DAY_SECONDS;
         assert_eq!(history.daily_percent_by_state(2, now), [BTreeMap::from([(20_000, 50.0)])]);
         let country = &history.0[&(Region::Country, 2)];
         assert_eq!(country.beds_a_day_ago(now), Some(beds(9)));

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 
-const AREA: u8 = 1;
+const GENERAL_BED_AREA: u8 = 1;
 const LIMIT_PERCENT: u32 = 70;
 
 /// Returns the number of days since 31 December 2019, for a date in 2020 or 2021.
@@ -47,10 +47,10 @@ fn forecast_range_covers_80_percent_of_outcomes() {
         let noon = day * DAY_SECONDS + 18 * 3_600;
         let wards = states.iter().zip(&codes).filter_map(|(days, code)| {
             let free = (10_000.0 - days.get(&day)? * 100.0).round() as u32;
-            Some((code.as_str(), AREA, Beds { reporting: 10_000, free, stale: 0 }))
+            Some((code.as_str(), GENERAL_BED_AREA, Beds { reporting: 10_000, free, stale: 0 }))
         });
         history.record(noon, wards);
-        let spread = Spread::from_history(&history.daily_percent_by_state(AREA, noon));
+        let spread = Spread::from_history(&history.daily_percent_by_state(GENERAL_BED_AREA, noon));
         for days in states.iter().filter(|_| day >= day_number("2020-09-01")) {
             if let (Some(today), Some(later)) = (days.get(&day), days.get(&(day + OUTLOOK_DAYS))) {
                 let [low, high] = spread.expect("there are past errors").range(*today);

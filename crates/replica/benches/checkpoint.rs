@@ -14,8 +14,8 @@ use std::time::Instant;
 #[allow(dead_code, reason = "shared with the tests, which use the rest")]
 mod fixture;
 
-const FACILITIES: f64 = 30_000.0;
-const BOOKINGS: f64 = 1_000_000.0;
+const FACILITY_COUNT: f64 = 30_000.0;
+const BOOKING_COUNT: f64 = 1_000_000.0;
 
 struct EncodedCheckpoint {
     meta: Vec<u8>,
@@ -48,8 +48,8 @@ impl EncodedCheckpoint {
 
 fn main() {
     let scale = std::env::var("CUPO_BENCH_SCALE").ok().and_then(|s| s.parse().ok()).unwrap_or(1.0);
-    let mut country = fixture::SyntheticCountry::new((FACILITIES * scale) as u32);
-    while (country.ledger.live_count() as f64) < BOOKINGS * scale {
+    let mut country = fixture::SyntheticCountry::new((FACILITY_COUNT * scale) as u32);
+    while (country.ledger.live_count() as f64) < BOOKING_COUNT * scale {
         country.book(10_000);
         country.events.clear();
     }

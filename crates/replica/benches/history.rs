@@ -19,7 +19,7 @@ use store::journal::{Journal, JournalOptions};
 #[allow(dead_code, reason = "shared with the tests, which use the rest")]
 mod fixture;
 
-const ENTRIES: usize = 400;
+const LOG_ENTRY_COUNT: usize = 400;
 const BOOKINGS_PER_ENTRY: usize = 256;
 
 fn main() {
@@ -29,7 +29,7 @@ fn main() {
         Journal::open(disk, "journal", &JournalOptions::default()).expect("open an empty journal");
     let mut country = fixture::SyntheticCountry::new(3_000);
     let mut person = None;
-    for _ in 0..ENTRIES {
+    for _ in 0..LOG_ENTRY_COUNT {
         country.book(BOOKINGS_PER_ENTRY);
         let events = std::mem::take(&mut country.events);
         let (first, last) = (journal.end().revision + 1, country.ledger.revision().0);

@@ -24,13 +24,13 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 mod three;
 
-const FACILITIES: u32 = 2_000;
-const SLOTS: u64 = 360;
-const PEOPLE: u64 = 50_000;
-const CALLERS: usize = 8;
-const BATCH: usize = 64;
+const FACILITY_COUNT: u32 = 2_000;
+const SLOTS_PER_AGENDA: u64 = 360;
+const PERSON_COUNT: u64 = 50_000;
+const CONCURRENT_CALLERS: usize = 8;
+const COMMANDS_PER_CALL: usize = 64;
 /// Measured rounds, after one warm-up round.
-const ROUNDS: usize = 4;
+const MEASURED_ROUNDS: usize = 4;
 const ROUND_DURATION: Duration = Duration::from_secs(1);
 
 fn main() {
@@ -46,7 +46,7 @@ fn main() {
         .await;
         for provider in [Provider::Own, Provider::ByConsent] {
             let mut sums = [Cost::default(); 2];
-            for round in 0..=ROUNDS {
+            for round in 0..=MEASURED_ROUNDS {
                 // Alternate which cluster goes first.
                 for index in [round % 2, (round + 1) % 2] {
                     let cost = run_round(&clusters[index], provider).await;
@@ -111,17 +111,17 @@ async fn run_round(replicas: &[Replica], provider: Provider) -> Cost {
     wait_for_indexing(replicas).await;
     let (done, started, before) = (Arc::new(AtomicU64::new(0)), Instant::now(), cpu_time());
     let mut tasks = Vec::new();
-    for _ in 0..CALLERS {
+    for _ in 0..CONCURRENT_CALLERS {
         let (node, done) = (replicas[0].clone(), Arc::clone(&done));
         tasks.push(tokio::spawn(async move {
             while started.elapsed() < ROUND_DURATION {
-                let commands = (0..BATCH).map(|_| command(booking(provider))).collect();
+                let commands = (0..COMMANDS_PER_CALL).map(|_| command(booking(provider))).collect();
                 let deadline = Instant::now() + Duration::from_secs(10);
                 let applied =
                     node.propose(commands, deadline).await.expect("the proposal succeeds");
                 let granted = applied.iter().filter(|result| result.outcome.granted().is_some());
-                assert_eq!(granted.count(), BATCH, "{:?}", applied[0]);
-                done.fetch_add(BATCH as u64, Ordering::Relaxed);
+                assert_eq!(granted.count(), COMMANDS_PER_CALL, "{:?}", applied[0]);
+                done.fetch_add(COMMANDS_PER_CALL as u64, Ordering::Relaxed);
             }
         }));
     }
@@ -164,14 +164,14 @@ fn random() -> u64 {
 /// Returns a booking for a random person at a random facility of `provider`. Even-numbered
 /// facilities belong to the patients' own institution.
 fn booking(provider: Provider) -> Operation {
-    let half = random() % u64::from(FACILITIES / 2);
+    let half = random() % u64::from(FACILITY_COUNT / 2);
     let facility = 2 * half as u32 + u32::from(provider == Provider::ByConsent);
-    let slot = SlotId { agenda: AgendaId(facility), index: (random() % SLOTS) as u16 };
+    let slot = SlotId { agenda: AgendaId(facility), index: (random() % SLOTS_PER_AGENDA) as u16 };
     Operation::Hold(Hold {
         items: vec![HoldItem { candidates: vec![Place::Slot(slot)] }],
         terms: Terms::Book,
         arrival_seconds: 0,
-        person: Some(person(random() % PEOPLE)),
+        person: Some(person(random() % PERSON_COUNT)),
         triage: None,
         request_consent: false,
         allow_conflict: AddedField(None),
@@ -190,7 +190,7 @@ async fn bootstrap(node: &Replica) {
         Operation::PutInstitution(PutInstitution { code: code_of(code), institution })
     };
     apply_all(node, vec![put("IMS"), put("IMB")]).await;
-    apply_all(node, (0..FACILITIES).map(facility).collect()).await;
+    apply_all(node, (0..FACILITY_COUNT).map(facility).collect()).await;
     let start = now().plus_seconds(86_400);
     let shape = AgendaShape {
         start,
@@ -198,11 +198,11 @@ async fn bootstrap(node: &Replica) {
         length_seconds: 1_200,
         columns: 18,
         row_seconds: 86_400,
-        rows: (SLOTS / 18) as u16,
+        rows: (SLOTS_PER_AGENDA / 18) as u16,
         capacity: 200,
     };
     let publish = |n| Operation::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
-    apply_all(node, (0..FACILITIES).map(publish).collect()).await;
+    apply_all(node, (0..FACILITY_COUNT).map(publish).collect()).await;
     let feed = |part: u64| {
         let line = |number| AffiliationLine {
             person: person(number),
@@ -218,7 +218,7 @@ async fn bootstrap(node: &Replica) {
         let (institution, sequence) = (code_of("IMS"), part + 1);
         Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
     };
-    apply_all(node, (0..PEOPLE / 250).map(feed).collect()).await;
+    apply_all(node, (0..PERSON_COUNT / 250).map(feed).collect()).await;
     // Grant a consent to every person. The bookings are spread over many people, so that no consent
     // exceeds its limit of bookings.
     let until = now().plus_seconds(365 * 86_400);
@@ -234,7 +234,7 @@ async fn bootstrap(node: &Replica) {
             evidence: AddedField(None),
         })
     };
-    apply_all(node, (0..PEOPLE).map(grant).collect()).await;
+    apply_all(node, (0..PERSON_COUNT).map(grant).collect()).await;
 }
 
 fn policy() -> Policy {

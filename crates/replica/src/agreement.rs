@@ -1,4 +1,4 @@
-//! What a node must agree on with its peers, and may change while it runs: the accepted
+//! The settings that must match between nodes but can change at run time: the accepted
 //! configuration fingerprints and the identity keys. Only fingerprints of keys are held here.
 
 use crate::checkpoint::identity_keys::Fingerprints;
@@ -8,7 +8,8 @@ use crate::settings::Settings;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// This node's side of the agreement, and what its peers last reported by gossip.
+/// This node's accepted configuration fingerprints and identity key fingerprints, and the keys that
+/// its peers last reported by gossip.
 #[derive(Debug)]
 pub struct Agreement {
     fingerprint: [u8; 32],
@@ -28,8 +29,8 @@ struct State {
 pub struct KeyReport {
     /// The keys that the peer holds.
     pub keys: Fingerprints,
-    /// The version with which the peer registers people, or 0 if it has yet to choose one. `None`
-    /// if it registers nobody, or runs a release that does not report this.
+    /// The version of the identity key with which the peer registers people, or 0 if it has yet to
+    /// choose one. `None` if it registers nobody, or runs a release that does not report this.
     pub current: Option<u32>,
     /// When the report arrived.
     pub received_at: Instant,
@@ -56,7 +57,8 @@ impl Agreement {
             || self.state().transition_fingerprint.is_some_and(|other| other == fingerprint)
     }
 
-    /// Replaces [`Settings::transition_fingerprint`].
+    /// Sets the second configuration fingerprint that this node accepts from peers during a
+    /// settings change ([`Settings::transition_fingerprint`]).
     pub fn set_transition_fingerprint(&self, fingerprint: Option<[u8; 32]>) {
         self.state().transition_fingerprint = fingerprint;
     }
@@ -67,18 +69,19 @@ impl Agreement {
         self.state().identity_keys.clone()
     }
 
-    /// Replaces [`Settings::identity_keys`].
+    /// Replaces the fingerprints of this node's identity keys ([`Settings::identity_keys`]).
     pub fn set_identity_keys(&self, keys: Fingerprints) {
         self.state().identity_keys = keys;
     }
 
-    /// Returns what this node reports as [`KeyReport::current`].
+    /// Returns the version of the identity key with which this node registers people. See
+    /// [`KeyReport::current`].
     #[must_use]
     pub fn current_key(&self) -> Option<u32> {
         self.state().current_key
     }
 
-    /// Sets what this node reports as [`KeyReport::current`].
+    /// Sets the identity key version that this node reports to its peers as [`KeyReport::current`].
     pub fn set_current_key(&self, version: Option<u32>) {
         self.state().current_key = version;
     }

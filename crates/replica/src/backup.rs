@@ -89,7 +89,8 @@ impl CheckpointBackup {
         self.last_entry.index
     }
 
-    /// Returns the purge mark of a log that starts right after the checkpoint.
+    /// Returns the encoded ID of the checkpoint's last log entry. A raft log that starts right
+    /// after the checkpoint stores this as its last purged entry.
     #[must_use]
     pub fn log_mark(&self) -> Vec<u8> {
         self.last_entry.encode_to_vec()

@@ -3,8 +3,9 @@
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 
-/// The upper bounds of the buckets, in microseconds: from a read in memory to the default deadline.
-const BOUNDS_MICROS: [u64; 14] = [
+/// The upper bounds of the buckets, in microseconds: from the duration of an in-memory read up to
+/// the default request deadline.
+const BUCKET_BOUNDS_MICROS: [u64; 14] = [
     500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000,
     2_500_000, 5_000_000, 10_000_000,
 ];
@@ -13,7 +14,7 @@ const BOUNDS_MICROS: [u64; 14] = [
 #[derive(Debug, Default)]
 pub struct DurationHistogram {
     /// One count for each bound, and a last one for longer durations.
-    counts: [AtomicU64; BOUNDS_MICROS.len() + 1],
+    counts: [AtomicU64; BUCKET_BOUNDS_MICROS.len() + 1],
     sum_micros: AtomicU64,
 }
 
@@ -24,7 +25,7 @@ pub struct DurationCounts {
     pub buckets: Vec<(f64, u64)>,
     /// The number of durations.
     pub count: u64,
-    /// Their sum.
+    /// The sum of all recorded durations.
     pub sum: Duration,
 }
 
@@ -33,14 +34,16 @@ impl DurationHistogram {
     #[inline]
     pub fn record(&self, duration: Duration) {
         let micros = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX);
-        self.counts[BOUNDS_MICROS.partition_point(|bound| *bound < micros)].fetch_add(1, Relaxed);
+        self.counts[BUCKET_BOUNDS_MICROS.partition_point(|bound| *bound < micros)]
+            .fetch_add(1, Relaxed);
         self.sum_micros.fetch_add(micros, Relaxed);
     }
 
     /// Returns the current counts. The sum may lack a duration that is being recorded.
     #[must_use]
     pub fn counts(&self) -> DurationCounts {
-        let bounds = BOUNDS_MICROS.iter().map(|micros| *micros as f64 / 1e6).chain([f64::INFINITY]);
+        let bounds =
+            BUCKET_BOUNDS_MICROS.iter().map(|micros| *micros as f64 / 1e6).chain([f64::INFINITY]);
         let counts = self.counts.iter().map(|count| count.load(Relaxed));
         let buckets: Vec<_> = bounds.zip(counts).collect();
         let count = buckets.iter().map(|(_, count)| count).sum();

@@ -133,11 +133,12 @@ pub const OVERLOAD_RETRY_DELAY: Duration = Duration::from_millis(500);
 pub const FREE_BYTES_MIN: u64 = 128 << 20;
 
 /// How long gossip calls to a peer must fail before it is logged as unreachable, so that one slow
-/// response is not.
+/// response does not cause a warning.
 pub const PEER_UNREACHABLE_AFTER: Duration = Duration::from_secs(2);
 
-/// How long a leader's last confirmation shows that it has a quorum, on a node that does not hear a
-/// majority of the voters itself. It is twenty heartbeats at the default settings.
+/// How long a node assumes that the leader still has a quorum after the leader last confirmed it.
+/// Used only if the node is not itself in contact with a majority of the voters. It equals twenty
+/// heartbeats at the default settings.
 pub const QUORUM_CONFIRMATION_AGE_MAX: Duration = Duration::from_secs(2);
 
 /// The interval between checks of the free disk space.

@@ -50,7 +50,8 @@ pub struct Status {
 
 impl Status {
     /// Whether this node knows a leader that still has a quorum. `leader` alone does not show that:
-    /// a node that never campaigns, such as a read replica, keeps naming its last leader.
+    /// a node that never campaigns, such as a read replica, keeps reporting the last leader that it
+    /// knew.
     #[must_use]
     pub fn has_working_leader(&self) -> bool {
         let voters = || self.members.iter().filter(|member| member.is_voter);

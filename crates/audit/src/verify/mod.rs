@@ -28,9 +28,9 @@ pub struct Report {
 }
 
 /// Verifies an export: every checksum, every link of the chain, the order of revisions and
-/// timestamps, every signed head against the tree over the preceding batches, and that nothing is
-/// missing at either end. If `trusted` is not empty, one of its keys must have signed the export.
-/// Otherwise the export is checked against the key in its header, which the caller must
+/// timestamps, every signed head against the tree over the preceding batches, and that no batch is
+/// missing at the start or the end. If `trusted` is not empty, one of its keys must have signed the
+/// export. Otherwise the export is checked against the key in its header, which the caller must
 /// authenticate by other means.
 ///
 /// # Errors

@@ -31,8 +31,8 @@ impl Issuer {
 
     /// Parses a key file: `secret = "…"` with 32 random bytes in hexadecimal or base64.
     ///
-    /// # Errors
-    /// If the file is malformed or the secret is not random. The error includes no part of it.
+    /// # Errors If the file is malformed or the secret is not random. The error never quotes the
+    /// file.
     pub fn parse(text: &str) -> Result<Self, SigningKeyError> {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(SigningKeyError::TooLarge { bytes: text.len() });
@@ -59,8 +59,8 @@ impl Issuer {
 
     /// Signs a credential.
     ///
-    /// # Errors
-    /// If it would end before it starts, start before 1970, or last more than ten years.
+    /// # Errors If the validity period ends before it starts, starts before 1970, or exceeds ten
+    /// years.
     pub fn issue(&self, credential: Credential) -> Result<SignedCredential, IssueError> {
         self.issue_until(credential, ExpiryTimeZone::Utc)
     }

@@ -120,7 +120,8 @@ impl SignedCredential {
 }
 
 impl From<Vec<u8>> for SignedCredential {
-    /// Wraps unchecked bytes. The [`Verifier`] rejects oversized or malformed ones.
+    /// Wraps bytes as a credential without validating them. The [`Verifier`] rejects oversized or
+    /// malformed ones.
     fn from(bytes: Vec<u8>) -> Self {
         Self(bytes)
     }

@@ -114,7 +114,7 @@ fn largest_credential_fits_the_size_limit() {
 #[test]
 fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
-    fn check(when: &str, expected: Result<(), VerifyError>) {
+    fn assert_verdict_on(when: &str, expected: Result<(), VerifyError>) {
         let result = verifier().verify(&signed_credential(), presented_on(when));
         let expected = expected.map(|()| VerifiedCredential {
             credential: credential(),
@@ -124,10 +124,10 @@ fn credential_is_valid_from_first_through_last_day() {
         assert_eq!(result, expected, "{when}");
     }
     let id = issuer(1).key_id();
-    check("2026-04-12", Err(VerifyError::NotYetValid { from: day("2026-04-13") }));
-    check("2026-04-13", Ok(()));
-    check("2034-12-31", Ok(()));
-    check("2035-01-01", Err(VerifyError::KeyRetired { id, since: day("2034-12-31") }));
+    assert_verdict_on("2026-04-12", Err(VerifyError::NotYetValid { from: day("2026-04-13") }));
+    assert_verdict_on("2026-04-13", Ok(()));
+    assert_verdict_on("2034-12-31", Ok(()));
+    assert_verdict_on("2035-01-01", Err(VerifyError::KeyRetired { id, since: day("2034-12-31") }));
 
     let short = Credential { expires: day("2026-04-14"), ..credential() };
     let short = issuer(1).issue(short).expect("the dates are in order");
@@ -202,31 +202,35 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let next = Credential { generation: 2, ..credential() };
     let next = issuer(1).issue(next).expect("the dates are in order");
     #[track_caller]
-    fn check(result: Result<VerifiedCredential, VerifyError>, age_seconds: u64, overdue: bool) {
+    fn assert_list_age(
+        result: Result<VerifiedCredential, VerifyError>,
+        age_seconds: u64,
+        overdue: bool,
+    ) {
         let expected = RevocationStatus::List { age_seconds, overdue };
         assert_eq!(result.map(|verified| verified.revocations), Ok(expected));
     }
-    check(verifier.verify(&next, presented_on("2026-05-01")), 0, false);
-    check(verifier.verify(&next, presented_on("2026-05-02")), 86_400, true);
-    check(verifier.verify(&next, presented_on("2026-04-30")), 0, false);
+    assert_list_age(verifier.verify(&next, presented_on("2026-05-01")), 0, false);
+    assert_list_age(verifier.verify(&next, presented_on("2026-05-02")), 86_400, true);
+    assert_list_age(verifier.verify(&next, presented_on("2026-04-30")), 0, false);
 }
 
 #[test]
 fn issuing_rejects_invalid_dates() {
     #[track_caller]
-    fn check(issued: &str, expires: &str, is_accepted: bool) {
+    fn assert_issuable(issued: &str, expires: &str, is_accepted: bool) {
         let (issued, expires) = (day(issued), day(expires));
         let result = issuer(1).issue(Credential { issued, expires, ..credential() });
         let expected =
             if is_accepted { Ok(()) } else { Err(IssueError::InvalidDates { issued, expires }) };
         assert_eq!(result.map(drop), expected);
     }
-    check("2026-04-13", "2026-04-13", true);
-    check("2026-04-13", "2026-04-12", false);
-    check("2026-04-13", "2036-04-13", true);
-    check("2026-04-13", "2036-04-14", false);
-    check("1969-12-31", "1970-01-01", false);
-    check("1970-01-01", "1970-01-01", true);
+    assert_issuable("2026-04-13", "2026-04-13", true);
+    assert_issuable("2026-04-13", "2026-04-12", false);
+    assert_issuable("2026-04-13", "2036-04-13", true);
+    assert_issuable("2026-04-13", "2036-04-14", false);
+    assert_issuable("1969-12-31", "1970-01-01", false);
+    assert_issuable("1970-01-01", "1970-01-01", true);
 }
 
 #[test]
@@ -251,22 +255,31 @@ fn published_keys_are_parsed_and_validated() {
     assert_eq!(PublishedKeys::parse("").map(|keys| keys.iter().count()), Ok(0));
 
     #[track_caller]
-    fn check(text: &str, expected: PublishedKeysError) {
+    fn assert_keys_rejected(text: &str, expected: PublishedKeysError) {
         assert_eq!(PublishedKeys::parse(text), Err(expected), "{text}");
     }
     let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two keys");
-    check(
+    assert_keys_rejected(
         &text.replacen("public = \"", "public = \"0", 1),
         PublishedKeysError::InvalidKey { position: 1 },
     );
-    check(
+    assert_keys_rejected(
         &text.replace("2027-12-31", "2027-12-32"),
         PublishedKeysError::InvalidDate { position: 1 },
     );
-    check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::DatesOutOfOrder { id });
-    check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DatesOutOfOrder { id });
-    check(&(text.clone() + &text), PublishedKeysError::DuplicateKeyId { id });
-    check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
+    assert_keys_rejected(
+        &text.replace("2027-12-31", "2025-12-31"),
+        PublishedKeysError::DatesOutOfOrder { id },
+    );
+    assert_keys_rejected(
+        &text.replace("2027-12-31", "2035-12-31"),
+        PublishedKeysError::DatesOutOfOrder { id },
+    );
+    assert_keys_rejected(&(text.clone() + &text), PublishedKeysError::DuplicateKeyId { id });
+    assert_keys_rejected(
+        &text.replace("until", "untill"),
+        PublishedKeysError::Malformed { line: 6 },
+    );
     // A weak public key must be rejected. This one is a small-order curve point, for which one
     // signature is valid for every message.
     let weak = format!("01{}", "00".repeat(31));
@@ -275,7 +288,7 @@ fn published_keys_are_parsed_and_validated() {
         .find(|line| line.starts_with("public"))
         .expect("the file has a public key line");
     let weak = text.replace(line, &format!("public = \"{weak}\""));
-    check(&weak, PublishedKeysError::InvalidKey { position: 1 });
+    assert_keys_rejected(&weak, PublishedKeysError::InvalidKey { position: 1 });
 }
 
 #[track_caller]

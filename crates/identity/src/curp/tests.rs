@@ -1,4 +1,4 @@
-//! Tests with fictitious CURPs, whose check digits were computed by the rule.
+//! Tests with fictitious CURPs, whose check digits were computed with the official algorithm.
 
 use super::*;
 use proptest::prelude::*;
@@ -6,35 +6,35 @@ use proptest::prelude::*;
 #[test]
 fn curps_are_parsed_and_validated() {
     #[track_caller]
-    fn check(text: &str, expected: Result<&str, CurpError>) {
+    fn assert_birth_date(text: &str, expected: Result<&str, CurpError>) {
         let result = Curp::parse(text).map(|curp| curp.birth_date().to_string());
         assert_eq!(result, expected.map(str::to_owned), "{text}");
     }
-    check("ZZXA400101HDFBBB01", Err(CurpError::InvalidInitials));
-    check("ZAXA400101HDFBBB03", Ok("1940-01-01"));
-    check("zaxa400101hdfbbb03", Ok("1940-01-01"));
-    check("PEXX260413MNEZZZA0", Ok("2026-04-13"));
-    check("ÑUXX000229XOCRRRB7", Ok("2000-02-29"));
-    check("ñuxx000229xocrrrb7", Ok("2000-02-29"));
-    check("XOXÑ851130MJCÑNX70", Ok("1985-11-30"));
+    assert_birth_date("ZZXA400101HDFBBB01", Err(CurpError::InvalidInitials));
+    assert_birth_date("ZAXA400101HDFBBB03", Ok("1940-01-01"));
+    assert_birth_date("zaxa400101hdfbbb03", Ok("1940-01-01"));
+    assert_birth_date("PEXX260413MNEZZZA0", Ok("2026-04-13"));
+    assert_birth_date("ÑUXX000229XOCRRRB7", Ok("2000-02-29"));
+    assert_birth_date("ñuxx000229xocrrrb7", Ok("2000-02-29"));
+    assert_birth_date("XOXÑ851130MJCÑNX70", Ok("1985-11-30"));
     // The 17th character is a digit, so the year is 1900, which had no 29 February.
-    check("ÑUXX000229XOCRRR09", Err(CurpError::InvalidBirthDate));
-    check("AAAA991231HASBBB94", Ok("1999-12-31"));
-    check("", Err(CurpError::WrongLength { characters: 0 }));
-    check("AAAA991231HASBBB9", Err(CurpError::WrongLength { characters: 17 }));
-    check("AAAA991231HASBBB944", Err(CurpError::WrongLength { characters: 19 }));
-    check("1AAA991231HASBBB94", Err(CurpError::InvalidInitials));
-    check("ABAA991231HASBBB94", Err(CurpError::InvalidInitials));
-    check("AA A991231HASBBB94", Err(CurpError::InvalidInitials));
-    check("AAAA991331HASBBB94", Err(CurpError::InvalidBirthDate));
-    check("AAAA9912A1HASBBB94", Err(CurpError::InvalidBirthDate));
-    check("AAAA991231ZASBBB94", Err(CurpError::InvalidSex));
-    check("AAAA991231HXXBBB94", Err(CurpError::InvalidState));
-    check("AAAA991231HASBAB94", Err(CurpError::InvalidConsonants));
-    check("AAAA991231HASBBB-4", Err(CurpError::InvalidHomonymCode));
-    check("AAAA991231HASBBBÑ4", Err(CurpError::InvalidHomonymCode));
-    check("AAAA991231HASBBB95", Err(CurpError::WrongCheckDigit));
-    check("AAAA991231HASBBB9A", Err(CurpError::WrongCheckDigit));
+    assert_birth_date("ÑUXX000229XOCRRR09", Err(CurpError::InvalidBirthDate));
+    assert_birth_date("AAAA991231HASBBB94", Ok("1999-12-31"));
+    assert_birth_date("", Err(CurpError::WrongLength { characters: 0 }));
+    assert_birth_date("AAAA991231HASBBB9", Err(CurpError::WrongLength { characters: 17 }));
+    assert_birth_date("AAAA991231HASBBB944", Err(CurpError::WrongLength { characters: 19 }));
+    assert_birth_date("1AAA991231HASBBB94", Err(CurpError::InvalidInitials));
+    assert_birth_date("ABAA991231HASBBB94", Err(CurpError::InvalidInitials));
+    assert_birth_date("AA A991231HASBBB94", Err(CurpError::InvalidInitials));
+    assert_birth_date("AAAA991331HASBBB94", Err(CurpError::InvalidBirthDate));
+    assert_birth_date("AAAA9912A1HASBBB94", Err(CurpError::InvalidBirthDate));
+    assert_birth_date("AAAA991231ZASBBB94", Err(CurpError::InvalidSex));
+    assert_birth_date("AAAA991231HXXBBB94", Err(CurpError::InvalidState));
+    assert_birth_date("AAAA991231HASBAB94", Err(CurpError::InvalidConsonants));
+    assert_birth_date("AAAA991231HASBBB-4", Err(CurpError::InvalidHomonymCode));
+    assert_birth_date("AAAA991231HASBBBÑ4", Err(CurpError::InvalidHomonymCode));
+    assert_birth_date("AAAA991231HASBBB95", Err(CurpError::WrongCheckDigit));
+    assert_birth_date("AAAA991231HASBBB9A", Err(CurpError::WrongCheckDigit));
 }
 
 #[test]

@@ -17,7 +17,8 @@ pub struct FacilityKey {
     public: FacilityPublicKey,
 }
 
-/// A facility's public key, to which desks seal envelopes.
+/// A facility's public key, with which booking desks encrypt patient documents (envelopes) for that
+/// facility.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct FacilityPublicKey {
     facility: Clues,

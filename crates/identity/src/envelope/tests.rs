@@ -62,19 +62,19 @@ fn envelope_encoding_is_stable() {
 #[test]
 fn envelope_does_not_open_for_another_destination_or_key() {
     #[track_caller]
-    fn check(destination: &Destination, key: &FacilityKey, expected: OpenError) {
+    fn assert_open_fails(destination: &Destination, key: &FacilityKey, expected: OpenError) {
         assert_eq!(open(&sealed_envelope(), key, destination).map(drop), Err(expected));
     }
     let correct = destination();
     let commitment = CommitmentId(43);
-    check(&Destination { commitment, ..correct }, &key(1), OpenError::DecryptionFailed);
+    assert_open_fails(&Destination { commitment, ..correct }, &key(1), OpenError::DecryptionFailed);
     let facility = clues("OCIMB001235");
-    check(&Destination { facility, ..correct }, &key(1), OpenError::DecryptionFailed);
+    assert_open_fails(&Destination { facility, ..correct }, &key(1), OpenError::DecryptionFailed);
     let person = PersonId(NonZeroU128::new(8).expect("the person id is not zero"));
-    check(&Destination { person, ..correct }, &key(1), OpenError::DecryptionFailed);
+    assert_open_fails(&Destination { person, ..correct }, &key(1), OpenError::DecryptionFailed);
     let sealed_to = key(1).public().fingerprint();
     let tried = key(2).public().fingerprint();
-    check(&correct, &key(2), OpenError::WrongKey { sealed_to, tried });
+    assert_open_fails(&correct, &key(2), OpenError::WrongKey { sealed_to, tried });
 }
 
 #[test]
@@ -123,20 +123,26 @@ fn facility_keys_are_parsed_and_validated() {
     assert_eq!(FacilityPublicKey::parse(&public), Ok(key.public()));
 
     #[track_caller]
-    fn check(text: &str, expected: FacilityKeyError) {
+    fn assert_key_rejected(text: &str, expected: FacilityKeyError) {
         assert_eq!(FacilityPublicKey::parse(text), Err(expected), "{text}");
     }
-    check("", FacilityKeyError::Malformed { line: 1 });
+    assert_key_rejected("", FacilityKeyError::Malformed { line: 1 });
     let facility = clues("OCIMB001235");
     let seed = std::array::from_fn(|at| 1 + at as u8);
     let moved = FacilityKey::generate(facility, &RandomBytes::new(seed)).public();
-    check(
+    assert_key_rejected(
         &public.replace("001234", "001235"),
         FacilityKeyError::FingerprintMismatch { computed: moved.fingerprint() },
     );
-    check(&public.replace("public = \"", "public = \"0"), FacilityKeyError::InvalidKey);
+    assert_key_rejected(
+        &public.replace("public = \"", "public = \"0"),
+        FacilityKeyError::InvalidKey,
+    );
     let error = ledger::model::CluesError::Length { bytes: 10 };
-    check(&public.replace("001234", "00123"), FacilityKeyError::InvalidFacilityCode(error));
+    assert_key_rejected(
+        &public.replace("001234", "00123"),
+        FacilityKeyError::InvalidFacilityCode(error),
+    );
     let secret = key.to_text().replace("secret = \"", "secret = \"0");
     assert_eq!(FacilityKey::parse(&secret).map(drop), Err(FacilityKeyError::InvalidKey));
 }

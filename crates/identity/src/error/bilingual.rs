@@ -15,7 +15,7 @@ use std::fmt::Display;
 
 /// An error that displays in English and also has a Spanish message.
 pub trait Bilingual: Display {
-    /// The text in every language. It repeats no identifier or secret.
+    /// Returns the error message in every language. It contains no identifier or secret.
     fn texts(&self) -> Texts<String>;
 }
 

@@ -75,7 +75,7 @@ impl KeyFile {
         Ok(())
     }
 
-    /// Returns the file with one more key, which is current.
+    /// Adds a key and makes it the current key.
     ///
     /// # Errors
     /// Fails if the version is zero or taken, or the file is full.
@@ -91,7 +91,8 @@ impl KeyFile {
         self.with_current(version)
     }
 
-    /// Returns the file without a key. If that key was current, the newest remaining one is.
+    /// Removes the key of this version. If it was the current key, the newest remaining key becomes
+    /// current.
     ///
     /// # Errors
     /// Fails if no key would remain.
@@ -103,7 +104,7 @@ impl KeyFile {
         self.with_current(current)
     }
 
-    /// Returns the file with another current key.
+    /// Makes the key of this version the current key.
     ///
     /// # Errors
     /// Fails if the file lacks that key.
@@ -123,7 +124,8 @@ impl KeyFile {
     /// Returns the text of the file, which contains the secrets.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        // Reserve enough at once, because growing would leave copies of the secrets in memory.
+        // Allocate the full capacity up front, because reallocating would leave copies of the
+        // secrets in memory.
         let mut text = Zeroizing::new(String::with_capacity(128 * (KEY_VERSIONS_MAX + 1)));
         text.push_str(&format!("current = {}\n", self.current));
         for (version, secret) in &self.secrets {

@@ -85,7 +85,7 @@ impl Keys {
         KeyFile::parse(text).map(|file| Self::from(&file))
     }
 
-    /// Returns these keys with another one as current; `None` if there is no such version.
+    /// Returns a copy in which `version` is the current key, or `None` if there is no such key.
     #[must_use]
     pub fn with_current(&self, version: u8) -> Option<Self> {
         self.key(version).map(|_| Self { current: version, ..self.clone() })

@@ -39,44 +39,59 @@ fn identifiers() -> Vec<Identifier> {
 #[test]
 fn parse_validates_key_files() {
     #[track_caller]
-    fn check(text: &str, expected: Result<&[u8], KeysError>) {
+    fn assert_key_versions(text: &str, expected: Result<&[u8], KeysError>) {
         let result = Keys::parse(text);
         let versions = result.map(|keys| keys.versions());
         assert_eq!(versions.as_deref(), expected.as_ref().map(|v| *v), "{text}");
     }
-    check(&file(2, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
-    check(&file(1, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
-    check(&file(1, &[(1, &SECRET_ONE.to_uppercase())]), Ok(&[1]));
-    check(
+    assert_key_versions(&file(2, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
+    assert_key_versions(&file(1, &[(1, SECRET_ONE), (2, SECRET_TWO)]), Ok(&[2, 1]));
+    assert_key_versions(&file(1, &[(1, &SECRET_ONE.to_uppercase())]), Ok(&[1]));
+    assert_key_versions(
         &file(3, &[(1, SECRET_ONE), (2, SECRET_TWO)]),
         Err(KeysError::NoCurrentKey { version: 3 }),
     );
-    check(
+    assert_key_versions(
         &file(1, &[(1, SECRET_ONE), (1, SECRET_TWO)]),
         Err(KeysError::DuplicateVersion { version: 1 }),
     );
-    check(
+    assert_key_versions(
         &file(1, &[(1, SECRET_ONE), (2, SECRET_ONE)]),
         Err(KeysError::DuplicateSecret { one: 1, other: 2 }),
     );
-    check(&file(0, &[(0, SECRET_ONE)]), Err(KeysError::ZeroVersion));
-    check(&file(1, &[(1, &SECRET_ONE[2..])]), Err(KeysError::InvalidSecret { version: 1 }));
-    check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::InvalidSecret { version: 1 }));
-    check(&file(1, &[(1, &SECRET_TWO[4..])]), Err(KeysError::InvalidSecret { version: 1 }));
-    check(&file(1, &[(1, &"-".repeat(64))]), Err(KeysError::InvalidSecret { version: 1 }));
-    check("current = 1\nkey = []\n", Err(KeysError::InvalidKeyCount { count: 0 }));
-    check("current = 1\n[[key]]\nversion = 300\n", Err(KeysError::Malformed { line: 3 }));
-    check("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
-    check(
+    assert_key_versions(&file(0, &[(0, SECRET_ONE)]), Err(KeysError::ZeroVersion));
+    assert_key_versions(
+        &file(1, &[(1, &SECRET_ONE[2..])]),
+        Err(KeysError::InvalidSecret { version: 1 }),
+    );
+    assert_key_versions(
+        &file(1, &[(1, &"00".repeat(32))]),
+        Err(KeysError::InvalidSecret { version: 1 }),
+    );
+    assert_key_versions(
+        &file(1, &[(1, &SECRET_TWO[4..])]),
+        Err(KeysError::InvalidSecret { version: 1 }),
+    );
+    assert_key_versions(
+        &file(1, &[(1, &"-".repeat(64))]),
+        Err(KeysError::InvalidSecret { version: 1 }),
+    );
+    assert_key_versions("current = 1\nkey = []\n", Err(KeysError::InvalidKeyCount { count: 0 }));
+    assert_key_versions(
+        "current = 1\n[[key]]\nversion = 300\n",
+        Err(KeysError::Malformed { line: 3 }),
+    );
+    assert_key_versions("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
+    assert_key_versions(
         &file(1, &[(1, SECRET_ONE)]).replace("secret", "sekret"),
         Err(KeysError::Malformed { line: 4 }),
     );
-    check(&"#".repeat(70_000), Err(KeysError::TooLarge { bytes: 70_000 }));
+    assert_key_versions(&"#".repeat(70_000), Err(KeysError::TooLarge { bytes: 70_000 }));
     let many: Vec<String> =
         (1..10).map(|n| format!("{n:02x}").repeat(16) + &SECRET_ONE[..32]).collect();
     let many: Vec<(u8, &str)> =
         many.iter().map(String::as_str).zip(1..).map(|(s, v)| (v, s)).collect();
-    check(&file(1, &many), Err(KeysError::InvalidKeyCount { count: 9 }));
+    assert_key_versions(&file(1, &many), Err(KeysError::InvalidKeyCount { count: 9 }));
 }
 
 #[test]

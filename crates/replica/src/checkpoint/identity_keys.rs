@@ -79,11 +79,12 @@ pub fn compare_fingerprints(
     KeyCheck { missing: fit.missing.or(unreadable), ..fit }
 }
 
-/// What would be lost with one version of the identity keys.
+/// Counts of the records that need one version of the identity keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyDependents {
-    /// The people with an identifier token or a detail of this version. A token of a newer version
-    /// does not free a person, because it may belong to another of their identifiers.
+    /// The number of people with an identifier token or encrypted detail made with this key
+    /// version. People who also have a newer token still count, because that token may be for
+    /// another of their identifiers.
     pub people: u64,
     /// The case summaries encrypted with this version.
     pub case_summaries: u64,
@@ -95,7 +96,8 @@ pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
     let mut counts: BTreeMap<u8, KeyDependents> = BTreeMap::new();
     for (id, person) in view.people_from(0) {
         let tokens = person.links().map(|link| link.version.get());
-        // The ID of a merged duplicate leads to the details of the surviving record.
+        // Looking up a merged duplicate's ID returns the surviving record's details, which must not
+        // be counted twice.
         let is_survivor = view.person(id).is_ok_and(|(survivor, _)| survivor == id);
         let fields = view.details(id).filter(|_| is_survivor).into_iter();
         let fields = fields.flat_map(|details| &details.fields);

@@ -77,11 +77,11 @@ listed! {
 const ENDED_STATUS_BASE: u8 = 10;
 
 /// The number of low bits of an encoded place that tell whether it is a bed or a slot.
-const PLACE_BITS: u32 = 2;
+const PLACE_KIND_BITS: u32 = 2;
 const PLACE_BED: u64 = 0;
 const PLACE_SLOT: u64 = 1;
 /// The number of bits of an encoded place that hold the slot's index within its agenda.
-const INDEX_BITS: u32 = 16;
+const SLOT_INDEX_BITS: u32 = 16;
 
 impl Value for Place {
     const WIRE: WireType = WireType::Varint;
@@ -92,10 +92,10 @@ impl Value for Place {
 
     fn write(&self, out: &mut Vec<u8>) {
         let number = match self {
-            Self::Bed(service) => u64::from(service.0) << PLACE_BITS | PLACE_BED,
+            Self::Bed(service) => u64::from(service.0) << PLACE_KIND_BITS | PLACE_BED,
             Self::Slot(slot) => {
-                let id_bits = u64::from(slot.agenda.0) << INDEX_BITS | u64::from(slot.index);
-                id_bits << PLACE_BITS | PLACE_SLOT
+                let id_bits = u64::from(slot.agenda.0) << SLOT_INDEX_BITS | u64::from(slot.index);
+                id_bits << PLACE_KIND_BITS | PLACE_SLOT
             }
         };
         write_varint(number, out);
@@ -103,10 +103,10 @@ impl Value for Place {
 
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError> {
         let number = read_varint(input)?;
-        let id_bits = number >> PLACE_BITS;
-        match number & ((1 << PLACE_BITS) - 1) {
+        let id_bits = number >> PLACE_KIND_BITS;
+        match number & ((1 << PLACE_KIND_BITS) - 1) {
             PLACE_BED => u32::try_from(id_bits).ok().map(|service| Self::Bed(ServiceId(service))),
-            PLACE_SLOT => u32::try_from(id_bits >> INDEX_BITS).ok().map(|agenda| {
+            PLACE_SLOT => u32::try_from(id_bits >> SLOT_INDEX_BITS).ok().map(|agenda| {
                 // The cast keeps only the slot's index; the higher bits are the agenda's ID.
                 Self::Slot(SlotId { agenda: AgendaId(agenda), index: id_bits as u16 })
             }),

@@ -1,4 +1,4 @@
-//! What a continuous backup reads from a replica.
+//! The replica methods through which a continuous backup reads the raft log and the journal.
 
 use super::Replica;
 use crate::journal;

@@ -20,7 +20,8 @@ impl Replica {
         }
     }
 
-    /// Sets the health report that gossip carries to the peers. The replica does not read it.
+    /// Sets the health report that gossip carries to the peers. The replica treats the report as
+    /// opaque bytes.
     pub fn set_health_report(&self, report: Bytes) {
         self.inner.gossip.health_reports.set(self.inner.core.node, report);
     }

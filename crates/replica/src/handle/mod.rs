@@ -217,8 +217,8 @@ impl Replica {
         self.inner.membership_manager.change(Change::Promote(id)).await
     }
 
-    /// Drains a member: it still votes, but leads only if no other voter can. The membership
-    /// records this, so it lasts until [`Replica::undrain`].
+    /// Drains a member: it still votes, but leads only if no other voter can. The drained state is
+    /// stored in the raft membership, so it lasts until [`Replica::undrain`].
     ///
     /// # Errors
     /// Fails if the cluster would have no quorum without its drained members.
@@ -392,7 +392,7 @@ impl Replica {
         newest.with_cluster_info(core.cluster_identity.cluster, note, &keys).map(Some)
     }
 
-    /// Returns what this node must agree on with its peers.
+    /// Returns the configuration and identity key fingerprints that must match those of the peers.
     #[must_use]
     pub fn agreement(&self) -> &Agreement {
         &self.inner.core.agreement

@@ -9,20 +9,20 @@ use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revi
 
 /// The key prefix for a commitment's events. It is followed by the commitment ID, the revision, and
 /// the event's ordinal within the revision.
-const COMMITMENT_EVENT: u8 = b'c';
+const COMMITMENT_EVENT_PREFIX: u8 = b'c';
 /// The key prefix for a person's bookings. It is followed by the person ID, the revision (bitwise
 /// inverted, so that the newest sort first), and the commitment ID.
-const PERSON_BOOKING: u8 = b'p';
+const PERSON_BOOKING_PREFIX: u8 = b'p';
 /// The key prefix for the bookings at a facility, in time order. It is followed by the facility ID,
 /// the timestamp, and the commitment ID.
-const FACILITY_BOOKING: u8 = b'f';
+const FACILITY_BOOKING_PREFIX: u8 = b'f';
 
 /// The key prefix for a referral's events. It is followed by the referral ID, the revision, and the
 /// event's ordinal within the revision.
-const REFERRAL_EVENT: u8 = b'r';
+const REFERRAL_EVENT_PREFIX: u8 = b'r';
 /// The key prefix for the events about a person. It is followed by the person ID, the revision
 /// (bitwise inverted, so that the newest sort first), and the event's ordinal within the revision.
-const PERSON_EVENT: u8 = b's';
+const PERSON_EVENT_PREFIX: u8 = b's';
 /// The key prefix for an audit trail's events. It is followed by the trail, the revision and the
 /// ordinal (both bitwise inverted, so that the newest sort first).
 const TRAIL_PREFIX: u8 = b'a';
@@ -40,11 +40,11 @@ const TREE_STATE_KEY: u8 = b'T';
 const PRUNED_PREFIX: u8 = b'S';
 
 /// The size of the commitment ID at the end of a person or facility key.
-const COMMITMENT_BYTES: usize = 8;
+const COMMITMENT_ID_BYTES: usize = 8;
 
 /// Returns the prefix of all events of a commitment.
 pub(super) fn commitment_prefix(commitment: CommitmentId) -> Vec<u8> {
-    concat(&[&[COMMITMENT_EVENT], &commitment.0.to_be_bytes()])
+    concat(&[&[COMMITMENT_EVENT_PREFIX], &commitment.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a commitment. `ordinal` is needed because a commitment may have
@@ -63,7 +63,7 @@ pub(super) fn commitment_event_key(
 
 /// Returns the prefix of all bookings of a person.
 pub(super) fn person_prefix(person: PersonId) -> Vec<u8> {
-    concat(&[&[PERSON_BOOKING], &person.0.get().to_be_bytes()])
+    concat(&[&[PERSON_BOOKING_PREFIX], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of a person's booking that was granted at this revision.
@@ -80,7 +80,7 @@ pub(super) fn person_booking_key(
 
 /// Returns the prefix of all bookings at a facility.
 pub(super) fn facility_prefix(facility: FacilityId) -> Vec<u8> {
-    concat(&[&[FACILITY_BOOKING], &facility.0.to_be_bytes()])
+    concat(&[&[FACILITY_BOOKING_PREFIX], &facility.0.to_be_bytes()])
 }
 
 /// Returns a key that sorts just before a facility's bookings at or after this time.
@@ -104,7 +104,7 @@ pub(super) fn facility_booking_key(
 
 /// Returns the prefix of all events about a person.
 pub(super) fn person_events_prefix(person: PersonId) -> Vec<u8> {
-    concat(&[&[PERSON_EVENT], &person.0.get().to_be_bytes()])
+    concat(&[&[PERSON_EVENT_PREFIX], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of one event about a person.
@@ -117,7 +117,7 @@ pub(super) fn person_event_key(person: PersonId, revision: Revision, ordinal: u3
 
 /// Returns the prefix of all events of a referral.
 pub(super) fn referral_prefix(referral: ReferralId) -> Vec<u8> {
-    concat(&[&[REFERRAL_EVENT], &referral.0.to_be_bytes()])
+    concat(&[&[REFERRAL_EVENT_PREFIX], &referral.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a referral.
@@ -189,7 +189,7 @@ pub(super) fn pruned_prefix_key() -> Vec<u8> {
 /// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too
 /// short.
 pub(super) fn parse_commitment_id(key: &[u8]) -> Option<CommitmentId> {
-    let bytes: &[u8; COMMITMENT_BYTES] = key.last_chunk()?;
+    let bytes: &[u8; COMMITMENT_ID_BYTES] = key.last_chunk()?;
     Some(CommitmentId(u64::from_be_bytes(*bytes)))
 }
 
@@ -205,32 +205,32 @@ mod tests {
     #[test]
     fn keys_sort_in_numeric_order() {
         #[track_caller]
-        fn check(keys: &[Vec<u8>]) {
+        fn assert_sorted(keys: &[Vec<u8>]) {
             assert!(keys.is_sorted(), "{keys:x?}");
         }
         let who = PersonId(NonZeroU128::MIN);
         let (one, two) = (CommitmentId(255), CommitmentId(256));
-        check(&[
+        assert_sorted(&[
             commitment_event_key(one, Revision(255), 0),
             commitment_event_key(one, Revision(256), 0),
             commitment_event_key(one, Revision(256), 1),
             commitment_event_key(one, Revision(256), 256),
             commitment_event_key(two, Revision(1), 0),
         ]);
-        check(&[
+        assert_sorted(&[
             person_booking_key(who, Revision(256), one),
             person_booking_key(who, Revision(255), one),
             person_booking_key(who, Revision(255), two),
             person_booking_key(who, Revision(0), two),
         ]);
         let (first, second) = (ReferralId(255), ReferralId(256));
-        check(&[
+        assert_sorted(&[
             referral_event_key(first, Revision(255), 1),
             referral_event_key(first, Revision(256), 0),
             referral_event_key(second, Revision(1), 0),
         ]);
         let at = FacilityId(7);
-        check(&[
+        assert_sorted(&[
             facility_start_key(at, Moment::from_micros(255)),
             facility_booking_key(at, Moment::from_micros(255), two),
             facility_start_key(at, Moment::from_micros(256)),

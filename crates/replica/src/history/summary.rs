@@ -6,8 +6,8 @@ use crate::codec::decode_events;
 use ledger::model::Moment;
 use store::journal::{Batch, JournalEnd, JournalStart};
 
-/// What a journal that starts after some batch must know about the earlier ones, so that its hash
-/// chain and Merkle tree continue theirs.
+/// A summary of a journal's first batches. A journal that omits those batches needs it to continue
+/// their hash chain and Merkle tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JournalSummary(PrunedPrefix);
 
@@ -26,7 +26,7 @@ impl JournalSummary {
         PrunedPrefix::decode(bytes).map(Self)
     }
 
-    /// Encodes the summary as a journal's note.
+    /// Encodes the summary in the form that a journal stores in `JournalStart::note`.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         self.0.encode()
@@ -34,8 +34,8 @@ impl JournalSummary {
 
     /// Extends the summary by the next batch.
     ///
-    /// # Errors
-    /// Fails if the batch does not follow, or its events cannot be decoded.
+    /// # Errors Fails if the batch does not follow the last summarised one, or its events cannot be
+    /// decoded.
     pub fn extend(&mut self, batch: &Batch) -> Result<(), HistoryError> {
         let (first, revision) = (batch.first, self.0.mark.revision);
         if first != revision + 1 {

@@ -6,8 +6,9 @@ use crate::error::MembershipError;
 use crate::member::NodeId;
 use tokio::sync::oneshot;
 
-/// How long a drained leader waits for its successor, in leader leases: enough for two transfers.
-const HANDOVER_LEASES: u32 = 12;
+/// How long a drained leader waits for another node to take over, as a multiple of the leader lease
+/// duration. It allows for two leadership transfers.
+const HANDOVER_TIMEOUT_LEASES: u32 = 12;
 
 impl MembershipManager {
     /// Drains a member. If it is this leader, waits until another node leads, if one can.
@@ -20,7 +21,7 @@ impl MembershipManager {
         let mut metrics = self.core.metrics.clone();
         let succeeded =
             metrics.wait_for(|metrics| metrics.current_leader.is_some_and(|leader| leader != id.0));
-        let timeout = self.gossip.leadership_transfer.lease * HANDOVER_LEASES;
+        let timeout = self.gossip.leadership_transfer.lease * HANDOVER_TIMEOUT_LEASES;
         match tokio::time::timeout(timeout, succeeded).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) => Err(MembershipError::Stopping),

@@ -109,7 +109,8 @@ impl From<Result<(), MembershipError>> for ChangeResponseMessage {
     fn from(result: Result<(), MembershipError>) -> Self {
         use MembershipError as Error;
         let node = |id: NodeId| Some(MemberMessage { id: id.0, address: String::new() });
-        // An older node shows this text for a kind that it does not know.
+        // Include the error's text, which an older node displays if it does not know the error's
+        // `kind`.
         let text = result.as_ref().err().map(ToString::to_string).unwrap_or_default();
         let message = |kind| Self { kind, reason: text.clone(), ..Self::default() };
         match result {

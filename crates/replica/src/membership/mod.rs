@@ -32,7 +32,7 @@ pub(crate) struct MembershipManager {
     core: Core,
     gossip: Gossip,
     /// Held from checking a change until it is committed, so that two changes that are each safe
-    /// alone cannot cost the quorum together.
+    /// alone cannot combine to leave the cluster without a quorum.
     change_lock: Mutex<()>,
 }
 
@@ -183,13 +183,14 @@ impl MembershipManager {
         self.add_voter(id).await
     }
 
-    /// Replaces a member. The new node takes over its part, as a voter or as a read replica.
+    /// Replaces a member. The new node takes over the old member's role: voter or read replica.
     async fn replace(&self, dead: NodeId, new: &Member) -> Result<(), MembershipError> {
         let current_members = members::members(&self.core.metrics.borrow());
         if !current_members.iter().any(|m| m.id == dead) && !current_members.contains(new) {
             return Err(MembershipError::NotAMember { id: dead });
         }
-        // In a joint configuration both nodes vote, because this replacement was interrupted.
+        // If an earlier attempt at this replacement was interrupted in raft's joint configuration,
+        // both the old and the new node are voters.
         let membership = self.core.metrics.borrow().membership_config.clone();
         if let [voters] = &membership.membership().get_joint_config()[..]
             && voters.contains(&dead.0)

@@ -38,7 +38,8 @@ impl MembershipManager {
         let mut voters = self.voters();
         let down = self.find_down(&voters).await?;
         voters.retain(|voter| *voter != id);
-        // Removing a voter that is down makes nothing worse, so drained voters may keep the quorum.
+        // Removing a voter that is already down cannot reduce availability, so in that case drained
+        // voters count towards the quorum.
         let relies_on_drained = down.contains(&id);
         check_quorum(&voters, |voter| {
             down.contains(&voter) || self.is_drained(voter) && !relies_on_drained

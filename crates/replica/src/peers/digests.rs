@@ -1,6 +1,7 @@
 //! Detects divergence by comparing state digests between nodes: equal revisions must have equal
 //! digests. A node that is in the minority must stop. If there is no known majority, nothing more
-//! is proposed. Only voters count: a learner's digest can neither stop a voter nor decide for one.
+//! is proposed. Only voters count: a learner's digest never stops a voter and never counts towards
+//! a majority.
 
 use crate::limits::{DIGEST_INTERVAL, DIGESTS_MAX, DIGESTS_PER_GOSSIP_MAX};
 use crate::member::NodeId;

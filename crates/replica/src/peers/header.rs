@@ -39,8 +39,8 @@ pub(crate) fn encode_with_header(
     bytes.freeze()
 }
 
-/// Returns the header and the message bytes. `is_accepted` decides on a fingerprint other than this
-/// node's own.
+/// Returns the header and the message bytes. If the sender's configuration fingerprint differs from
+/// this node's, `is_accepted` decides whether to accept it.
 ///
 /// # Errors
 /// If the header is malformed or belongs to another cluster or configuration.

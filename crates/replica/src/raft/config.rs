@@ -42,7 +42,8 @@ pub(crate) struct Node {
     pub store_id: u128,
     /// Whether an operator has drained the member.
     pub drained: bool,
-    /// Whether the member was added as a read replica. It is one until it becomes a voter.
+    /// Whether the member was added as a read replica. It stops being a read replica once it
+    /// becomes a voter.
     pub added_as_replica: bool,
 }
 

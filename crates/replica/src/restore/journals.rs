@@ -17,23 +17,24 @@ pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
 }
 
 /// Returns whether a journal's chain includes this revision and head.
-fn contains(journal: &JournalReader, position: JournalEnd) -> bool {
+fn chain_includes(journal: &JournalReader, position: JournalEnd) -> bool {
     journal.head_at(position.revision) == Some(position.head)
 }
 
 /// Returns whether a batch is later than `moment`. The batch that stands for the revisions skipped
 /// by a restore has no timestamp; it counts as later, because it ends its incarnation.
-fn is_after(batch: &Batch, moment: Moment) -> bool {
+fn is_batch_after(batch: &Batch, moment: Moment) -> bool {
     let events = codec::decode_events(&batch.payload).unwrap_or_default();
     batch.last - batch.first >= COMMANDS_PER_ENTRY_MAX as u64
         || events.first().is_some_and(|event| event.moment > moment)
 }
 
 impl Recovery {
-    /// Selects the journal with the longest history before the checkpoint.
+    /// Selects, among the recovery sources, the journal that reaches furthest back before the
+    /// checkpoint.
     pub(super) fn select_history(&mut self, opened: &[OpenedSource]) {
         let journals = opened.iter().filter_map(|source| source.journal.as_ref());
-        let histories = journals.filter(|journal| contains(journal, self.journal_base));
+        let histories = journals.filter(|journal| chain_includes(journal, self.journal_base));
         self.history = histories.min_by_key(|journal| journal.beginning().base.revision).cloned();
         self.report.has_history = self.history.is_some() || self.journal_base.revision == 0;
     }
@@ -49,14 +50,14 @@ impl Recovery {
             opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
         let position = end_of(&self.ledger);
         let further = journals.filter(|(_, journal)| journal.end().revision > position.revision);
-        let further = further.filter(|(_, journal)| contains(journal, position));
+        let further = further.filter(|(_, journal)| chain_includes(journal, position));
         let Some((name, journal)) = further.max_by_key(|(_, journal)| journal.end().revision)
         else {
             return Ok(());
         };
         for batch in journal.read_from(position.revision + 1) {
             let replayed = match batch {
-                Ok(batch) if until != Moment::MAX && is_after(&batch, until) => break,
+                Ok(batch) if until != Moment::MAX && is_batch_after(&batch, until) => break,
                 Ok(batch) => self.replay_batch(name, batch)?,
                 Err(error) => Err(error.describe()),
             };

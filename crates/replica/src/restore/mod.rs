@@ -4,7 +4,7 @@
 //! Start at [`recover`], then [`Recovery::bootstrap`]. Recovery starts from the newest checkpoint,
 //! in a backup or on a surviving disk. It then applies the most advanced log that continues from
 //! there, as an election would choose. Beyond any log, it replays a journal (`Ledger::replay`).
-//! [`recover_at`] does this up to a given time for the state, and to the end for the journal.
+//! [`recover_at`] recovers the state only up to a given time, but still recovers the whole journal.
 //!
 //! Invariants: the sources are never written to. Only data that provably continues the state is
 //! added: a log by its previous entry, a journal by its hash chain. Everything that is left out is
@@ -56,9 +56,10 @@ pub enum SourceKind {
     Backup(&'static str),
     /// A node's data directory, from this incarnation of the cluster.
     Node(u64),
-    /// A part of a continuous backup, laid out as a node's data directory. Its log is committed.
+    /// A part of a continuous backup, laid out as a node's data directory. All entries of its log
+    /// are known to be committed.
     Continuous {
-        /// The incarnation that took the snapshot.
+        /// The cluster's incarnation number when the snapshot was taken.
         incarnation: u64,
         /// When the snapshot was taken.
         taken: Moment,
@@ -99,7 +100,8 @@ pub enum RecoveryError {
     /// No source has a state from the requested time or earlier.
     #[error("no source has a state from before that time")]
     NothingThatOld,
-    /// The withdrawals after the requested time cannot be applied again.
+    /// The withdrawals (such as revoked consents) made after the requested time are unknown, so
+    /// they cannot be reapplied to the restored state.
     #[error("the journal after that time is incomplete or cannot be applied")]
     WithdrawalsUnknown,
 }
@@ -154,7 +156,8 @@ pub struct RecoveryReport {
     pub has_history: bool,
     /// In a restore to an earlier time: the timestamp of the last change that is undone.
     pub undone_until: Option<Moment>,
-    /// In a restore to an earlier time: how many later withdrawals of each kind are applied again.
+    /// In a restore to an earlier time: the number of later withdrawals (such as revoked consents)
+    /// that are reapplied, by kind.
     pub reapplied: BTreeMap<Withdrawal, u64>,
     /// The fingerprints of identity keys that the backups record; older backups record none.
     pub identity_keys: Fingerprints,
@@ -293,8 +296,9 @@ fn decode_error(name: &str, error: &DecodeError) -> RecoveryError {
     }
 }
 
-/// Recovers the state up to the time `until`, from the most advanced checkpoint. Falls back to the
-/// next one if it cannot be read, or if the next one gets as far and also keeps the journal.
+/// Recovers the state up to the time `until`, from the most advanced checkpoint. Uses an older
+/// checkpoint instead if the newer one cannot be read, or if the older one leads to the same
+/// revision and also preserves the earlier journal.
 fn recover_until(
     opened: &[OpenedSource],
     until: Moment,
@@ -379,7 +383,8 @@ impl Recovery {
         }
     }
 
-    /// Adds what the logs and journals have after the checkpoint, up to the time `until`.
+    /// Replays the log entries and journal batches that follow the checkpoint, up to the time
+    /// `until`.
     fn replay(mut self, opened: &[OpenedSource], until: Moment) -> Result<Self, RecoveryError> {
         self.select_history(opened);
         if self.replay_log(opened, until)?.is_continue() {

@@ -1,7 +1,8 @@
 //! Restores the state of an earlier time.
 //!
 //! Only the state goes back. The journal keeps everything that is known to have happened, so the
-//! audit trail stays complete, and it tells which later withdrawals must be applied again.
+//! audit trail stays complete, and it shows which later withdrawals (such as revoked consents) must
+//! be reapplied.
 
 use super::logs::catch_panic;
 use super::{Recovery, RecoveryError, decode_error, journals};
@@ -11,11 +12,11 @@ use ledger::{Event, Ledger, Withdrawal};
 use std::collections::BTreeMap;
 use store::journal::next_chain_head;
 
-/// What a restore to an earlier time must remember of the later history.
+/// The data from after the restore point that a point-in-time restore still needs.
 pub(super) struct Rollback {
     /// The newest state that could be recovered.
     pub latest: Ledger,
-    /// The withdrawals after the restored state, in order.
+    /// The withdrawals (such as revoked consents) made after the restore point, in order.
     withdrawals: Vec<Event>,
     /// A copy of the restored state to which the withdrawals were applied.
     pub rehearsal: Ledger,
@@ -37,7 +38,8 @@ impl Recovery {
         let withdrawals = self.withdrawals_after(&earlier.ledger)?;
         let latest = std::mem::replace(&mut self.ledger, earlier.ledger);
         let mut rollback = Rollback { latest, withdrawals, rehearsal: self.ledger.clone() };
-        // Rehearse on a copy. The real changes get revisions of the new incarnation.
+        // Reapply the withdrawals to a copy only. They are applied to the real ledger later, so
+        // that they get revisions of the new incarnation.
         let mut rehearsal = self.ledger.clone();
         rehearsal.adopt_newest_level();
         let rehearsed = catch_panic(|| rollback.reapply(&mut rehearsal).0);
@@ -54,8 +56,8 @@ impl Recovery {
         Ok(self)
     }
 
-    /// Returns the withdrawals between `earlier` and this state. Fails unless the journal provably
-    /// leads from the one to the other.
+    /// Returns the withdrawals (such as revoked consents) made between `earlier` and this state.
+    /// Fails unless the journal's hash chain connects the two states.
     fn withdrawals_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
         let mut position = journals::end_of(earlier);
         let (first, base) = (position.revision + 1, self.journal_base.revision);

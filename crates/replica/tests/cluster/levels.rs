@@ -8,7 +8,7 @@ use store::disk::{Disk, MemoryDisk};
 
 const OLD_LEVEL: FeatureLevel = FeatureLevel::FIRST;
 const NEW_LEVEL: FeatureLevel = FeatureLevel::NEWEST;
-const OPERATOR: Option<Author> = Some(Author { principal: 1, role: Role::Operator });
+const OPERATOR_AUTHOR: Option<Author> = Some(Author { principal: 1, role: Role::Operator });
 
 /// Starts a cluster whose nodes support only the feature level of the first release.
 async fn old_cluster() -> World {
@@ -26,7 +26,7 @@ async fn restart_at_level(world: &mut World, id: u64, level: FeatureLevel) {
 }
 
 async fn raise(replica: &Replica) -> Result<FeatureLevel, RaiseLevelError> {
-    replica.raise_level(OPERATOR, in_seconds(10)).await
+    replica.raise_level(OPERATOR_AUTHOR, in_seconds(10)).await
 }
 
 /// Returns the contents of every file.

@@ -88,7 +88,7 @@ async fn voter_that_lost_its_disk_needs_a_new_id() {
     world.mesh.set_isolated(lost, true);
     world.start(lost).await;
     let leader = world.leader().await;
-    // Try to join before the old cluster contacts the node.
+    // Try to add the wiped node before its former peers contact it.
     world.mesh.set_isolated(lost, false);
     let error = world.node(leader).join(member(lost)).await.unwrap_err();
     assert!(matches!(error, MembershipError::DuplicateMember { .. }), "{error}");

@@ -103,7 +103,8 @@ impl Checkpoints {
         if let Some(pack) = &mut install.pack
             && let Err(error) = self.seal(pack)
         {
-            // Keep the install, so that the call can be retried once there is free space.
+            // Keep the state of the pending install, so that the call can be retried once there is
+            // free space.
             self.install = Some(install);
             return Err(error.into());
         }

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
 
-const MAGIC: [u8; 8] = *b"CUPOMAN\n";
+const MANIFEST_MAGIC: [u8; 8] = *b"CUPOMAN\n";
 const FORMAT: u32 = 1;
 
 /// One named part of a checkpoint.
@@ -60,7 +60,7 @@ impl Manifest {
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(64 + self.meta.len() + self.chunks.len() * 64);
         let count = |length: usize| (length as u32).to_le_bytes();
-        bytes.extend_from_slice(&MAGIC);
+        bytes.extend_from_slice(&MANIFEST_MAGIC);
         bytes.extend_from_slice(&FORMAT.to_le_bytes());
         bytes.extend_from_slice(&count(self.meta.len()));
         bytes.extend_from_slice(&self.meta);
@@ -83,7 +83,7 @@ impl Manifest {
             return Err("the manifest does not match its hash");
         }
         let mut cursor = Cursor { rest: body };
-        if cursor.take(8)? != MAGIC {
+        if cursor.take(8)? != MANIFEST_MAGIC {
             return Err("the manifest has an invalid magic number");
         }
         if cursor.read_u32()? != FORMAT {
@@ -112,7 +112,8 @@ impl Manifest {
 /// verification. Every future format must keep the trailing hash and the position of this number.
 pub(crate) fn manifest_format(bytes: &[u8]) -> Option<u32> {
     let (body, checksum) = bytes.split_last_chunk::<32>()?;
-    let valid = body.len() >= 12 && body[..8] == MAGIC && Sha256::digest(body)[..] == checksum[..];
+    let valid =
+        body.len() >= 12 && body[..8] == MANIFEST_MAGIC && Sha256::digest(body)[..] == checksum[..];
     valid.then(|| u32::from_le_bytes(array_at(body, 8)))
 }
 

@@ -11,7 +11,7 @@ use crate::limits::{CHUNK_BYTES_MAX, WRITE_BUFFER_BYTES};
 use crate::segments::{array_at, for_each_block};
 use sha2::{Digest, Sha256};
 
-const MAGIC: [u8; 8] = *b"CUPOPCK\n";
+const PACK_MAGIC: [u8; 8] = *b"CUPOPCK\n";
 const FORMAT: u32 = 1;
 const HEADER_BYTES: usize = 24;
 const FRAME_HEADER_BYTES: usize = 40;
@@ -209,7 +209,7 @@ pub(super) fn read_chunk(
 
 fn encode_header(number: u64) -> [u8; HEADER_BYTES] {
     let mut bytes = [0; HEADER_BYTES];
-    bytes[..8].copy_from_slice(&MAGIC);
+    bytes[..8].copy_from_slice(&PACK_MAGIC);
     bytes[8..12].copy_from_slice(&FORMAT.to_le_bytes());
     bytes[12..20].copy_from_slice(&number.to_le_bytes());
     let crc = crc32fast::hash(&bytes[..20]);

@@ -68,8 +68,8 @@ pub enum IndexError {
         /// The check that failed.
         reason: String,
     },
-    /// A batch's journal position does not advance or equal the position that the index has
-    /// reached.
+    /// The batch's journal position is neither later than nor identical to the index's current
+    /// position.
     #[error("the index is at revision {current}, so a batch for revision {actual} comes too late")]
     OutOfOrder {
         /// The index's current revision.

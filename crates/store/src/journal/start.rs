@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// The file's name in the journal's directory.
 pub(super) const START_FILE: &str = "beginning";
 
-const MAGIC: [u8; 8] = *b"CUPOBEG\n";
+const START_FILE_MAGIC: [u8; 8] = *b"CUPOBEG\n";
 const FIXED_FIELDS_BYTES: usize = 8 + 8 + 8 + 32 + 32 + 4;
 
 /// The start of a journal.
@@ -47,7 +47,7 @@ impl JournalStart {
     }
 
     fn encode(&self) -> Vec<u8> {
-        let mut bytes = MAGIC.to_vec();
+        let mut bytes = START_FILE_MAGIC.to_vec();
         bytes.extend(self.segment.to_le_bytes());
         bytes.extend(self.base.revision.to_le_bytes());
         bytes.extend(self.base.head);
@@ -63,7 +63,7 @@ impl JournalStart {
         let (content, crc) = bytes.split_last_chunk::<4>()?;
         let (fixed, note) = content.split_first_chunk::<FIXED_FIELDS_BYTES>()?;
         let valid = crc32fast::hash(content) == u32::from_le_bytes(*crc)
-            && fixed[..8] == MAGIC
+            && fixed[..8] == START_FILE_MAGIC
             && u32::from_le_bytes(array_at(fixed, 88)) as usize == note.len();
         let head: Head = array_at(fixed, 24);
         let base = JournalEnd { revision: u64::from_le_bytes(array_at(fixed, 16)), head };

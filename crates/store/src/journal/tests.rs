@@ -15,8 +15,8 @@ fn open(disk: &MemoryDisk) -> Result<Journal, StoreError> {
     Journal::open(Arc::new(disk.clone()), "journal", &options)
 }
 
-/// Batch number `n` covers two revisions: 2n+1 and 2n+2.
-fn fill(journal: &mut Journal, batches: std::ops::Range<u64>) {
+/// Appends these test batches. Batch `n` covers two revisions: 2n+1 and 2n+2.
+fn append_batches(journal: &mut Journal, batches: std::ops::Range<u64>) {
     for number in batches {
         let first = 2 * number + 1;
         journal.append(first, first + 1, &[number as u8; 40]).expect("the batch is in order");
@@ -26,7 +26,7 @@ fn fill(journal: &mut Journal, batches: std::ops::Range<u64>) {
 
 fn filled_disk(batches: u64) -> MemoryDisk {
     let disk = MemoryDisk::new(1);
-    fill(&mut open(&disk).expect("an empty disk opens"), 0..batches);
+    append_batches(&mut open(&disk).expect("an empty disk opens"), 0..batches);
     disk
 }
 
@@ -89,7 +89,7 @@ fn truncating_and_reappending_gives_the_same_head() {
         let mut journal = open(&disk).expect("sound");
         assert_eq!(journal.end(), end, "the rewind is durable");
         assert_eq!(read(&journal, 0).len() as u64, retained);
-        fill(&mut journal, retained..20);
+        append_batches(&mut journal, retained..20);
         assert_eq!(journal.end(), original_end);
         let again = journal.reader().sealed_segments();
         let boundaries = |all: &[SealedSegment]| {
@@ -229,7 +229,7 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
             journal.truncate_after(last).expect("the revision is a batch boundary").revision,
             last
         );
-        fill(&mut journal, last / 2..40);
+        append_batches(&mut journal, last / 2..40);
         assert_eq!(
             (journal.end(), journal.reader().sealed_segments()),
             (end, sealed[count..].to_vec())

@@ -32,7 +32,7 @@ pub type Payload = Arc<[u8]>;
 pub struct LogOptions {
     /// The size at which the log rolls to a new segment, in bytes.
     pub segment_bytes: u64,
-    /// The payload bytes of the newest entries to cache in memory for readers.
+    /// The size of the in-memory cache of the newest entries, in payload bytes.
     pub tail_bytes: u64,
 }
 

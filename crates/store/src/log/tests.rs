@@ -22,7 +22,7 @@ fn payload(index: u64, size: usize) -> Payload {
     bytes.into()
 }
 
-fn fill(log: &mut Log, range: std::ops::Range<u64>) {
+fn append_entries(log: &mut Log, range: std::ops::Range<u64>) {
     for index in range {
         log.append(index, &[payload(index, 60)]).expect("the write succeeds");
     }
@@ -37,7 +37,7 @@ fn bounds(state: &LogState) -> (Option<u64>, Option<u64>, Option<u64>) {
 fn entries_read_the_same_from_cache_and_disk() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 0..40);
+    append_entries(&mut log, 0..40);
     log.append(40, &[payload(40, 60), payload(41, 60)]).expect("the write succeeds");
     let reader = log.reader();
     // Each row is (range, byte limit, expected indices).
@@ -62,7 +62,7 @@ fn entries_read_the_same_from_cache_and_disk() {
 fn out_of_order_calls_are_rejected_without_effect() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 3..9);
+    append_entries(&mut log, 3..9);
     log.purge_to(5, b"five").expect("the write succeeds");
     let before = log.reader().state();
     type Call = fn(&mut Log) -> Result<(), StoreError>;
@@ -86,7 +86,7 @@ fn vote_and_marks_survive_deletion_of_their_segment() {
     let mut log = open(&disk);
     log.save_vote(b"vote").expect("the write succeeds");
     log.save_committed(b"committed").expect("the write succeeds");
-    fill(&mut log, 1..60);
+    append_entries(&mut log, 1..60);
     log.purge_to(55, b"mark").expect("the write succeeds");
     let before = disk.list("log").expect("the path exists").len();
     let removed = log.reclaim().expect("reclaiming succeeds");
@@ -105,7 +105,7 @@ fn vote_survives_power_cut_right_after_a_roll() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     log.save_vote(b"vote").expect("the write succeeds");
-    fill(&mut log, 1..6);
+    append_entries(&mut log, 1..6);
     let segments = disk.list("log").expect("the path exists").len();
     log.append(6, &[payload(6, 60)]).expect("the write succeeds");
     assert_eq!(
@@ -125,7 +125,7 @@ fn vote_survives_power_cut_right_after_a_roll() {
 fn no_segment_is_deleted_before_purge_mark_is_durable() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 1..60);
+    append_entries(&mut log, 1..60);
     log.purge_to(55, b"mark").expect("the write succeeds");
     disk.fail_sync_after(0);
     let before = disk.list("log").expect("the path exists");
@@ -137,10 +137,10 @@ fn no_segment_is_deleted_before_purge_mark_is_durable() {
 fn purge_past_the_end_empties_log_and_sets_next_index() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 1..10);
+    append_entries(&mut log, 1..10);
     log.purge_to(100, b"installed").expect("the write succeeds");
     assert!(log.append(10, &[payload(10, 8)]).is_err());
-    fill(&mut log, 101..104);
+    append_entries(&mut log, 101..104);
     assert!(
         log.reader().read(5..8, 1_000).expect("sound").is_empty(),
         "purged entries are not returned"
@@ -153,9 +153,9 @@ fn purge_past_the_end_empties_log_and_sets_next_index() {
 fn truncated_log_keeps_segments_until_purged() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 0..30);
+    append_entries(&mut log, 0..30);
     log.truncate_from(0).expect("nothing is purged");
-    fill(&mut log, 0..30);
+    append_entries(&mut log, 0..30);
     assert_eq!(log.reclaim().expect("reclaiming succeeds"), 0);
     assert_eq!(bounds(&open(&disk).reader().state()), (Some(0), Some(29), None));
     let mut log = open(&disk);
@@ -169,7 +169,7 @@ fn missing_first_segment_is_corruption() {
     for purged in [None, Some(3)] {
         let disk = MemoryDisk::new(1);
         let mut log = open(&disk);
-        fill(&mut log, 1..30);
+        append_entries(&mut log, 1..30);
         if let Some(index) = purged {
             log.purge_to(index, b"mark").expect("the write succeeds");
             log.sync().expect("the disk syncs");
@@ -187,7 +187,7 @@ fn data_readable_after_failed_sync_survives_power_cut() {
     for seed in 0..50 {
         let disk = MemoryDisk::new(seed);
         let mut log = open(&disk);
-        fill(&mut log, 0..3);
+        append_entries(&mut log, 0..3);
         log.append(3, &[payload(3, 60)]).expect("the write succeeds");
         disk.fail_sync_after(0);
         assert!(matches!(log.sync(), Err(StoreError::SyncFailed { .. })));
@@ -205,7 +205,7 @@ fn data_readable_after_failed_sync_survives_power_cut() {
 fn failed_sync_stops_the_log_and_its_readers() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 1..3);
+    append_entries(&mut log, 1..3);
     let reader = log.reader();
     log.append(3, &[payload(3, 8)]).expect("the write succeeds");
     disk.fail_sync_after(0);
@@ -227,7 +227,7 @@ fn failed_sync_stops_the_log_and_its_readers() {
 fn full_disk_rejects_writes_and_log_recovers() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    fill(&mut log, 1..5);
+    append_entries(&mut log, 1..5);
     disk.set_capacity(Some(disk.used_bytes()));
     log.append(5, &[payload(5, 8)]).expect("the write succeeds");
     log.sync().expect("the entry fits in preallocated space");

@@ -5,10 +5,10 @@ use crate::error::StoreError;
 /// Length of the encoded header.
 pub(crate) const HEADER_BYTES: usize = 112;
 
-const MAGIC: [u8; 8] = *b"CUPOSEG\n";
+const SEGMENT_MAGIC: [u8; 8] = *b"CUPOSEG\n";
 const FORMAT: u32 = 1;
 
-/// Bytes in a segment's header whose meaning is up to the log or journal that owns the segment.
+/// A field of the segment header in which the owning log or journal stores its own data.
 pub(crate) type HeaderTag = [u8; 64];
 
 /// The decoded header of a segment file.
@@ -31,7 +31,7 @@ impl Header {
 
     pub(crate) fn encode(&self, stream: &str) -> [u8; HEADER_BYTES] {
         let mut bytes = [0; HEADER_BYTES];
-        bytes[..8].copy_from_slice(&MAGIC);
+        bytes[..8].copy_from_slice(&SEGMENT_MAGIC);
         bytes[8..12].copy_from_slice(&FORMAT.to_le_bytes());
         bytes[12..28].copy_from_slice(&stream_bytes(stream));
         bytes[28..36].copy_from_slice(&self.number.to_le_bytes());
@@ -53,7 +53,7 @@ impl Header {
         let Some(bytes) = bytes.first_chunk::<HEADER_BYTES>() else {
             return corrupt(bytes.len() as u64, "the segment header is cut short");
         };
-        if bytes[..8] != MAGIC {
+        if bytes[..8] != SEGMENT_MAGIC {
             return corrupt(0, "the segment has an invalid magic number");
         }
         let crc = u32::from_le_bytes(array_at(bytes, 108));
@@ -82,7 +82,7 @@ impl Header {
 /// verification. Every future format must keep the header's length, its checksum, and the position
 /// of this number.
 pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
-    let valid = header[..8] == MAGIC
+    let valid = header[..8] == SEGMENT_MAGIC
         && crc32fast::hash(&header[..108]) == u32::from_le_bytes(array_at(header, 108));
     valid.then(|| u32::from_le_bytes(array_at(header, 8)))
 }

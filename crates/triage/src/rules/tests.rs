@@ -44,7 +44,8 @@ const BOOK_6: &str = "Pocket book 2013, Chart 2, p. 6 (second-hand)";
 /// github.com/clay-good/sophiewell.com, `docs/spec-v1547.md`.
 const BOOK_2_TO_6: &str = "Pocket book 2013, pp. 2-6 (second-hand)";
 
-/// The citation, the chart cell, the colour of its column, and the rule table's result.
+/// One test row: the source citation, the text of a triage chart's cell, the colour that the chart
+/// assigns, and the expected result of cupo's rules.
 type Row = (&'static str, &'static str, Triage, Case);
 
 #[derive(Clone, Copy)]
@@ -233,19 +234,24 @@ const ETAT: &[Row] = &[
 #[test]
 fn rules_match_obstetric_triage_chart() {
     let woman = Findings { pregnancy: Some(Pregnancy::Pregnant), ..Findings::default() };
-    let without_cell = check(OBSTETRIC, &woman, Source::ObstetricTriage);
+    let without_cell =
+        assert_chart_and_list_unmatched_rules(OBSTETRIC, &woman, Source::ObstetricTriage);
     assert_eq!(without_cell, ["cord or limb prolapse", "birth imminent"]);
 }
 
 #[test]
 fn rules_match_etat_chart() {
     let child = Findings { age_months: Some(30), ..Findings::default() };
-    let without_cell = check(ETAT, &child, Source::ChildhoodTriage);
+    let without_cell = assert_chart_and_list_unmatched_rules(ETAT, &child, Source::ChildhoodTriage);
     assert_eq!(without_cell, ["child with a saturation below 90 %"]);
 }
 
 /// Checks the table against each row. Returns the rules that cite `source` but match no row.
-fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> {
+fn assert_chart_and_list_unmatched_rules(
+    rows: &[Row],
+    patient: &Findings,
+    source: Source,
+) -> Vec<&'static str> {
     let mut unmatched: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
     for &(citation, cell, colour, case) in rows {
         let (Meets(findings, expected) | Below(findings, expected)) = case else { continue };

@@ -11,7 +11,7 @@ use proptest::prelude::*;
 
 /// The table's version and fingerprint. When you change the table, increment the version and update
 /// both here.
-const GOLDEN: (u32, u64) = (4, 14_969_878_921_911_421_234);
+const VERSION_AND_FINGERPRINT: (u32, u64) = (4, 14_969_878_921_911_421_234);
 
 /// Returns a 40-year-old adult with no other findings.
 fn adult() -> Findings {
@@ -64,7 +64,7 @@ fn findings_give_the_expected_level() {
         ("no findings", nothing(), None),
         ("only an age", adult(), None),
         ("vital signs without an age", Findings { age_months: None, ..healthy_adult() }, None),
-        // The early warning score, and the single-parameter rule.
+        // Cases for the total early warning score, and for one parameter that scores three points.
         ("a complete score of 0", healthy_adult(), Some(Blue)),
         ("a complete score of 1", beats(healthy_adult(), 91), Some(Green)),
         ("a complete score of 4", beats(breaths(healthy_adult(), 21), 111), Some(Green)),
@@ -214,7 +214,11 @@ fn table_change_requires_a_new_version() {
     let fingerprint = table.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     });
-    assert_eq!((VERSION, fingerprint), GOLDEN, "the table changed: increment its version");
+    assert_eq!(
+        (VERSION, fingerprint),
+        VERSION_AND_FINGERPRINT,
+        "the table changed: increment its version"
+    );
 }
 
 fn measure(measure: Measure) -> impl Strategy<Value = Option<i16>> {

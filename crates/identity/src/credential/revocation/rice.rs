@@ -123,14 +123,17 @@ mod tests {
     #[test]
     fn encoding_matches_golden_bytes() {
         #[track_caller]
-        fn check(numbers: &[u64], code: &[u8]) {
+        fn assert_encodes_as(numbers: &[u64], code: &[u8]) {
             assert_eq!(encode(numbers), code, "{numbers:?}");
             assert_eq!(decode(numbers.len(), code).as_deref(), Some(numbers), "{numbers:?}");
         }
-        check(&[], &[]);
-        check(&[0], &[0; 8]);
-        check(&[u64::MAX], &[0b1011_1111, 255, 255, 255, 255, 255, 255, 255, 0b1000_0000]);
-        check(&[0, 1], &[0; 16]);
+        assert_encodes_as(&[], &[]);
+        assert_encodes_as(&[0], &[0; 8]);
+        assert_encodes_as(
+            &[u64::MAX],
+            &[0b1011_1111, 255, 255, 255, 255, 255, 255, 255, 0b1000_0000],
+        );
+        assert_encodes_as(&[0, 1], &[0; 16]);
     }
 
     #[test]

@@ -67,17 +67,17 @@ fn list_contains_only_revoked_generations() {
 #[test]
 fn list_size_is_near_the_theoretical_minimum() {
     #[track_caller]
-    fn check(count: u128, bytes_max: usize) {
+    fn assert_signed_size(count: u128, bytes_max: usize) {
         let signed = list(count).sign(&issuer(1));
         let actual = RevocationList::read(&signed, &keys());
         assert_eq!(actual.map(|actual| actual.count() as u128), Ok(count));
         assert!(signed.len() <= bytes_max, "{} bytes for {count}", signed.len());
     }
     // About 150 bytes of overhead, plus 65.5 - log2(count) bits per entry.
-    check(0, 150);
-    check(1, 160);
-    check(1_000, 150 + 7_000);
-    check(20_000, 150 + 20_000 * 52 / 8);
+    assert_signed_size(0, 150);
+    assert_signed_size(1, 160);
+    assert_signed_size(1_000, 150 + 7_000);
+    assert_signed_size(20_000, 150 + 20_000 * 52 / 8);
 }
 
 #[test]
@@ -102,22 +102,25 @@ fn new_rejects_bad_times_and_too_many_entries() {
 #[test]
 fn invalid_lists_fail_with_specific_errors() {
     #[track_caller]
-    fn check(bytes: &[u8], expected: RevocationListError) {
+    fn assert_list_rejected(bytes: &[u8], expected: RevocationListError) {
         assert_eq!(RevocationList::read(bytes, &keys()), Err(expected));
     }
-    check(&[], RevocationListError::Malformed { bytes: 0 });
-    check(&list(3).sign(&issuer(2)), RevocationListError::UnknownKey { id: issuer(2).key_id() });
+    assert_list_rejected(&[], RevocationListError::Malformed { bytes: 0 });
+    assert_list_rejected(
+        &list(3).sign(&issuer(2)),
+        RevocationListError::UnknownKey { id: issuer(2).key_id() },
+    );
     let mut forged = list(3).sign(&issuer(1));
     let id = issuer(1).key_id();
     *forged.last_mut().expect("the list is not empty") ^= 1;
-    check(&forged, RevocationListError::InvalidSignature { id });
+    assert_list_rejected(&forged, RevocationListError::InvalidSignature { id });
     let early = RevocationList::new(0, 1, []).expect("times are in order").sign(&issuer(1));
-    check(&early, RevocationListError::KeyNotInUse { id, issued: Day(0) });
+    assert_list_rejected(&early, RevocationListError::KeyNotInUse { id, issued: Day(0) });
     let payload = Value::Map(Vec::new()).to_vec().expect("a map serializes");
     let malformed = issuer(1).sign(ContentKind::Revocations, payload);
-    check(&malformed, RevocationListError::Malformed { bytes: malformed.len() });
+    assert_list_rejected(&malformed, RevocationListError::Malformed { bytes: malformed.len() });
     let long = vec![0; REVOCATION_LIST_BYTES_MAX + 1];
-    check(&long, RevocationListError::Malformed { bytes: long.len() });
+    assert_list_rejected(&long, RevocationListError::Malformed { bytes: long.len() });
 }
 
 #[test]

@@ -134,7 +134,7 @@ fn writing_stops_at_the_first_error() {
 #[test]
 fn inconsistent_checkpoint_is_rejected() {
     #[track_caller]
-    fn check(change: impl Fn(&mut EncodedCheckpoint), expected: &str) {
+    fn assert_restore_fails(change: impl Fn(&mut EncodedCheckpoint), expected: &str) {
         let mut changed = written(&country().ledger);
         change(&mut changed);
         let error = restored(&changed).expect_err("the checkpoint is inconsistent").to_string();
@@ -144,32 +144,38 @@ fn inconsistent_checkpoint_is_rejected() {
         let found = written.chunks.iter().position(|(name, _)| name.starts_with(table));
         found.expect("every table has a chunk")
     };
-    check(|written| written.meta.truncate(20), "cannot be read: checkpoint");
-    check(|written| written.meta[1] = 99, "checkpoint.level 99 was written by a newer version");
-    check(
+    assert_restore_fails(|written| written.meta.truncate(20), "cannot be read: checkpoint");
+    assert_restore_fails(
+        |written| written.meta[1] = 99,
+        "checkpoint.level 99 was written by a newer version",
+    );
+    assert_restore_fails(
         |written| drop(written.chunks.remove(chunk_index(written, "commitments"))),
         "of ended is a duplicate or refers",
     );
-    check(
+    assert_restore_fails(
         |written| drop(written.chunks.remove(chunk_index(written, "uniques"))),
         "digest of the records is",
     );
-    check(
+    assert_restore_fails(
         |written| drop(written.chunks.remove(chunk_index(written, "institutions"))),
         "digest of the records is",
     );
-    check(
+    assert_restore_fails(
         |written| drop(written.chunks.remove(chunk_index(written, "services"))),
         "of agendas is a duplicate or refers",
     );
-    check(
+    assert_restore_fails(
         |written| drop(written.chunks.remove(chunk_index(written, "streams"))),
         "of stream receipts",
     );
-    check(|written| written.chunks.reverse(), "is a duplicate or refers to a missing record");
-    check(|written| written.chunks[0].1.truncate(20), "chunk.Institution");
-    check(|written| written.chunks[0].1.push(0x5a), "chunk");
-    check(
+    assert_restore_fails(
+        |written| written.chunks.reverse(),
+        "is a duplicate or refers to a missing record",
+    );
+    assert_restore_fails(|written| written.chunks[0].1.truncate(20), "chunk.Institution");
+    assert_restore_fails(|written| written.chunks[0].1.push(0x5a), "chunk");
+    assert_restore_fails(
         |written| written.chunks[0].1.resize(crate::codec::limits::CHUNK_BYTES_MAX + 1, 0),
         "chunk has 4194305; at most 4194304 are allowed",
     );

@@ -18,7 +18,7 @@ use std::num::NonZeroU128;
 use std::sync::Arc;
 
 /// The target stage of each referral, indexed by its ID.
-const STAGES: [Stage; 13] = [
+const TARGET_STAGES: [Stage; 13] = [
     Stage::Requested,
     Stage::Searching,
     Stage::Offered,
@@ -36,8 +36,8 @@ const STAGES: [Stage; 13] = [
     Stage::Offered,
 ];
 /// The referring facility and its agenda.
-const ORIGIN: FacilityId = FacilityId(1);
-const AGENDA: AgendaId = AgendaId(1);
+const ORIGIN_FACILITY: FacilityId = FacilityId(1);
+const ORIGIN_AGENDA: AgendaId = AgendaId(1);
 
 fn person(number: u64) -> PersonId {
     PersonId(NonZeroU128::MIN.saturating_add(u128::from(number) << 100))
@@ -56,8 +56,8 @@ fn request(number: u64) -> RequestReferral {
         sex: Sex::Any,
     };
     let triage = (number > 0).then_some(Triage::Yellow);
-    let (origin, person) = (Some(ORIGIN), Some(person(number)));
-    let known_at = AddedField(number.is_multiple_of(2).then_some(ORIGIN));
+    let (origin, person) = (Some(ORIGIN_FACILITY), Some(person(number)));
+    let known_at = AddedField(number.is_multiple_of(2).then_some(ORIGIN_FACILITY));
     let (suggested, initial_offering) = (None, InitialOffering::default());
     RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
@@ -113,7 +113,7 @@ fn advance(country: &mut SyntheticCountry, number: u64, progress: Progress) {
 
 /// Advances a booked referral to its target stage.
 fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
-    let stage = STAGES[number as usize];
+    let stage = TARGET_STAGES[number as usize];
     let id = ReferralId(number);
     let expected = Moment::from_seconds(country.seconds + 3_600);
     let commitment = referral(country, number).commitment.expect("the referral has a booking");
@@ -133,7 +133,7 @@ fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
         apply_ok(country, Operation::Discharge(Discharge { commitment }));
     }
     if stage >= Stage::Returned {
-        let candidates = vec![Place::Slot(SlotId { agenda: AGENDA, index: 7 })];
+        let candidates = vec![Place::Slot(SlotId { agenda: ORIGIN_AGENDA, index: 7 })];
         let method = Return::Visit { candidates };
         apply_ok(country, Operation::ReturnReferral(ReturnReferral { referral: id, method }));
     }
@@ -143,7 +143,7 @@ fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
 /// fill a chunk.
 fn country() -> SyntheticCountry {
     let mut country = SyntheticCountry::new(4);
-    for number in 0..STAGES.len() as u64 {
+    for number in 0..TARGET_STAGES.len() as u64 {
         let (person, status) = (person(number), PersonStatus::Unidentified);
         apply_ok(
             &mut country,
@@ -173,7 +173,7 @@ fn country() -> SyntheticCountry {
 #[test]
 fn referrals_of_every_stage_are_restored() {
     let mut country = country();
-    for (number, stage) in (0..).zip(STAGES) {
+    for (number, stage) in (0..).zip(TARGET_STAGES) {
         assert_eq!(referral(&country, number).stage, stage, "referral {number}");
     }
     assert_eq!(country.ledger.find_violation(), None);

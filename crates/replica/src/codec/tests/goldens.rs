@@ -18,7 +18,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 /// The snapshot files, each with the message types that it covers.
-const SNAPSHOTS: [(&str, &[&str]); 5] = [
+const SNAPSHOT_FILES: [(&str, &[&str]); 5] = [
     ("refusals", &["Refusal"]),
     ("outcomes", &["Answers"]),
     ("acts", &["Command"]),
@@ -150,7 +150,7 @@ fn hexadecimal(bytes: &[u8]) -> String {
 pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     let mut seen = BTreeSet::from(UNUSED_FIELDS.map(ToOwned::to_owned));
     let mut goldens =
-        SNAPSHOTS.map(|(snapshot, messages)| (snapshot, messages, load_goldens(snapshot)));
+        SNAPSHOT_FILES.map(|(snapshot, messages)| (snapshot, messages, load_goldens(snapshot)));
     for (_, messages, entries) in &goldens {
         for (name, bytes) in entries {
             let message = message(messages, name);

@@ -121,13 +121,13 @@ fn records(chunk: &[u8]) -> Result<Vec<Record>, DecodeError> {
     read.map(|()| records)
 }
 
-const MOMENT: Moment = Moment::from_micros(1_790_000_000_123_456);
+const TEST_TIMESTAMP: Moment = Moment::from_micros(1_790_000_000_123_456);
 
 /// Returns the most common command: a booking of one place for a person.
 fn booking() -> Command {
     Command {
         request: RequestId::Unique(0x0198_f00d_cafe_7abc_8123_4567_89ab_cdef),
-        not_after: MOMENT,
+        not_after: TEST_TIMESTAMP,
         author: Some(Author { principal: 4_711, role: Role::Desk }),
         caller: CallerContext::default(),
         policy: None,
@@ -158,34 +158,40 @@ fn with_field(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
 }
 
 fn wrap_in_entry(command: Vec<u8>) -> Bytes {
-    assemble_entry(MOMENT, &[command.into()])
+    assemble_entry(TEST_TIMESTAMP, &[command.into()])
 }
 
 /// Checks the exact bytes of each type that has a hand-written encoding.
 #[test]
 fn custom_encodings_have_expected_bytes() {
     #[track_caller]
-    fn check<V: super::value::Value + Debug + PartialEq>(value: V, expected: &[u8]) {
+    fn assert_encodes_as<V: super::value::Value + Debug + PartialEq>(value: V, expected: &[u8]) {
         let mut bytes = Vec::new();
         value.write(&mut bytes);
         assert_eq!(bytes, expected);
         assert_eq!(V::read(&mut &*bytes), Ok(value));
     }
-    check(Place::Bed(ServiceId(77)), &[0xb4, 0x02]);
-    check(Place::Slot(SlotId { agenda: AgendaId(900), index: 12 }), &[0xb1, 0x80, 0xc0, 0x70]);
-    check(GroupPosition { index: 1, count: 2 }, &[0x81, 0x02]);
-    check(Terms::Hold { seconds: 300 }, &[0xac, 0x02]);
-    check(ByTriage([1, 2, 3, 4, 5]), &[10, 0x08, 1, 0x10, 2, 0x18, 3, 0x20, 4, 0x28, 5]);
-    check(Fingerprint([1, 2, 3, 4, 5, 6, 7, 8]), &[8, 7, 6, 5, 4, 3, 2, 1]);
-    check(1_u128, &[16, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]);
-    check([0_u8, 5, 0, 0, 0, 0, 0, 0], &[2, 0, 5]);
-    check(-2_i32, &[3]);
+    assert_encodes_as(Place::Bed(ServiceId(77)), &[0xb4, 0x02]);
+    assert_encodes_as(
+        Place::Slot(SlotId { agenda: AgendaId(900), index: 12 }),
+        &[0xb1, 0x80, 0xc0, 0x70],
+    );
+    assert_encodes_as(GroupPosition { index: 1, count: 2 }, &[0x81, 0x02]);
+    assert_encodes_as(Terms::Hold { seconds: 300 }, &[0xac, 0x02]);
+    assert_encodes_as(
+        ByTriage([1, 2, 3, 4, 5]),
+        &[10, 0x08, 1, 0x10, 2, 0x18, 3, 0x20, 4, 0x28, 5],
+    );
+    assert_encodes_as(Fingerprint([1, 2, 3, 4, 5, 6, 7, 8]), &[8, 7, 6, 5, 4, 3, 2, 1]);
+    assert_encodes_as(1_u128, &[16, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]);
+    assert_encodes_as([0_u8, 5, 0, 0, 0, 0, 0, 0], &[2, 0, 5]);
+    assert_encodes_as(-2_i32, &[3]);
 }
 
 #[test]
 fn data_from_a_newer_version_is_reported() {
     #[track_caller]
-    fn check<T: Debug>(result: Result<T, DecodeError>, expected: &str) {
+    fn assert_decode_result<T: Debug>(result: Result<T, DecodeError>, expected: &str) {
         let text = match result {
             Ok(value) => format!("{value:?}"),
             Err(error) => error.to_string(),
@@ -195,61 +201,79 @@ fn data_from_a_newer_version_is_reported() {
     let newer = "was written by a newer version of cupo than this one; upgrade this node";
     let booking = encode_command(&booking()).to_vec();
 
-    check(
+    assert_decode_result(
         decode_entry(&wrap_in_entry(with_field(vec![], 59, b""))),
         &format!("entry.commands.act 59 {newer}"),
     );
     let mut format = booking.clone();
     format.extend([0x10, 2]);
-    check(decode_entry(&wrap_in_entry(format)), &format!("entry.commands.format 2 {newer}"));
-    check(decode_entry(&[0x08, 9]), &format!("entry.format 9 {newer}"));
-    check(decode_applied(&[0x08, 9]), &format!("answers.format 9 {newer}"));
-    check(decode_events(&[0x08, 9]), &format!("events.format 9 {newer}"));
-    check(decode_meta(&[0x08, 127]), &format!("checkpoint.level 127 {newer}"));
-    check(records(&[0x08, 9]), &format!("chunk.format 9 {newer}"));
-    check(records(&[0x08, 1, 0xc2, 0x0c, 0]), &format!("chunk.table 200 {newer}"));
+    assert_decode_result(
+        decode_entry(&wrap_in_entry(format)),
+        &format!("entry.commands.format 2 {newer}"),
+    );
+    assert_decode_result(decode_entry(&[0x08, 9]), &format!("entry.format 9 {newer}"));
+    assert_decode_result(decode_applied(&[0x08, 9]), &format!("answers.format 9 {newer}"));
+    assert_decode_result(decode_events(&[0x08, 9]), &format!("events.format 9 {newer}"));
+    assert_decode_result(decode_meta(&[0x08, 127]), &format!("checkpoint.level 127 {newer}"));
+    assert_decode_result(records(&[0x08, 9]), &format!("chunk.format 9 {newer}"));
+    assert_decode_result(records(&[0x08, 1, 0xc2, 0x0c, 0]), &format!("chunk.table 200 {newer}"));
 
     let level = with_field(vec![], 81, &[0x08, 0xff, 0x01]);
-    check(decode_command(&level), &format!("command.act.RaiseLevel.to 255 {newer}"));
+    assert_decode_result(decode_command(&level), &format!("command.act.RaiseLevel.to 255 {newer}"));
     let place = with_field(vec![], 40, &with_field(vec![], 1, &with_field(vec![], 1, &[3])));
-    check(decode_command(&place), &format!("command.act.Hold.items.candidates 3 {newer}"));
+    assert_decode_result(
+        decode_command(&place),
+        &format!("command.act.Hold.items.candidates 3 {newer}"),
+    );
     let role = with_field(booking, 7, &[0x10, 6]);
-    check(decode_command(&role), &format!("command.author.role 6 {newer}"));
+    assert_decode_result(decode_command(&role), &format!("command.author.role 6 {newer}"));
     let outcome = with_field(vec![0x08, 1], 2, &with_field(vec![], 2, &[0x92, 0x01, 0]));
-    check(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
+    assert_decode_result(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
     let event = with_field(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
-    check(decode_events(&event), &format!("events.events.happening 49 {newer}"));
+    assert_decode_result(decode_events(&event), &format!("events.events.happening 49 {newer}"));
 }
 
 #[test]
 fn decode_errors_name_the_corrupt_field() {
     #[track_caller]
-    fn check(bytes: &[u8], expected: &str) {
+    fn assert_entry_error(bytes: &[u8], expected: &str) {
         let error = decode_entry(bytes).expect_err("the bytes are corrupt");
         assert_eq!(error.to_string(), expected);
     }
-    check(&[], "entry.format is missing; the data is corrupt or is another message type");
-    check(&[0x08, 1], "entry.commands is missing; the data is corrupt or is another message type");
-    check(
+    assert_entry_error(
+        &[],
+        "entry.format is missing; the data is corrupt or is another message type",
+    );
+    assert_entry_error(
+        &[0x08, 1],
+        "entry.commands is missing; the data is corrupt or is another message type",
+    );
+    assert_entry_error(
         &wrap_in_entry(vec![]),
         "entry.commands.act is missing; the data is corrupt or is another message type",
     );
-    check(&[0x08], "entry.format is truncated or has the wrong type; the data is corrupt");
-    check(
+    assert_entry_error(
+        &[0x08],
+        "entry.format is truncated or has the wrong type; the data is corrupt",
+    );
+    assert_entry_error(
         &wrap_in_entry(with_field(vec![], 40, &[0x22, 2, 0, 0])),
         "entry.commands.act.Hold.person has a value out of range; the data is corrupt",
     );
-    check(
+    assert_entry_error(
         &wrap_in_entry(with_field(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
         "entry.commands.unique is truncated or has the wrong type; the data is corrupt",
     );
     let both = encode_command(&booking()).to_vec();
-    check(
+    assert_entry_error(
         &wrap_in_entry(with_field(both, 4, &with_field(vec![], 1, &[0; 16]))),
         "entry.commands.request has a value out of range; the data is corrupt",
     );
     let many = [0x1a, 2, 0x0a, 0].repeat(ledger::limits::COMMANDS_PER_ENTRY_MAX + 1);
-    check(&[vec![0x08, 1], many].concat(), "entry.commands has 16385; at most 16384 are allowed");
+    assert_entry_error(
+        &[vec![0x08, 1], many].concat(),
+        "entry.commands has 16385; at most 16384 are allowed",
+    );
 }
 
 #[test]
@@ -257,7 +281,7 @@ fn unknown_fields_are_skipped_but_kept_in_the_log() {
     let command = booking();
     let newer = with_field(encode_command(&command).to_vec(), 300, b"later");
     let entry = wrap_in_entry(newer.clone());
-    assert_eq!(decode_entry(&entry), Ok((MOMENT, vec![command])));
+    assert_eq!(decode_entry(&entry), Ok((TEST_TIMESTAMP, vec![command])));
     assert!(entry.windows(newer.len()).any(|window| window == newer));
 }
 

@@ -117,7 +117,7 @@ impl Schema {
                     (_, Some(comment), Some(word)) => (comment, word),
                     _ => continue,
                 };
-                let value = snake(&format!("{name}_{value}")).to_uppercase();
+                let value = to_snake_case(&format!("{name}_{value}")).to_uppercase();
                 values += &format!("{comment}{value} = {number};\n");
             }
             let text = format!("{}enum {name} {{\n{}}}\n", self.comment(of), indented(&values));
@@ -156,7 +156,7 @@ impl MessageBuilder<'_> {
     /// Adds a field to the message. Its comment is the doc comment of the Rust item named by
     /// `path`, such as `Type.field`.
     pub fn field(&mut self, number: u32, path: &str, kind: &str) {
-        let name = snake(published_name(path));
+        let name = to_snake_case(published_name(path));
         self.fields += &format!("{}{kind} {name} = {number};\n", self.types.comment(path));
     }
 
@@ -176,7 +176,7 @@ impl MessageBuilder<'_> {
         match ONEOF_NAMES.iter().find(|(name, _)| *name == of).map_or(last, |(_, oneof)| *oneof) {
             "" => self.fields += &fields,
             name => {
-                let name = snake(name);
+                let name = to_snake_case(name);
                 self.fields +=
                     &format!("// Exactly one is set.\noneof {name} {{\n{}}}\n", indented(&fields));
             }
@@ -233,7 +233,7 @@ fn indented(text: &str) -> String {
 }
 
 /// Converts `NoShow` to `no_show`, and `Closed(Died)` to `closed_died`.
-fn snake(name: &str) -> String {
+fn to_snake_case(name: &str) -> String {
     let mut snake = String::new();
     for c in name.chars().filter(|c| c.is_alphanumeric() || *c == '_') {
         if c.is_uppercase() && !snake.is_empty() && !snake.ends_with('_') {

@@ -156,7 +156,8 @@ impl Gossip {
         }
     }
 
-    /// Copies this node's drain state from the membership to the gate. Returns whether it changed.
+    /// Copies this node's drain state from the raft membership to the `AdmissionGate`. Returns
+    /// whether it changed.
     fn update_drained(&self) -> bool {
         let drained = members::is_drained(&self.core.metrics.borrow(), self.core.node);
         let changed = drained != self.core.gate.is_drained();

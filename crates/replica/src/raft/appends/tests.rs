@@ -11,7 +11,7 @@ use openraft::CommittedLeaderId;
 use prost::Message;
 use std::sync::Mutex;
 
-const HEARTBEAT: Duration = Duration::from_millis(100);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A slow peer that records each append's previous index and entries.
 #[derive(Default)]
@@ -76,7 +76,7 @@ fn appends(peer: &Arc<SlowPeer>) -> AppendStream {
     AppendStream::new(
         Peers::new(peer.clone(), cluster_identity, NodeId(1), tasks),
         clocks,
-        HEARTBEAT,
+        HEARTBEAT_INTERVAL,
         to,
     )
 }
@@ -87,14 +87,15 @@ async fn timed_out_append_is_not_resent() {
     peer.delays.lock().unwrap().push(Duration::from_millis(250));
     let mut appends = appends(&peer);
     for _ in 0..2 {
-        let timed_out = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+        let timed_out =
+            tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
         assert!(timed_out.is_err());
     }
     // The retry has more entries than the original request. The response reports which ones
     // arrived, and openraft sends the rest itself.
     let part = AppendEntriesResponse::PartialSuccess(Some(log_id(7)));
     for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
-        let response = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
+        let response = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(next))).await;
         assert_eq!(response.expect("the response arrives in time"), Ok(expected));
     }
     assert_eq!(*peer.received.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
@@ -105,9 +106,9 @@ async fn late_conflict_is_reported() {
     let delays = Mutex::new(vec![Duration::from_millis(150)]);
     let peer = Arc::new(SlowPeer { delays, conflicts: true, received: Mutex::default() });
     let mut appends = appends(&peer);
-    let timed_out = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+    let timed_out = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
     assert!(timed_out.is_err());
-    let response = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=8))).await;
+    let response = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=8))).await;
     assert_eq!(
         response.expect("the response arrives in time"),
         Ok(AppendEntriesResponse::Conflict)
@@ -122,7 +123,7 @@ async fn lost_append_is_resent_in_full() {
     let mut appends = appends(&peer);
     let mut result = None;
     for _ in 0..10 {
-        let waited = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=6))).await;
+        let waited = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=6))).await;
         if let Ok(Ok(response)) = waited {
             result = Some(response);
             break;

@@ -16,7 +16,7 @@ use store::disk::MemoryDisk;
 use store::log::{Log, LogOptions};
 use tokio::sync::{mpsc, oneshot, watch};
 
-const NODE: u64 = 2;
+const LOCAL_NODE_ID: u64 = 2;
 
 struct Fixture {
     store: LogStore,
@@ -38,8 +38,14 @@ fn open(disk: &MemoryDisk) -> Fixture {
     });
     let covered = watch::Sender::new(0);
     let waiting = Arc::new(PendingProposals::new().0);
-    let store =
-        LogStore::new(NODE, reader, requests.clone(), waiting, Arc::default(), covered.subscribe());
+    let store = LogStore::new(
+        LOCAL_NODE_ID,
+        reader,
+        requests.clone(),
+        waiting,
+        Arc::default(),
+        covered.subscribe(),
+    );
     Fixture { store, covered, requests }
 }
 
@@ -56,8 +62,8 @@ fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
 #[tokio::test]
 async fn g1_own_vote_is_uncommitted_after_restart() {
     let rows = [
-        (Vote::new_committed(5, NODE), Vote::new(5, NODE)),
-        (Vote::new(5, NODE), Vote::new(5, NODE)),
+        (Vote::new_committed(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
+        (Vote::new(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
         (Vote::new_committed(5, 3), Vote::new_committed(5, 3)),
         (Vote::new(5, 3), Vote::new(5, 3)),
     ];

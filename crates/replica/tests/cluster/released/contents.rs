@@ -9,8 +9,8 @@ use ledger::{Ledger, Outcome};
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 
-/// The tables of a checkpoint at level 8.
-const TABLES: [&str; 21] = [
+/// The names of the ledger tables that a checkpoint contains at feature level 8.
+const LEVEL_8_TABLES: [&str; 21] = [
     "agendas",
     "calendars",
     "commitments",
@@ -59,7 +59,7 @@ fn tables(ledger: &Ledger) -> Vec<&'static str> {
         present.extend(chunk.split('-').next().map(str::to_owned));
         Ok::<(), Infallible>(())
     });
-    TABLES.into_iter().filter(|table| !present.contains(*table)).collect()
+    LEVEL_8_TABLES.into_iter().filter(|table| !present.contains(*table)).collect()
 }
 
 fn catalogue(ledger: &Ledger) -> Vec<&'static str> {

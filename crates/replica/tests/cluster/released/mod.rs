@@ -113,7 +113,7 @@ async fn replay(set: &Path) -> Arc<Ledger> {
         let report = replica.check_integrity();
         assert!(report.is_intact() && report.checkpoint_bytes > 0, "{report:?}");
         replica.stop().await;
-        // Stopping has made everything durable.
+        // Stopping the replica synced the journal, so the integrity check sees all of it.
         assert_eq!(replica.check_integrity().journal_revision, revision);
         ledger
     };

@@ -10,7 +10,7 @@ use crate::segments::{
 use proptest::prelude::*;
 use std::sync::Arc;
 
-const FILE: &str = "log/00000001.seg";
+const FIRST_SEGMENT_FILE: &str = "log/00000001.seg";
 /// The size in bytes of a record written by [`push`].
 const RECORD_BYTES: u64 = RECORD_HEADER_BYTES as u64 + 20;
 
@@ -67,7 +67,11 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
     ];
     for (count, expected) in rows {
         let (disk, segments) = filled_segments(count);
-        assert_eq!(disk.size(FILE).expect("the path exists"), expected, "{count} records");
+        assert_eq!(
+            disk.size(FIRST_SEGMENT_FILE).expect("the path exists"),
+            expected,
+            "{count} records"
+        );
         assert_eq!(segments.written_bytes(), end(count), "readers see only the records");
     }
 }
@@ -77,16 +81,16 @@ fn large_writes_are_not_followed_by_preallocation() {
     let (disk, mut segments) = filled_segments(0);
     (1..=3).for_each(|number| push(&mut segments, number));
     segments.sync().expect("the write succeeds");
-    assert_eq!(disk.size(FILE).expect("the path exists"), segments.written_bytes());
+    assert_eq!(disk.size(FIRST_SEGMENT_FILE).expect("the path exists"), segments.written_bytes());
 }
 
 #[test]
 fn sealed_segment_has_no_preallocated_zeros() {
     let (disk, mut segments) = filled_segments(3);
-    assert!(disk.size(FILE).expect("the path exists") > segments.written_bytes());
+    assert!(disk.size(FIRST_SEGMENT_FILE).expect("the path exists") > segments.written_bytes());
     let written = segments.written_bytes();
     segments.roll(0, [0; 64], &[]).expect("the write succeeds");
-    assert_eq!(disk.size(FILE).expect("the path exists"), written);
+    assert_eq!(disk.size(FIRST_SEGMENT_FILE).expect("the path exists"), written);
     disk.power_cut();
     assert_eq!(open(Arc::new(disk)).expect("sound").1.len(), 3);
 }
@@ -99,7 +103,7 @@ fn records_are_written_when_preallocation_does_not_fit() {
         push(&mut segments, 1);
         segments.sync().expect("the record fits");
         assert_eq!(
-            disk.size(FILE).expect("the path exists"),
+            disk.size(FIRST_SEGMENT_FILE).expect("the path exists"),
             segments.written_bytes(),
             "the failed preallocation is released"
         );
@@ -127,13 +131,17 @@ fn torn_tail_and_corruption_are_distinguished() {
     ];
     for (name, corrupt_at, expected, cut) in rows {
         let (disk, segments) = filled_segments(5);
-        let size = disk.size(FILE).expect("the path exists");
+        let size = disk.size(FIRST_SEGMENT_FILE).expect("the path exists");
         assert!(size > segments.written_bytes(), "zeros follow");
         if let Some(offset) = corrupt_at {
-            disk.corrupt(FILE, offset, 0x10).expect("the path exists");
+            disk.corrupt(FIRST_SEGMENT_FILE, offset, 0x10).expect("the path exists");
         }
         let end = segments.written_bytes() - cut;
-        assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("the path exists"), cut, "{name}");
+        assert_eq!(
+            bytes_before_zeros(&disk, FIRST_SEGMENT_FILE, end).expect("the path exists"),
+            cut,
+            "{name}"
+        );
         let recovered = match open(Arc::new(disk)) {
             Ok((_, seen)) => Some(seen.len()),
             Err(StoreError::Corrupt { .. }) => None,
