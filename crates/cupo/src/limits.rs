@@ -14,5 +14,6 @@ pub const SETUP_FILE_BYTES_MAX: usize = 1 << 20;
 /// more than an hour at one routing decision per second and is about as much as a user can read.
 pub const HISTORY_PAGES_MAX: usize = 20;
 
-/// Maximum bytes of a typed password or code: more than the longest password in any script.
+/// Maximum size of a typed password or code, in bytes. The longest allowed password fits, even in
+/// multi-byte characters.
 pub const TYPED_SECRET_BYTES_MAX: u64 = 4_096;

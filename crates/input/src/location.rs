@@ -8,14 +8,15 @@ use i18n::t;
 /// Parses a position in Mexico as `LAT,LON` in degrees. A decimal comma is accepted if another
 /// separator divides the two. The error for a position outside Mexico suggests a likely correction.
 pub fn parse_position(text: &str) -> Result<Location, ValueError> {
-    const INVALID: ValueError = invalid(t!("input-write-position-19-4326"));
+    const INVALID_POSITION: ValueError = invalid(t!("input-write-position-19-4326"));
     let is_separator = |part: char| part.is_whitespace() || matches!(part, ';' | '/');
     let mut parts: Vec<&str> = text.split(is_separator).filter(|part| !part.is_empty()).collect();
     if let [only] = parts[..] {
         parts = only.split(',').collect();
     }
-    let [north, east] = parts[..] else { return Err(INVALID) };
-    let degrees = |part: &str| parse_micro_degrees(part.trim_end_matches(',')).ok_or(INVALID);
+    let [north, east] = parts[..] else { return Err(INVALID_POSITION) };
+    let degrees =
+        |part: &str| parse_micro_degrees(part.trim_end_matches(',')).ok_or(INVALID_POSITION);
     let (position, correction) = correct_coordinates(degrees(north)?, degrees(east)?)
         .ok_or_else(|| invalid(t!("input-not-mexico")))?;
     let [latitude, longitude] =

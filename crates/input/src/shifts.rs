@@ -154,10 +154,12 @@ pub type WeeksOfMonth = Vec<u32>;
 /// # Errors
 /// Fails if any item is not a valid week.
 pub fn parse_month_weeks(text: &str) -> Result<WeeksOfMonth, ValueError> {
-    const INVALID: ValueError = invalid(t!("input-weeks-month-1-2"));
+    const INVALID_MONTH_WEEKS: ValueError = invalid(t!("input-weeks-month-1-2"));
     let week = |word: &str| match word {
         "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
-        number => number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(INVALID),
+        number => {
+            number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(INVALID_MONTH_WEEKS)
+        }
     };
     let text = normalize(&text.replace(['-', '–'], " a "));
     text.split_whitespace().filter(|word| !["Y", "AND"].contains(word)).map(week).collect()

@@ -44,7 +44,7 @@ fn language_tag<S: serde::Serializer>(language: &Language, out: S) -> Result<S::
     out.serialize_str(language.tag())
 }
 
-/// What a message states about an appointment.
+/// The appointment details from which a message to the patient is composed.
 #[derive(Clone, Copy, Debug)]
 pub struct Announcement<'a> {
     /// The subject of the message, such as a reminder or a cancellation.

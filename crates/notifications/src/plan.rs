@@ -279,8 +279,8 @@ fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, fac
 /// Records that the patient knows these facts.
 fn record_known_details(entry: &mut Appointment, facts: &VisitDetails) {
     let known = std::mem::replace(&mut entry.known, facts.clone());
-    // Messages about an ended or closed visit state neither place nor modality, so the patient
-    // still knows the previous ones.
+    // A message about an ended or closed visit does not mention the facility or modality, so keep
+    // the ones that the patient was told before.
     if facts.state.is_ended() || matches!(facts.state, VisitStatus::Closed | VisitStatus::Lapsed) {
         (entry.known.facility, entry.known.mode) = (known.facility, known.mode);
     }

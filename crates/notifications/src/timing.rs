@@ -5,8 +5,8 @@ use i18n::t;
 use input::values::{ValueError, invalid, time};
 use ledger::model::Moment;
 
-const HOUR: u32 = 3_600;
-const DAY: u32 = 24 * HOUR;
+const HOUR_SECONDS: u32 = 3_600;
+const DAY_SECONDS: u32 = 24 * HOUR_SECONDS;
 
 /// The daily quiet hours, in which no message is sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,18 +18,18 @@ pub struct QuietHours {
 impl QuietHours {
     /// Parses `21:00-8:00` or `none`.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
-        const INVALID: ValueError = invalid(t!("cli-write-21-00-8"));
+        const INVALID_QUIET_HOURS: ValueError = invalid(t!("cli-write-21-00-8"));
         if text == "none" {
             return Ok(Self::default());
         }
-        let (from, until) = text.split_once('-').ok_or(INVALID)?;
+        let (from, until) = text.split_once('-').ok_or(INVALID_QUIET_HOURS)?;
         let second = |text: &str| time::time_of_day(text.trim()).map(|time| time.second_of_day());
         let from_second = second(from)?;
-        let duration_seconds = (DAY + second(until)? - from_second) % DAY;
-        (60..=DAY - HOUR)
+        let duration_seconds = (DAY_SECONDS + second(until)? - from_second) % DAY_SECONDS;
+        (60..=DAY_SECONDS - HOUR_SECONDS)
             .contains(&duration_seconds)
             .then_some(Self { from_second, duration_seconds })
-            .ok_or(INVALID)
+            .ok_or(INVALID_QUIET_HOURS)
     }
 
     /// Returns whether this time falls in the quiet hours of the zone.
@@ -39,7 +39,8 @@ impl QuietHours {
 
     /// Returns the seconds since the quiet hours began, or `None` outside them.
     fn seconds_since_start(self, zone: Zone, moment: Moment) -> Option<u32> {
-        let since = (DAY + zone.to_local(moment).time.second_of_day() - self.from_second) % DAY;
+        let since = (DAY_SECONDS + zone.to_local(moment).time.second_of_day() - self.from_second)
+            % DAY_SECONDS;
         (since < self.duration_seconds).then_some(since)
     }
 
@@ -54,13 +55,14 @@ impl QuietHours {
         now: Moment,
     ) -> Option<u16> {
         let is_due = |hours: &u16| {
-            let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
+            let mut at =
+                start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR_SECONDS));
             // Move a time in the quiet hours back to an hour before they begin. Do it twice,
             // because one step may not be enough on the night when daylight saving ends, which is
             // an hour longer.
             for _ in 0..2 {
                 let since = self.seconds_since_start(zone, Moment::from_seconds(at));
-                at = at.saturating_sub(since.map_or(0, |since| since + HOUR).into());
+                at = at.saturating_sub(since.map_or(0, |since| since + HOUR_SECONDS).into());
             }
             at <= now.seconds()
         };

@@ -33,8 +33,8 @@ pub const DAYS_SHOWN: i32 = 8;
 /// Maximum number of a day's times on a patient's page, so that it stays within 40 KB.
 pub const TIMES_SHOWN: usize = 64;
 
-/// The number of slots fetched to fill that page: the largest page of `ListSlots`. Several
-/// practitioners' slots can start at the same time.
+/// The number of slots fetched to list a day's times, which is the largest page of `ListSlots`. It
+/// exceeds [`TIMES_SHOWN`] because several practitioners' slots can start at the same time.
 pub const SLOTS_FETCHED: i32 = 1_000;
 
 /// The number of each relative's appointments on the home page. Their own page has the rest.
@@ -43,27 +43,29 @@ pub const RELATIVE_VISITS_SHOWN: usize = 2;
 /// The number of lines on a page of a patient's access log, so that it stays within 40 KB.
 pub const ACCESS_LINES_SHOWN: usize = 30;
 
-/// Maximum number of result pages fetched for those lines. Most events are the patient's own page
-/// views, which are not shown.
+/// Maximum number of result pages fetched for one page of a patient's access log. Most events are
+/// the patient's own page views, which are not shown.
 pub const ACCESS_PAGES_MAX: usize = 4;
 
 /// The most characters of a case's reason that a desk can enter. Spanish text of this length fits
 /// in the 200 bytes that the service accepts.
 pub const REASON_CHARACTERS_MAX: usize = 160;
 
-/// The number of appointments beside the week: as many as fit on a laptop's screen.
+/// The number of upcoming appointments shown beside the clinic's weekly overview: as many as fit on
+/// a laptop's screen.
 pub const NEXT_APPOINTMENTS_SHOWN: usize = 8;
 
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 
-/// The viewers and findings on the auditor's first page, so that it fits one screen.
+/// The number of staff logins, and of unusual-access findings, on the auditor's home page, so that
+/// it fits one screen.
 pub const AUDIT_OVERVIEW_ROWS: usize = 5;
 
-/// The findings on a page. Reviewing them brings up the next ones.
+/// The number of unusual-access findings per page. More appear as these are reviewed.
 pub const FINDINGS_SHOWN: usize = 50;
 
-/// The accesses in a CSV file: the largest page of `ListAccesses`.
+/// Maximum number of accesses exported to a CSV file: the largest page of `ListAccesses`.
 pub const ACCESSES_EXPORTED_MAX: i32 = 5_000;
 
 /// The number of events per page.

@@ -15,15 +15,15 @@ fn cli_definition_is_consistent() {
 
 #[test]
 fn every_command_and_option_has_help() {
-    fn walk(command: &clap::Command, path: &str) {
+    fn assert_help_texts_exist(command: &clap::Command, path: &str) {
         let path = format!("{path} {}", command.get_name());
         assert!(command.get_about().is_some(), "{path} has no help text");
         for argument in command.get_arguments() {
             assert!(argument.get_help().is_some(), "{path} {} has no help text", argument.get_id());
         }
-        command.get_subcommands().for_each(|inner| walk(inner, &path));
+        command.get_subcommands().for_each(|inner| assert_help_texts_exist(inner, &path));
     }
-    walk(&translate_headings(Arguments::command()), "");
+    assert_help_texts_exist(&translate_headings(Arguments::command()), "");
 }
 
 /// Checks that every `cupo` command in the manual's `console` blocks parses. Bash splits each line
@@ -67,64 +67,76 @@ fn commands_in_the_manual_parse() {
 #[test]
 fn typical_command_lines_parse() {
     #[track_caller]
-    fn check(line: &str) {
+    fn assert_parses(line: &str) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
         if let Err(error) = parse(&words) {
             panic!("{line}: {error:?}");
         }
     }
-    check("cupo server run --config cluster/three/node-1.toml");
-    check("cupo server run --config n.toml --cluster-file c.toml --listen [::1]:7401 --data d");
-    check("cupo cluster init");
-    check("cupo cluster init --member 1=127.0.0.1:7401 --member 2=127.0.0.1:7402");
-    check("cupo cluster join --node 4 --address 127.0.0.1:7404");
-    check("cupo cluster replace --dead 2 --node 4 --address 127.0.0.1:7404");
-    check("cupo cluster remove --node 4");
-    check("cupo cluster upgrade --dry-run");
-    check("cupo --cluster cluster/three/cluster.toml cluster status -o json");
-    check("cupo facility list --state oc --institution imb --kind bed --page-size 1000");
-    check("cupo facility get ocimb000123");
-    check("cupo facility watch OCIMB000123 --after-revision 7");
-    check("cupo facility confirm OCIMB000123 general --beds 40 --author operator:1");
-    check("cupo facility merge OCSSA000120 --into OCIMB000123");
-    check("cupo facility close OCIMB000123");
-    check("cupo facility close OCIMB000123 general");
-    check("cupo facility reopen OCIMB000123 general");
-    check("cupo place find --kind bed --area neonatal-intensive --near 19.4,-99.1 --within 30.5");
-    check("cupo place find --kind outpatient --specialty cardiology --from 2026-11-23T08:00:00Z");
-    check("cupo place find --kind teleconsultation --specialty 8 --institution IMB --limit 64");
-    check("cupo place find --kind CONSULTA --from 2027-01-05 --until 2027-01-08");
-    check("cupo place find --kind cita --weekday jueves,viernes --hours mañana --days 5");
-    check("cupo place slots facilities/OCIMB000010/slots/7-3 --day 2027-01-07 --hours 8:00-12:00");
-    check("cupo place sheet --state oc,PL --near 17.06,-96.72 --to beds.html --every 60s");
-    check("cupo hold create facilities/OCIMB000123/services/general --seconds 60");
-    check("cupo hold release holds/17 --fencing 40");
-    check("cupo hold extend 17 --fencing 40 --seconds 600");
-    check("cupo booking create facilities/OCIMB000123/slots/3-14");
-    check("cupo booking confirm 17 --fencing 40");
-    check("cupo booking transfer 17 facilities/OCIMB000123/services/general");
-    check("cupo booking dispute 17 --reason oxygen");
-    check("cupo booking list --facility OCIMB000123 --page-size 7");
-    check("cupo booking list --facility OCIMB000123 --day 2026-11-22");
-    check("cupo booking list --person 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11");
-    check("cupo booking history 17");
-    check("cupo booking no-show bookings/17 --timeout 500ms --lang en -o csv");
-    check("cupo watch --after-revision 0 --facility OCIMB000123");
-    check("cupo snapshot verify");
-    check("cupo snapshot save --to copies --jurisdiction MX");
-    check("cupo snapshot verify --of copies");
-    check("cupo audit head");
-    check("cupo audit tail --from 7 --follow --facility OCIMB000123 --by desk:17 -o ndjson");
-    check("cupo audit who-saw 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11 --page-size 3");
-    check("cupo audit prove 9 --since 4");
-    check("cupo audit export journal.cupo --from 2 --until 8 --to MX");
-    check(&format!("cupo audit verify journal.cupo --key {}", "0a".repeat(32)));
-    check("cupo config check --config n.toml");
-    check("cupo config adopt --config n.toml");
-    check("cupo completions zsh");
-    check("cupo hold create a/b c/d --also e/f,g/h --also i/j --seconds 5");
-    check("cupo place find --kind bed --area intensive --ventilator");
-    check("cupo version");
+    assert_parses("cupo server run --config cluster/three/node-1.toml");
+    assert_parses(
+        "cupo server run --config n.toml --cluster-file c.toml --listen [::1]:7401 --data d",
+    );
+    assert_parses("cupo cluster init");
+    assert_parses("cupo cluster init --member 1=127.0.0.1:7401 --member 2=127.0.0.1:7402");
+    assert_parses("cupo cluster join --node 4 --address 127.0.0.1:7404");
+    assert_parses("cupo cluster replace --dead 2 --node 4 --address 127.0.0.1:7404");
+    assert_parses("cupo cluster remove --node 4");
+    assert_parses("cupo cluster upgrade --dry-run");
+    assert_parses("cupo --cluster cluster/three/cluster.toml cluster status -o json");
+    assert_parses("cupo facility list --state oc --institution imb --kind bed --page-size 1000");
+    assert_parses("cupo facility get ocimb000123");
+    assert_parses("cupo facility watch OCIMB000123 --after-revision 7");
+    assert_parses("cupo facility confirm OCIMB000123 general --beds 40 --author operator:1");
+    assert_parses("cupo facility merge OCSSA000120 --into OCIMB000123");
+    assert_parses("cupo facility close OCIMB000123");
+    assert_parses("cupo facility close OCIMB000123 general");
+    assert_parses("cupo facility reopen OCIMB000123 general");
+    assert_parses(
+        "cupo place find --kind bed --area neonatal-intensive --near 19.4,-99.1 --within 30.5",
+    );
+    assert_parses(
+        "cupo place find --kind outpatient --specialty cardiology --from 2026-11-23T08:00:00Z",
+    );
+    assert_parses(
+        "cupo place find --kind teleconsultation --specialty 8 --institution IMB --limit 64",
+    );
+    assert_parses("cupo place find --kind CONSULTA --from 2027-01-05 --until 2027-01-08");
+    assert_parses("cupo place find --kind cita --weekday jueves,viernes --hours mañana --days 5");
+    assert_parses(
+        "cupo place slots facilities/OCIMB000010/slots/7-3 --day 2027-01-07 --hours 8:00-12:00",
+    );
+    assert_parses("cupo place sheet --state oc,PL --near 17.06,-96.72 --to beds.html --every 60s");
+    assert_parses("cupo hold create facilities/OCIMB000123/services/general --seconds 60");
+    assert_parses("cupo hold release holds/17 --fencing 40");
+    assert_parses("cupo hold extend 17 --fencing 40 --seconds 600");
+    assert_parses("cupo booking create facilities/OCIMB000123/slots/3-14");
+    assert_parses("cupo booking confirm 17 --fencing 40");
+    assert_parses("cupo booking transfer 17 facilities/OCIMB000123/services/general");
+    assert_parses("cupo booking dispute 17 --reason oxygen");
+    assert_parses("cupo booking list --facility OCIMB000123 --page-size 7");
+    assert_parses("cupo booking list --facility OCIMB000123 --day 2026-11-22");
+    assert_parses("cupo booking list --person 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11");
+    assert_parses("cupo booking history 17");
+    assert_parses("cupo booking no-show bookings/17 --timeout 500ms --lang en -o csv");
+    assert_parses("cupo watch --after-revision 0 --facility OCIMB000123");
+    assert_parses("cupo snapshot verify");
+    assert_parses("cupo snapshot save --to copies --jurisdiction MX");
+    assert_parses("cupo snapshot verify --of copies");
+    assert_parses("cupo audit head");
+    assert_parses(
+        "cupo audit tail --from 7 --follow --facility OCIMB000123 --by desk:17 -o ndjson",
+    );
+    assert_parses("cupo audit who-saw 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11 --page-size 3");
+    assert_parses("cupo audit prove 9 --since 4");
+    assert_parses("cupo audit export journal.cupo --from 2 --until 8 --to MX");
+    assert_parses(&format!("cupo audit verify journal.cupo --key {}", "0a".repeat(32)));
+    assert_parses("cupo config check --config n.toml");
+    assert_parses("cupo config adopt --config n.toml");
+    assert_parses("cupo completions zsh");
+    assert_parses("cupo hold create a/b c/d --also e/f,g/h --also i/j --seconds 5");
+    assert_parses("cupo place find --kind bed --area intensive --ventilator");
+    assert_parses("cupo version");
     for referral in [
         "request --kind bed --area intensive --near 17.06,-96.72 --origin OCIMB000123 --triage red",
         "request --kind outpatient --specialty cardiology --near 17.06,-96.72 --sex female",
@@ -150,12 +162,12 @@ fn typical_command_lines_parse() {
         "offers OCIMB000123",
         "returns --by OCIMB000123 --origin OCIMB000135",
     ] {
-        check(&format!("cupo referral {referral}"));
+        assert_parses(&format!("cupo referral {referral}"));
     }
     for explained in ["7", "referrals/7 -o json", "bookings/9"] {
-        check(&format!("cupo explain {explained}"));
+        assert_parses(&format!("cupo explain {explained}"));
     }
-    check("cupo facility intake OCIMB000123 general --sex female --reserved 2 --automatic");
+    assert_parses("cupo facility intake OCIMB000123 general --sex female --reserved 2 --automatic");
     let number_option = "--number 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
     for people in [
         "person register --curp - --author desk:1",
@@ -213,7 +225,7 @@ fn typical_command_lines_parse() {
          0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
         "booking create a/b --triage blue",
     ] {
-        check(&format!("cupo {}", people.replace("ONE", number_option)));
+        assert_parses(&format!("cupo {}", people.replace("ONE", number_option)));
     }
 }
 
@@ -242,7 +254,7 @@ fn errors_do_not_echo_a_possible_curp() {
 #[test]
 fn usage_errors_have_a_reason_and_both_languages() {
     #[track_caller]
-    fn check(line: &str, reason: &str) {
+    fn assert_usage_error(line: &str, reason: &str) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
         let error = parse(&words).expect_err(line);
         let explanation = error.explain();
@@ -254,60 +266,75 @@ fn usage_errors_have_a_reason_and_both_languages() {
         assert_ne!(explanation.description.es, explanation.description.en, "{line}");
         assert_ne!(explanation.hint.es, explanation.hint.en, "{line}");
     }
-    check("cupo plaza find", "UNKNOWN_COMMAND");
-    check("cupo place find --king bed", "UNKNOWN_ARGUMENT");
-    check("cupo place find", "ARGUMENT_MISSING");
-    check("cupo place find --kind", "VALUE_MISSING");
-    check("cupo place find --kind sofa", "INVALID_VALUE");
-    check("cupo place find --kind bed --near 1", "INVALID_VALUE");
-    check("cupo place find --kind bed --within 3", "ARGUMENT_MISSING");
-    check("cupo place find --kind bed --limit 65", "INVALID_VALUE");
-    check("cupo place find --kind cama --weekday jueves", "ARGUMENTS_CONFLICT");
-    check("cupo place slots somewhere", "INVALID_VALUE");
+    assert_usage_error("cupo plaza find", "UNKNOWN_COMMAND");
+    assert_usage_error("cupo place find --king bed", "UNKNOWN_ARGUMENT");
+    assert_usage_error("cupo place find", "ARGUMENT_MISSING");
+    assert_usage_error("cupo place find --kind", "VALUE_MISSING");
+    assert_usage_error("cupo place find --kind sofa", "INVALID_VALUE");
+    assert_usage_error("cupo place find --kind bed --near 1", "INVALID_VALUE");
+    assert_usage_error("cupo place find --kind bed --within 3", "ARGUMENT_MISSING");
+    assert_usage_error("cupo place find --kind bed --limit 65", "INVALID_VALUE");
+    assert_usage_error("cupo place find --kind cama --weekday jueves", "ARGUMENTS_CONFLICT");
+    assert_usage_error("cupo place slots somewhere", "INVALID_VALUE");
     for slots in ["outpatient", "teleconsultation"] {
         for of_beds in ["--area general", "--age adult", "--isolation", "--ventilator"] {
-            check(&format!("cupo place find --kind {slots} {of_beds}"), "ARGUMENTS_CONFLICT");
+            assert_usage_error(
+                &format!("cupo place find --kind {slots} {of_beds}"),
+                "ARGUMENTS_CONFLICT",
+            );
         }
     }
     for of_slots in ["--specialty 8", "--from 2026-11-23T08:00:00Z", "--until 2026-11-23T08:00:00Z"]
     {
-        check(&format!("cupo place find --kind bed {of_slots}"), "ARGUMENTS_CONFLICT");
+        assert_usage_error(&format!("cupo place find --kind bed {of_slots}"), "ARGUMENTS_CONFLICT");
     }
-    check("cupo cluster replace --dead 2 --node 2 --address 127.0.0.1:7402", "ARGUMENTS_CONFLICT");
-    check("cupo help plaza", "UNKNOWN_COMMAND");
-    check("cupo booking list", "ARGUMENT_MISSING");
-    check("cupo person show", "ARGUMENT_MISSING");
-    check("cupo hold create a/b --ask-person", "ARGUMENT_MISSING");
-    check("cupo hold create a/b --triage pink", "INVALID_VALUE");
-    check("cupo consent answer 4 --channel app", "ARGUMENT_MISSING");
-    check("cupo consent grant --curp - --purpose fun --channel app", "INVALID_VALUE");
-    check("cupo affiliation feed a.csv --institution IMSS", "INVALID_VALUE");
-    check("cupo credential picture -", "ARGUMENT_MISSING");
-    check("cupo order countersign one", "INVALID_VALUE");
-    check("cupo person show --curp - --temporary newborn:OCIMB000123:7", "ARGUMENTS_CONFLICT");
-    check("cupo referral answer 7 --offer 1", "ARGUMENT_MISSING");
-    check("cupo referral answer 7 --offer 1 --accept --refuse no-bed", "ARGUMENTS_CONFLICT");
-    check(
+    assert_usage_error(
+        "cupo cluster replace --dead 2 --node 2 --address 127.0.0.1:7402",
+        "ARGUMENTS_CONFLICT",
+    );
+    assert_usage_error("cupo help plaza", "UNKNOWN_COMMAND");
+    assert_usage_error("cupo booking list", "ARGUMENT_MISSING");
+    assert_usage_error("cupo person show", "ARGUMENT_MISSING");
+    assert_usage_error("cupo hold create a/b --ask-person", "ARGUMENT_MISSING");
+    assert_usage_error("cupo hold create a/b --triage pink", "INVALID_VALUE");
+    assert_usage_error("cupo consent answer 4 --channel app", "ARGUMENT_MISSING");
+    assert_usage_error("cupo consent grant --curp - --purpose fun --channel app", "INVALID_VALUE");
+    assert_usage_error("cupo affiliation feed a.csv --institution IMSS", "INVALID_VALUE");
+    assert_usage_error("cupo credential picture -", "ARGUMENT_MISSING");
+    assert_usage_error("cupo order countersign one", "INVALID_VALUE");
+    assert_usage_error(
+        "cupo person show --curp - --temporary newborn:OCIMB000123:7",
+        "ARGUMENTS_CONFLICT",
+    );
+    assert_usage_error("cupo referral answer 7 --offer 1", "ARGUMENT_MISSING");
+    assert_usage_error(
+        "cupo referral answer 7 --offer 1 --accept --refuse no-bed",
+        "ARGUMENTS_CONFLICT",
+    );
+    assert_usage_error(
         "cupo referral answer 7 --offer 1 --refuse no-bed --overcapacity a",
         "ARGUMENTS_CONFLICT",
     );
-    check("cupo referral return 7", "ARGUMENT_MISSING");
-    check("cupo referral return 7 a/b --reason died", "ARGUMENTS_CONFLICT");
-    check("cupo referral request --kind bed --specialty 8", "ARGUMENTS_CONFLICT");
-    check("cupo referral close 7 --reason bored", "INVALID_VALUE");
-    check("cupo referral show bookings/7", "INVALID_VALUE");
-    check("cupo cluster join --node 0 --address 127.0.0.1:1", "INVALID_VALUE");
-    check(
+    assert_usage_error("cupo referral return 7", "ARGUMENT_MISSING");
+    assert_usage_error("cupo referral return 7 a/b --reason died", "ARGUMENTS_CONFLICT");
+    assert_usage_error("cupo referral request --kind bed --specialty 8", "ARGUMENTS_CONFLICT");
+    assert_usage_error("cupo referral close 7 --reason bored", "INVALID_VALUE");
+    assert_usage_error("cupo referral show bookings/7", "INVALID_VALUE");
+    assert_usage_error("cupo cluster join --node 0 --address 127.0.0.1:1", "INVALID_VALUE");
+    assert_usage_error(
         "cupo booking list --facility OCIMB000123 --person 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
         "ARGUMENTS_CONFLICT",
     );
-    check("cupo version --request-id 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11", "INVALID_VALUE");
+    assert_usage_error(
+        "cupo version --request-id 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "INVALID_VALUE",
+    );
 }
 
 #[test]
 fn out_of_range_error_states_the_range() {
     #[track_caller]
-    fn check(line: &str, expected_summary: &str, expected_cause: [&str; 2]) {
+    fn assert_invalid_value(line: &str, expected_summary: &str, expected_cause: [&str; 2]) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
         let explanation = parse(&words).expect_err(line).explain();
         assert_eq!(explanation.reason, "INVALID_VALUE", "{line}");
@@ -323,25 +350,29 @@ fn out_of_range_error_states_the_range() {
         );
     }
     let hold = ["debe estar entre 5 y 7200", "it must be between 5 and 7200"];
-    check("cupo hold create a/b --seconds 0", "--seconds", hold);
-    check("cupo hold extend 7 --fencing 1 --seconds 7201", "--seconds", hold);
-    check("cupo hold create a/b --seconds -1", "-1 is not valid", hold);
+    assert_invalid_value("cupo hold create a/b --seconds 0", "--seconds", hold);
+    assert_invalid_value("cupo hold extend 7 --fencing 1 --seconds 7201", "--seconds", hold);
+    assert_invalid_value("cupo hold create a/b --seconds -1", "-1 is not valid", hold);
     let arrival = ["debe estar entre 0 y 604800", "it must be between 0 and 604800"];
-    check("cupo booking create a/b --arrival-seconds 604801", "--arrival-seconds", arrival);
+    assert_invalid_value(
+        "cupo booking create a/b --arrival-seconds 604801",
+        "--arrival-seconds",
+        arrival,
+    );
     let beds = ["debe estar entre 1 y 10000", "it must be between 1 and 10000"];
-    check("cupo facility confirm OCIMB000123 general --beds 10001", "--beds", beds);
-    check(
+    assert_invalid_value("cupo facility confirm OCIMB000123 general --beds 10001", "--beds", beds);
+    assert_invalid_value(
         "cupo facility list --page-size -1",
         "-1",
         ["debe estar entre 1 y 1000", "it must be between 1 and 1000"],
     );
     let whole = ["se espera un número entero, 0 o mayor", "expected a whole number, 0 or more"];
-    check("cupo hold release 7 --fencing -1", "--fencing", whole);
-    check("cupo watch --after-revision -1", "--after-revision", whole);
+    assert_invalid_value("cupo hold release 7 --fencing -1", "--fencing", whole);
+    assert_invalid_value("cupo watch --after-revision -1", "--after-revision", whole);
     let span = "cupo place find --kind outpatient --from 2026-11-23T08:00:00Z --until";
     let both =
         "--until 2026-11-22 02:00 (America/Mexico_City) is not after --from 2026-11-23 02:00";
-    check(&format!("{span} 2026-11-22T08:00:00Z"), both, ["", ""]);
+    assert_invalid_value(&format!("{span} 2026-11-22T08:00:00Z"), both, ["", ""]);
 }
 
 #[test]

@@ -89,8 +89,8 @@ pub struct CaDirectory {
 }
 
 impl CaDirectory {
-    /// Opens the CA. If the default directory does not exist, it is the one that holds
-    /// `--authority`, as in a shell that has read a set-up's `operator/env`.
+    /// Opens the CA. If the default directory does not exist, uses the directory of the
+    /// `--authority` file, which the `operator/env` script of `cupo setup` sets.
     fn open(&self, common: &GlobalOptions) -> Result<Authority, ClientError> {
         let is_unset = self.directory == Path::new(DEFAULT_DIRECTORY) && !self.directory.exists();
         let trusted = common.authority.as_deref().and_then(Path::parent).filter(|_| is_unset);

@@ -44,14 +44,14 @@ sheet! {
     /// One version of the identity keys.
     KEY key_row(key: &v1::IdentityKeyUsage) {
         "version" t!("settings-column-version") => Cell::Number(key.version.into());
-        "held_by" t!("settings-column-held-by") => nodes(&key.holder_node_ids);
-        "current_on" t!("settings-column-current-on") => nodes(&key.current_node_ids);
+        "held_by" t!("settings-column-held-by") => node_ids_cell(&key.holder_node_ids);
+        "current_on" t!("settings-column-current-on") => node_ids_cell(&key.current_node_ids);
         "people" t!("settings-column-people") => Cell::Count(key.people);
         "case_summaries" t!("settings-column-case-summaries") => Cell::Count(key.case_summaries);
     }
 }
 
-fn nodes(ids: &[u64]) -> Cell {
+fn node_ids_cell(ids: &[u64]) -> Cell {
     Cell::List(ids.iter().copied().map(Cell::Number).collect())
 }
 
@@ -93,7 +93,8 @@ async fn rotate(context: &Context, path: &Path, to: Option<u8>) -> Result<(), Co
     let mut file = node::read_key_file(path)?;
     let (name, versions) = (path.display(), Keys::from(&file).versions());
     let newest = versions[0];
-    // A file with several keys shows a rotation that was made or begun, so repeating adds no key.
+    // Add a key version only if the file has a single key. Several keys mean that a rotation was
+    // already begun, so repeating the command resumes it.
     let version = to.unwrap_or(newest.saturating_add((versions.len() == 1).into()));
     if version < newest {
         let problem = t!("settings-version-not-newest", version, newest);
@@ -101,19 +102,19 @@ async fn rotate(context: &Context, path: &Path, to: Option<u8>) -> Result<(), Co
     }
     if version != Keys::from(&file).current_version() {
         let check = PutIdentityKeysRequest { validate_only: true, ..Default::default() };
-        put(context, &file, check).await?;
+        send_key_file(context, &file, check).await?;
         let rotated = match version == newest {
             true => file.with_current(version),
             false => file.with_new_key(version, RandomBytes::new(rand::random())),
         };
         file = rotated.map_err(|error| invalid_file(path, &error))?;
-        write(path, &file)?;
+        save_key_file(path, &file)?;
         context.print_notice(t!("settings-key-added", version, file = name));
     } else {
         let next = u32::from(version) + 1;
         context.print_notice(t!("settings-key-exists", version, file = name, next));
     }
-    put(context, &file, PutIdentityKeysRequest::default()).await
+    send_key_file(context, &file, PutIdentityKeysRequest::default()).await
 }
 
 async fn retire(
@@ -130,19 +131,23 @@ async fn retire(
     let request =
         PutIdentityKeysRequest { retire_version: version.into(), force, ..Default::default() };
     if before.contains(version) {
-        put(context, &file, PutIdentityKeysRequest { validate_only: true, ..request.clone() })
-            .await?;
+        send_key_file(
+            context,
+            &file,
+            PutIdentityKeysRequest { validate_only: true, ..request.clone() },
+        )
+        .await?;
         let copy = path.with_extension(format!("with-key-{version}.toml"));
-        write(&copy, &before)?;
-        write(path, &file)?;
+        save_key_file(&copy, &before)?;
+        save_key_file(path, &file)?;
         let (file, copy) = (path.display(), copy.display());
         context.print_notice(t!("settings-key-removed", version, file, copy));
     }
-    put(context, &file, request).await
+    send_key_file(context, &file, request).await
 }
 
 /// Sends the key file, but never unencrypted to another machine.
-async fn put(
+async fn send_key_file(
     context: &Context,
     file: &KeyFile,
     request: PutIdentityKeysRequest,
@@ -157,7 +162,7 @@ async fn put(
     Ok(())
 }
 
-fn write(path: &Path, file: &KeyFile) -> Result<(), LocalError> {
+fn save_key_file(path: &Path, file: &KeyFile) -> Result<(), LocalError> {
     let unwritable = |error| LocalError::Unwritable { file: path.display().to_string(), error };
     node::write_key_file(path, file).map_err(unwritable)
 }

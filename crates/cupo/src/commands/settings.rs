@@ -1,4 +1,4 @@
-//! `cupo settings`: reloads, and changes of the shared settings without a stop.
+//! `cupo settings`: reloads node settings, and changes shared ones while the cluster runs.
 
 use super::{CommandError, Context};
 use crate::limits::SETTINGS_POLL_INTERVAL;
@@ -50,17 +50,17 @@ sheet! {
     /// The shared settings that a member runs with.
     SETTINGS settings_row(member: &MemberSettings, shared: Option<&SharedSettings>) {
         "node" t!("settings-column-node") => Cell::Number(member.node_id);
-        "state" t!("settings-column-state") => state(member);
+        "state" t!("settings-column-state") => change_state_cell(member);
         "heartbeat_milliseconds" t!("settings-column-heartbeat") =>
-            number(shared.map(|shared| shared.heartbeat_milliseconds));
+            number_cell(shared.map(|shared| shared.heartbeat_milliseconds));
         "election_minimum_milliseconds" t!("settings-column-election-minimum") =>
-            number(shared.map(|shared| shared.election_minimum_milliseconds));
+            number_cell(shared.map(|shared| shared.election_minimum_milliseconds));
         "election_maximum_milliseconds" t!("settings-column-election-maximum") =>
-            number(shared.map(|shared| shared.election_maximum_milliseconds));
+            number_cell(shared.map(|shared| shared.election_maximum_milliseconds));
         "peer_port_offset" t!("settings-column-port-offset") =>
-            number(shared.map(|shared| shared.peer_port_offset.into()));
+            number_cell(shared.map(|shared| shared.peer_port_offset.into()));
         "jurisdictions" t!("settings-column-jurisdictions") =>
-            shared.map_or(Cell::Empty, |shared| list(&shared.jurisdictions));
+            shared.map_or(Cell::Empty, |shared| list_cell(&shared.jurisdictions));
     }
 }
 
@@ -70,20 +70,20 @@ sheet! {
         "node" t!("settings-column-node") => Cell::Number(node);
         "reload_time" t!("settings-column-reloaded") =>
             tables::time(outcome.reload_time.as_ref(), tables::NO_FACILITY);
-        "applied" t!("settings-column-applied") => list(&outcome.applied);
-        "restart_needed" t!("settings-column-restart-needed") => list(&outcome.restart_needed);
+        "applied" t!("settings-column-applied") => list_cell(&outcome.applied);
+        "restart_needed" t!("settings-column-restart-needed") => list_cell(&outcome.restart_needed);
     }
 }
 
-fn number(value: Option<u64>) -> Cell {
+fn number_cell(value: Option<u64>) -> Cell {
     value.map_or(Cell::Empty, Cell::Number)
 }
 
-fn list(items: &[String]) -> Cell {
+fn list_cell(items: &[String]) -> Cell {
     Cell::List(items.iter().map(Cell::text).collect())
 }
 
-fn state(member: &MemberSettings) -> Cell {
+fn change_state_cell(member: &MemberSettings) -> Cell {
     let (code, names) = match &member.change {
         _ if !member.problem.is_empty() => ("unknown", t!("settings-state-unknown")),
         Some(change) if change.after == member.shared => ("changed", t!("settings-state-changed")),
@@ -135,8 +135,8 @@ pub(super) fn report_silent(context: &Context, members: &[MemberSettings]) -> Ex
     exit
 }
 
-/// Prints each member's settings, and what is left to do. Returns a conflict if a member is silent,
-/// or a change is unfinished.
+/// Prints each member's settings and the remaining steps. Returns `Exit::Conflict` if a member does
+/// not respond or a settings change is unfinished.
 async fn status(context: &Context) -> Result<Exit, CommandError> {
     let members = get_members(context).await?;
     let rows = members.iter().map(|member| settings_row(member, member.shared.as_ref()));

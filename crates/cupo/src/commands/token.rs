@@ -21,7 +21,7 @@ use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::{Author, Role};
 
-const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
+const TOKEN_LIFETIME_HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 
 /// Subcommands for the built-in token issuer.
 #[derive(Clone, Debug, Subcommand)]
@@ -79,7 +79,7 @@ pub struct TokenIssue {
         help = localize(t!("help-token-issue-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_name = "N", default_value_t = 12, hide_default_value = true,
-        value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX),
+        value_parser = clap::value_parser!(u64).range(1..=TOKEN_LIFETIME_HOURS_MAX),
         help = localize(t!("help-token-issue-hours")))]
     pub hours: u64,
     #[arg(long, value_name = "FILE",

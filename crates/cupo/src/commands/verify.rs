@@ -133,7 +133,7 @@ mod tests {
     #[test]
     fn response_is_formatted_as_a_sentence() {
         #[track_caller]
-        fn check(response: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
+        fn assert_description(response: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
             let text = describe_response(response, "IMS", card_shown);
             assert_eq!((text.en.as_str(), text.es.as_str()), (en, es));
         }
@@ -142,13 +142,13 @@ mod tests {
             since_date: "2026-01-01".into(),
             ..VerifyResponse::default()
         };
-        check(
+        assert_description(
             &own,
             false,
             "IMS may serve this person, it is their own institution since 2026-01-01",
             "IMS puede atender a esta persona, es su institución desde 2026-01-01",
         );
-        check(
+        assert_description(
             &VerifyResponse { since_date: String::new(), ..own.clone() },
             true,
             "IMS may serve this person, it is their own institution; the credential is NOT \
@@ -158,7 +158,7 @@ mod tests {
         );
         let basis =
             Basis { kind: BasisKind::Consent.into(), reference: 7, policy_version: Some(2) };
-        check(
+        assert_description(
             &VerifyResponse { basis: Some(basis), ..own },
             false,
             "IMS may serve this person, under consent 7 since 2026-01-01 (policy 2)",

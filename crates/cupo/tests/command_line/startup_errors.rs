@@ -82,12 +82,12 @@ fn is_listening(port: u16) -> bool {
 /// Returns a free port whose peer port, 100 higher, is also free. No port is returned twice, so
 /// that a test cannot mistake another test's server for its own.
 fn free_port() -> u16 {
-    static ALLOCATED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    static ALLOCATED_PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     for _ in 0..100 {
         let listener = TcpListener::bind("127.0.0.1:0").expect("the system has a port");
         let port = listener.local_addr().expect("the listener is bound").port();
         let free = port < 55_000 && TcpListener::bind(("127.0.0.1", port + 100)).is_ok();
-        let mut allocated = ALLOCATED.lock().expect("the lock is not poisoned");
+        let mut allocated = ALLOCATED_PORTS.lock().expect("the lock is not poisoned");
         if free && !allocated.contains(&(port + 100)) && allocated.insert(port) {
             return port;
         }

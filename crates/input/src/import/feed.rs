@@ -289,7 +289,7 @@ mod tests {
     #[test]
     fn invalid_lines_are_reported_without_identifiers() {
         #[track_caller]
-        fn check(text: &str, problems: &[&str]) {
+        fn assert_feed_rejected(text: &str, problems: &[&str]) {
             let error = read_feed(text.as_bytes()).expect_err(text);
             let message = error.to_string();
             for problem in problems {
@@ -297,10 +297,10 @@ mod tests {
             }
             assert!(!message.contains("HEGG"), "{message}");
         }
-        check("name,coverage,from\n", &["no column `curp`"]);
-        check(&format!("{CURP},active,2026-01-01\n"), &["no column `curp`"]);
-        check("curp,from\n", &["no column `coverage`"]);
-        check("curp,coverage\n", &["no column `from`"]);
+        assert_feed_rejected("name,coverage,from\n", &["no column `curp`"]);
+        assert_feed_rejected(&format!("{CURP},active,2026-01-01\n"), &["no column `curp`"]);
+        assert_feed_rejected("curp,from\n", &["no column `coverage`"]);
+        assert_feed_rejected("curp,coverage\n", &["no column `from`"]);
         let good = format!("curp,coverage,from,until\r\n{CURP},active,2026-01-01,\r\n");
         let lines = [
             format!("{CURP},active,2026-02-30,"),
@@ -320,12 +320,12 @@ mod tests {
             "line 8: it has 2 fields but the header has 4",
             "line 9: until: is before `from`",
         ];
-        check(&format!("{good}{}\r\n", lines.join("\r\n")), &expected);
-        check("number,coverage,from\n7,active,2026-01-01\n", &["line 2: number: "]);
+        assert_feed_rejected(&format!("{good}{}\r\n", lines.join("\r\n")), &expected);
+        assert_feed_rejected("number,coverage,from\n7,active,2026-01-01\n", &["line 2: number: "]);
         let both = format!("curp,number,coverage,from\n{CURP},{NUMBER},active,2026-01-01\n");
-        check(&both, &["line 2: it gives both"]);
+        assert_feed_rejected(&both, &["line 2: it gives both"]);
         let many = format!("{CURP},gone,2026-01-01,\r\n").repeat(500);
-        check(&format!("{good}{many}"), &["line 3: ", "and 480 more"]);
+        assert_feed_rejected(&format!("{good}{many}"), &["line 3: ", "and 480 more"]);
     }
 
     #[test]

@@ -130,25 +130,25 @@ mod tests {
     #[test]
     fn degrees_are_parsed_exactly() {
         #[track_caller]
-        fn check(text: &str, expected: Option<i32>) {
+        fn assert_micro_degrees(text: &str, expected: Option<i32>) {
             assert_eq!(parse_micro_degrees(text), expected, "{text}");
         }
-        check("31.825117", Some(31_825_117));
-        check("-116.600282", Some(-116_600_282));
-        check("19", Some(19_000_000));
-        check("19.", Some(19_000_000));
-        check("19,4326", Some(19_432_600));
-        check("+19.43260001", Some(19_432_600));
-        check("-0.5", Some(-500_000));
+        assert_micro_degrees("31.825117", Some(31_825_117));
+        assert_micro_degrees("-116.600282", Some(-116_600_282));
+        assert_micro_degrees("19", Some(19_000_000));
+        assert_micro_degrees("19.", Some(19_000_000));
+        assert_micro_degrees("19,4326", Some(19_432_600));
+        assert_micro_degrees("+19.43260001", Some(19_432_600));
+        assert_micro_degrees("-0.5", Some(-500_000));
         for text in ["", "-", ".5", "1e5", "19.43.26", "19°26'", "NULL", "9999", "१९"] {
-            check(text, None);
+            assert_micro_degrees(text, None);
         }
     }
 
     #[test]
     fn positions_are_corrected_or_rejected() {
         #[track_caller]
-        fn check(
+        fn assert_position(
             [latitude, longitude]: [&str; 2],
             expected: Result<(i32, i32, Option<Warning>), RowRejection>,
         ) {
@@ -158,20 +158,35 @@ mod tests {
             assert_eq!(parsed, expected, "{latitude} {longitude}");
         }
         let (north, east) = (17_061_234, -96_725_678);
-        check(["17.061234", "-96.725678"], Ok((north, east, None)));
-        check(["17.061234", "96.725678"], Ok((north, east, Some(Warning::PositionSign))));
-        check(["-96.725678", "17.061234"], Ok((north, east, Some(Warning::PositionSwapped))));
-        check(["96.725678", "17.061234"], Ok((north, east, Some(Warning::PositionSwapped))));
+        assert_position(["17.061234", "-96.725678"], Ok((north, east, None)));
+        assert_position(["17.061234", "96.725678"], Ok((north, east, Some(Warning::PositionSign))));
+        assert_position(
+            ["-96.725678", "17.061234"],
+            Ok((north, east, Some(Warning::PositionSwapped))),
+        );
+        assert_position(
+            ["96.725678", "17.061234"],
+            Ok((north, east, Some(Warning::PositionSwapped))),
+        );
         let guess = Some(Warning::PositionMissing { town: "Oaxaca" });
-        check(["", ""], Ok((17_060_000, -96_720_000, guess.clone())));
-        check(["0", "0.0"], Ok((17_060_000, -96_720_000, guess)));
+        assert_position(["", ""], Ok((17_060_000, -96_720_000, guess.clone())));
+        assert_position(["0", "0.0"], Ok((17_060_000, -96_720_000, guess)));
         let tijuana = (32_510_000, -117_000_000, Some(Warning::PositionFar));
-        check(["32.51", "-117.00"], Ok(tijuana));
-        check(["40.4", "-3.7"], Err(RowRejection::at(Column::Latitude, Problem::OutsideMexico)));
-        check(["17.06", ""], Err(RowRejection::at(Column::Longitude, Problem::MissingValue)));
-        check(["", "-96.7"], Err(RowRejection::at(Column::Latitude, Problem::MissingValue)));
+        assert_position(["32.51", "-117.00"], Ok(tijuana));
+        assert_position(
+            ["40.4", "-3.7"],
+            Err(RowRejection::at(Column::Latitude, Problem::OutsideMexico)),
+        );
+        assert_position(
+            ["17.06", ""],
+            Err(RowRejection::at(Column::Longitude, Problem::MissingValue)),
+        );
+        assert_position(
+            ["", "-96.7"],
+            Err(RowRejection::at(Column::Latitude, Problem::MissingValue)),
+        );
         let unreadable = Problem::NotANumber { text: "17°03'".to_owned() };
-        check(["17°03'", "-96.7"], Err(RowRejection::at(Column::Latitude, unreadable)));
+        assert_position(["17°03'", "-96.7"], Err(RowRejection::at(Column::Latitude, unreadable)));
     }
 
     #[test]

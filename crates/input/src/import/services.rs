@@ -19,7 +19,7 @@ pub const GENERAL_BEDS_CODE: &str = "bed-general";
 /// The code of a first-level unit's consulting room.
 pub const GENERAL_PRACTICE_CODE: &str = "general-practice";
 
-/// The number of general practice in the API's list of specialties.
+/// The API's enum number for the specialty "general practice".
 const SPECIALTY_GENERAL_PRACTICE: u16 = 1;
 
 /// Returns the default services for a row.
@@ -76,9 +76,10 @@ fn parse_bed_count(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
 /// Returns whether a name indicates a hospital. Hospital lists use abbreviations: `Hgz 2
 /// Aguascalientes`.
 fn is_hospital_name(name: &str) -> bool {
-    const ABBREVIATIONS: [&str; 13] = [
+    const HOSPITAL_ABBREVIATIONS: [&str; 13] = [
         "HG", "HGZ", "HGR", "HGSZ", "HGO", "HGP", "HGC", "HR", "HE", "HRAE", "HGZMF", "UMAE",
         "HOSP",
     ];
-    name.split(' ').any(|word| word.starts_with("HOSPITAL") || ABBREVIATIONS.contains(&word))
+    name.split(' ')
+        .any(|word| word.starts_with("HOSPITAL") || HOSPITAL_ABBREVIATIONS.contains(&word))
 }

@@ -52,21 +52,21 @@ mod tests {
     #[test]
     fn number_formats_are_normalised() {
         #[track_caller]
-        fn check(number: &str, extension: &str, expected: Option<&str>, warned: usize) {
+        fn assert_formats_as(number: &str, extension: &str, expected: Option<&str>, warned: usize) {
             let mut warnings = Vec::new();
             let read = format_telephone(number, extension, &mut warnings);
             assert_eq!((read.as_deref(), warnings.len()), (expected, warned), "{number}");
         }
-        check("9515153181", "", Some("951 515 3181"), 0);
-        check("01 (951) 515-31-81", "104", Some("951 515 3181 ext. 104"), 0);
-        check("+52 55 5627 6900", "0", Some("55 5627 6900"), 0);
-        check("525556276900.", "NO APLICA", Some("55 5627 6900"), 0);
-        check("", "104", None, 0);
-        check("NO ESPECIFICADO", "", None, 0);
-        check("0000000000", "", None, 0);
-        check("951 515 3181 ext. 104", "", Some("951 515 3181 ext. 104"), 0);
-        check("5153181", "", None, 1);
-        check("9.1967402E+09", "", None, 1);
-        check("9515153181 / 9515153182", "", None, 1);
+        assert_formats_as("9515153181", "", Some("951 515 3181"), 0);
+        assert_formats_as("01 (951) 515-31-81", "104", Some("951 515 3181 ext. 104"), 0);
+        assert_formats_as("+52 55 5627 6900", "0", Some("55 5627 6900"), 0);
+        assert_formats_as("525556276900.", "NO APLICA", Some("55 5627 6900"), 0);
+        assert_formats_as("", "104", None, 0);
+        assert_formats_as("NO ESPECIFICADO", "", None, 0);
+        assert_formats_as("0000000000", "", None, 0);
+        assert_formats_as("951 515 3181 ext. 104", "", Some("951 515 3181 ext. 104"), 0);
+        assert_formats_as("5153181", "", None, 1);
+        assert_formats_as("9.1967402E+09", "", None, 1);
+        assert_formats_as("9515153181 / 9515153182", "", None, 1);
     }
 }

@@ -11,7 +11,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 use synthetic::{Establishment, SyntheticCountry};
 
-const SINCE: Moment = Moment::from_seconds(1_790_000_000);
+const ALIASES_VALID_SINCE: Moment = Moment::from_seconds(1_790_000_000);
 
 const HEADING: &str = "clues_imb,clues_ssa_y_sme,clave_de_la_entidad,clave_del_municipio,\
     nombre_de_la_unidad,estatus_de_operacion,nivel_atencion,nombre_de_tipologia,latitud,longitud,\
@@ -41,7 +41,7 @@ fn row(changes: &[(usize, &str)]) -> String {
 
 fn read(rows: &[String]) -> Catalogue {
     let text = format!("{HEADING}\n{}\n", rows.join("\n"));
-    Catalogue::read(text.as_bytes(), SINCE).expect("valid heading")
+    Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("valid heading")
 }
 
 fn diagnostic_kinds(catalogue: &Catalogue) -> Vec<DiagnosticKind> {
@@ -56,7 +56,8 @@ fn line_numbers_match_spreadsheet_rows() {
             .iter()
             .chain(&rows)
             .fold(String::new(), |text, line| text + line + end);
-        let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
+        let catalogue =
+            Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("valid heading");
         let lines: Vec<u64> =
             catalogue.diagnostics.iter().map(|diagnostic| diagnostic.line).collect();
         assert_eq!(catalogue.facilities[0].0, 2, "{end:?}");
@@ -64,7 +65,7 @@ fn line_numbers_match_spreadsheet_rows() {
     }
     // A field may contain a line break.
     let text = format!("{HEADING}\r\n{}\r\nwrong\r\n", row(&[(4, "\"Centro\r\nde Salud\"")]));
-    let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
+    let catalogue = Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("valid heading");
     assert_eq!(catalogue.diagnostics.last().map(|diagnostic| diagnostic.line), Some(3));
     assert_eq!(&*catalogue.facilities[0].1.profile.name, "Centro de Salud");
 }
@@ -95,7 +96,7 @@ fn valid_row_becomes_a_facility() {
     assert_eq!(*line, 2);
     assert_eq!(facility.clues.as_str(), "BCIMB000010");
     assert_eq!(facility.aliases[0].clues.as_str(), "BCSSA000015");
-    assert_eq!(facility.aliases[0].since, SINCE);
+    assert_eq!(facility.aliases[0].since, ALIASES_VALID_SINCE);
     assert_eq!(facility.profile.level, Level::First);
     assert_eq!(facility.profile.municipality, 2_067);
     assert_eq!(&*facility.profile.zone, "America/Tijuana");
@@ -105,7 +106,7 @@ fn valid_row_becomes_a_facility() {
 #[test]
 fn row_problems_give_expected_diagnostics() {
     #[track_caller]
-    fn check(changes: &[(usize, &str)], expected: DiagnosticKind) {
+    fn assert_row_diagnostic(changes: &[(usize, &str)], expected: DiagnosticKind) {
         let clean = [(1, "")];
         let all: Vec<_> = clean.iter().chain(changes).copied().collect();
         let actual = diagnostic_kinds(&read(&[row(&all)]));
@@ -116,55 +117,79 @@ fn row_problems_give_expected_diagnostics() {
         |what: &str| DiagnosticKind::Skipped(SkipReason::NotCareFacility { what: what.to_owned() });
     let text = |text: &str| text.to_owned();
 
-    check(&[(0, "OCIMB000122")], DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }));
+    assert_row_diagnostic(
+        &[(0, "OCIMB000122")],
+        DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }),
+    );
     let former = Warning::FormerCheckDigit { code: text("OCSSA000120") };
-    check(&[(1, "OCSSA000120")], DiagnosticKind::Warned(former));
-    check(&[(1, "s/d")], DiagnosticKind::Warned(Warning::FormerMalformed { text: text("s/d") }));
-    check(&[(2, "21"), (3, "019")], DiagnosticKind::Warned(Warning::StateDiffers));
-    check(&[(3, "")], DiagnosticKind::Warned(Warning::MunicipalityMissing));
-    check(&[(6, "CUARTO")], DiagnosticKind::Warned(Warning::LevelUnknown { text: text("CUARTO") }));
-    check(
+    assert_row_diagnostic(&[(1, "OCSSA000120")], DiagnosticKind::Warned(former));
+    assert_row_diagnostic(
+        &[(1, "s/d")],
+        DiagnosticKind::Warned(Warning::FormerMalformed { text: text("s/d") }),
+    );
+    assert_row_diagnostic(&[(2, "21"), (3, "019")], DiagnosticKind::Warned(Warning::StateDiffers));
+    assert_row_diagnostic(&[(3, "")], DiagnosticKind::Warned(Warning::MunicipalityMissing));
+    assert_row_diagnostic(
+        &[(6, "CUARTO")],
+        DiagnosticKind::Warned(Warning::LevelUnknown { text: text("CUARTO") }),
+    );
+    assert_row_diagnostic(
         &[(5, "QUIÉN SABE")],
         DiagnosticKind::Warned(Warning::StatusUnknown { text: text("QUIÉN SABE") }),
     );
-    check(&[(8, "-96.7"), (9, "17.06")], DiagnosticKind::Warned(Warning::PositionSwapped));
-    check(&[(9, "96.7")], DiagnosticKind::Warned(Warning::PositionSign));
+    assert_row_diagnostic(
+        &[(8, "-96.7"), (9, "17.06")],
+        DiagnosticKind::Warned(Warning::PositionSwapped),
+    );
+    assert_row_diagnostic(&[(9, "96.7")], DiagnosticKind::Warned(Warning::PositionSign));
     let guessed = Warning::PositionMissing { town: "Oaxaca" };
-    check(&[(8, ""), (9, "")], DiagnosticKind::Warned(guessed));
+    assert_row_diagnostic(&[(8, ""), (9, "")], DiagnosticKind::Warned(guessed));
     let beds = Warning::BedsUnreadable { text: text("muchas") };
-    check(&[(7, "HOSPITAL GENERAL"), (11, "muchas")], DiagnosticKind::Warned(beds));
+    assert_row_diagnostic(&[(7, "HOSPITAL GENERAL"), (11, "muchas")], DiagnosticKind::Warned(beds));
 
-    check(&[(5, "FUERA DE OPERACIÓN")], DiagnosticKind::Skipped(SkipReason::OutOfOperation));
-    check(
+    assert_row_diagnostic(
+        &[(5, "FUERA DE OPERACIÓN")],
+        DiagnosticKind::Skipped(SkipReason::OutOfOperation),
+    );
+    assert_row_diagnostic(
         &[(5, "PENDIENTE DE ENTRAR EN OPERACION")],
         DiagnosticKind::Skipped(SkipReason::NotYetOpen),
     );
-    check(&[(5, "EN PROCESO DE CONSTRUCCION")], DiagnosticKind::Skipped(SkipReason::NotYetOpen));
-    check(&[(7, "OFICINAS ADMINISTRATIVAS")], not_care("OFICINAS ADMINISTRATIVAS"));
-    check(&[(4, "JUZGADO CÍVICO 3")], not_care("JUZGADO CÍVICO 3"));
-    check(&[(4, "Fiscalía Regional")], not_care("Fiscalía Regional"));
+    assert_row_diagnostic(
+        &[(5, "EN PROCESO DE CONSTRUCCION")],
+        DiagnosticKind::Skipped(SkipReason::NotYetOpen),
+    );
+    assert_row_diagnostic(&[(7, "OFICINAS ADMINISTRATIVAS")], not_care("OFICINAS ADMINISTRATIVAS"));
+    assert_row_diagnostic(&[(4, "JUZGADO CÍVICO 3")], not_care("JUZGADO CÍVICO 3"));
+    assert_row_diagnostic(&[(4, "Fiscalía Regional")], not_care("Fiscalía Regional"));
 
-    check(&[(0, "")], rejected(Column::Clues, Problem::MissingValue));
+    assert_row_diagnostic(&[(0, "")], rejected(Column::Clues, Problem::MissingValue));
     let short = ledger::model::CluesError::Length { bytes: 10 };
-    check(&[(0, "OCIMB00012")], rejected(Column::CluesCurrent, Problem::BadClues(short)));
+    assert_row_diagnostic(
+        &[(0, "OCIMB00012")],
+        rejected(Column::CluesCurrent, Problem::BadClues(short)),
+    );
     let state = Problem::UnknownState { text: text("33") };
-    check(&[(2, "33")], rejected(Column::State, state));
+    assert_row_diagnostic(&[(2, "33")], rejected(Column::State, state));
     let municipality = Problem::NotANumber { text: text("0") };
-    check(&[(3, "0")], rejected(Column::Municipality, municipality));
+    assert_row_diagnostic(&[(3, "0")], rejected(Column::Municipality, municipality));
     let other = Problem::OtherState { text: text("21067"), state: 20 };
-    check(&[(3, "21067")], rejected(Column::Municipality, other));
-    check(
+    assert_row_diagnostic(&[(3, "21067")], rejected(Column::Municipality, other));
+    assert_row_diagnostic(
         &[(2, "20.0"), (3, "20067"), (0, "OCIMB000122")],
         DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }),
     );
-    check(&[(4, "")], rejected(Column::Name, Problem::MissingValue));
+    assert_row_diagnostic(&[(4, "")], rejected(Column::Name, Problem::MissingValue));
     let latitude = Problem::NotANumber { text: text("norte") };
-    check(&[(8, "norte")], rejected(Column::Latitude, latitude));
-    check(&[(8, "40.41"), (9, "-3.70")], rejected(Column::Latitude, Problem::OutsideMexico));
+    assert_row_diagnostic(&[(8, "norte")], rejected(Column::Latitude, latitude));
+    assert_row_diagnostic(
+        &[(8, "40.41"), (9, "-3.70")],
+        rejected(Column::Latitude, Problem::OutsideMexico),
+    );
     let long = "x".repeat(201);
     let problem = Problem::BadText(TextError::TooLong { bytes: 201, bytes_max: 200 });
-    check(&[(4, &long)], rejected(Column::Name, problem));
-    check(
+    assert_row_diagnostic(&[(4, &long)], rejected(Column::Name, problem));
+    assert_row_diagnostic(
         &[(4, "a,b")],
         DiagnosticKind::Rejected(RowRejection {
             column: None,
@@ -176,19 +201,19 @@ fn row_problems_give_expected_diagnostics() {
 #[test]
 fn imported_beds_are_proposed_not_confirmed() {
     #[track_caller]
-    fn check([min, max]: [&str; 2], expected: Option<u32>) {
+    fn assert_proposed_beds([min, max]: [&str; 2], expected: Option<u32>) {
         let changes = [(7, "HOSPITAL GENERAL"), (10, min), (11, max)];
         let catalogue = read(&[row(&changes)]);
         let service = &catalogue.facilities[0].1.services[0];
         assert_eq!((service.code.as_str(), service.beds), ("bed-general", expected));
         assert!(!service.confirmed);
     }
-    check(["100", "149"], Some(149));
-    check(["150", ""], Some(150));
-    check(["150.0", ""], Some(150));
-    check(["", ""], None);
-    check(["0", "0"], None);
-    check(["20000", ""], None);
+    assert_proposed_beds(["100", "149"], Some(149));
+    assert_proposed_beds(["150", ""], Some(150));
+    assert_proposed_beds(["150.0", ""], Some(150));
+    assert_proposed_beds(["", ""], None);
+    assert_proposed_beds(["0", "0"], None);
+    assert_proposed_beds(["20000", ""], None);
 }
 
 #[test]
@@ -222,8 +247,8 @@ fn duplicate_codes_are_resolved() {
 #[test]
 fn encodings_and_delimiters_are_detected() {
     #[track_caller]
-    fn check(bytes: &[u8], expected: &str) {
-        let catalogue = Catalogue::read(bytes, SINCE).expect("readable");
+    fn assert_facility_name(bytes: &[u8], expected: &str) {
+        let catalogue = Catalogue::read(bytes, ALIASES_VALID_SINCE).expect("readable");
         assert_eq!(&*catalogue.facilities[0].1.profile.name, expected);
         assert_eq!(
             (catalogue.row_count, catalogue.accepted_count()),
@@ -234,13 +259,13 @@ fn encodings_and_delimiters_are_detected() {
     }
     let utf8 = "\u{feff}CLUES,UNIDAD,LATITUD,LONGITUD\r\n\
         ocims000124,\"Clínica \"\"La Ñ\"\", anexo\",\"17,06\",\"-96,72\"\r\n\r\n";
-    check(utf8.as_bytes(), "Clínica \"La Ñ\", anexo");
+    assert_facility_name(utf8.as_bytes(), "Clínica \"La Ñ\", anexo");
     let latin = b"CLUES;NOMBRE DE LA UNIDAD;CLAVE DE LA ENTIDAD\nOCIMS000124;Cl\xednica;20\n";
-    check(latin, "Clínica");
-    check(b"cve_mun\tnombre comercial\tclues\n067\tUno\tOCIMS000124", "Uno");
+    assert_facility_name(latin, "Clínica");
+    assert_facility_name(b"cve_mun\tnombre comercial\tclues\n067\tUno\tOCIMS000124", "Uno");
     // `cupo facility list -o csv` escapes a name that looks like a formula.
     let listed = b"clues,display_name,service_count\nOCIMS000124,'=1+1,1\nOCIMS000136,HGZ 2,1\n";
-    let listed = Catalogue::read(listed, SINCE).expect("readable").facilities;
+    let listed = Catalogue::read(listed, ALIASES_VALID_SINCE).expect("readable").facilities;
     assert_eq!(&*listed[0].1.profile.name, "=1+1");
     assert!(listed[1].1.services.is_empty(), "the list does not name its services");
 }
@@ -248,20 +273,21 @@ fn encodings_and_delimiters_are_detected() {
 #[test]
 fn unread_columns_warn_and_formula_errors_keep_row() {
     let text = format!("{HEADING},telefono,camas_totales\n{},#N/A,12\n", row(&[]));
-    let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a valid catalogue");
+    let catalogue =
+        Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("a valid catalogue");
     assert_eq!(catalogue.accepted_count(), 1);
     assert!(catalogue.warnings.to_english_text().contains(r#"["camas_totales"]"#), "{catalogue:?}");
 }
 
 #[test]
 fn non_catalogue_files_are_rejected() {
-    let none = Catalogue::read(b"nombre,edad\nAna,3\n", SINCE);
+    let none = Catalogue::read(b"nombre,edad\nAna,3\n", ALIASES_VALID_SINCE);
     assert!(matches!(none, Err(TableError::ColumnMissing { column: "CLUES", .. })), "{none:?}");
-    let none = Catalogue::read(b"clues,latitud\n", SINCE);
+    let none = Catalogue::read(b"clues,latitud\n", ALIASES_VALID_SINCE);
     let name = "NOMBRE DE LA UNIDAD";
     assert!(matches!(none, Err(TableError::ColumnMissing { column, .. }) if column == name));
-    assert!(matches!(Catalogue::read(b"", SINCE), Err(TableError::Empty)));
-    let error = Catalogue::read(&[0x1f, 0x8b, 0], SINCE).expect_err("compressed");
+    assert!(matches!(Catalogue::read(b"", ALIASES_VALID_SINCE), Err(TableError::Empty)));
+    let error = Catalogue::read(&[0x1f, 0x8b, 0], ALIASES_VALID_SINCE).expect_err("compressed");
     let hint = error.explain().hint;
     assert!(hint.es.contains("zcat ARCHIVO"), "{hint:?}");
 }
@@ -269,11 +295,11 @@ fn non_catalogue_files_are_rejected() {
 proptest! {
     #[test]
     fn arbitrary_files_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
-        let _ = Catalogue::read(&bytes, SINCE);
+        let _ = Catalogue::read(&bytes, ALIASES_VALID_SINCE);
         let mut rows = HEADING.as_bytes().to_vec();
         rows.push(b'\n');
         rows.extend(bytes);
-        let _ = Catalogue::read(&rows, SINCE);
+        let _ = Catalogue::read(&rows, ALIASES_VALID_SINCE);
     }
 
     #[test]
@@ -317,7 +343,8 @@ fn render_catalogue(country: SyntheticCountry) -> String {
 #[test]
 fn synthetic_country_round_trips() {
     let country = SyntheticCountry { seed: 7, facilities: 3_000 };
-    let catalogue = Catalogue::read(render_catalogue(country).as_bytes(), SINCE).expect("good");
+    let catalogue =
+        Catalogue::read(render_catalogue(country).as_bytes(), ALIASES_VALID_SINCE).expect("good");
     assert_eq!(catalogue.diagnostics, []);
     assert_eq!(catalogue.accepted_count(), 3_000);
     for ((_, read), generated) in catalogue.facilities.iter().zip(country.establishments()) {
@@ -340,7 +367,7 @@ fn published_list_is_imported() {
         .expect("TEST_SHARED_DATA must point to the data directory");
     let file = PathBuf::from(folder).join("clues_imss_bienestar.csv.gz");
     let unpacked = std::process::Command::new("zcat").arg(&file).output().expect("zcat");
-    let catalogue = Catalogue::read(&unpacked.stdout, SINCE).expect("good");
+    let catalogue = Catalogue::read(&unpacked.stdout, ALIASES_VALID_SINCE).expect("good");
     let count = |wanted: fn(&DiagnosticKind) -> bool| {
         catalogue.diagnostics.iter().filter(|diagnostic| wanted(&diagnostic.kind)).count()
     };
@@ -361,7 +388,7 @@ fn published_list_is_imported() {
 fn address_is_read_whole_or_from_parts() {
     let address = |heading: &str, cells: &str| {
         let text = format!("{HEADING},{heading}\n{},{cells}\n", row(&[]));
-        let read = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
+        let read = Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("valid heading");
         read.facilities[0].1.profile.address.0.as_ref().map(ToString::to_string)
     };
     let parts = "TIPO DE VIALIDAD,VIALIDAD,NUMERO EXTERIOR,ASENTAMIENTO,CODIGO POSTAL,MUNICIPIO";

@@ -432,20 +432,24 @@ mod tests {
     #[test]
     fn invalid_value_error_names_key_or_accepted_values() {
         #[track_caller]
-        fn check(from: &str, to: &str, problem: &str) {
+        fn assert_edit_rejected(from: &str, to: &str, problem: &str) {
             assert!(DEFAULT_TOML.contains(from), "{from}");
             let error = read(&DEFAULT_TOML.replace(from, to)).expect_err(to);
             assert!(error.to_string().contains(problem), "{error}");
             assert_eq!(error.explain().exit, Exit::Usage);
         }
-        check("\"15m\"", "\"15\"", "72h");
-        check("\"orange\"", "\"pink\"", "emergency_triage");
-        check("\"IMB\"", "\"IMSS\"", "unaffiliated_institution");
-        check("basis = \"emergency\"", "basis = \"whim\"", "basis");
-        check("from = \"2028-01-01T00:00:00-06:00\"", "from = \"2028\"", "from");
-        check("required = \"2027-01-01T00:00:00-06:00\"", "required = \"2027\"", "person_required");
-        check("credential_days", "credential_weeks", "credential_weeks");
-        check("\"2h\", \"3h\"]", "\"2h\"]", "5");
-        check("triage = \"5m\"", "triage = \"99999d\"", "triage");
+        assert_edit_rejected("\"15m\"", "\"15\"", "72h");
+        assert_edit_rejected("\"orange\"", "\"pink\"", "emergency_triage");
+        assert_edit_rejected("\"IMB\"", "\"IMSS\"", "unaffiliated_institution");
+        assert_edit_rejected("basis = \"emergency\"", "basis = \"whim\"", "basis");
+        assert_edit_rejected("from = \"2028-01-01T00:00:00-06:00\"", "from = \"2028\"", "from");
+        assert_edit_rejected(
+            "required = \"2027-01-01T00:00:00-06:00\"",
+            "required = \"2027\"",
+            "person_required",
+        );
+        assert_edit_rejected("credential_days", "credential_weeks", "credential_weeks");
+        assert_edit_rejected("\"2h\", \"3h\"]", "\"2h\"]", "5");
+        assert_edit_rejected("triage = \"5m\"", "triage = \"99999d\"", "triage");
     }
 }

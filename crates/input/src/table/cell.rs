@@ -84,18 +84,18 @@ mod tests {
     #[test]
     fn cleaning_removes_export_artefacts() {
         #[track_caller]
-        fn check(cell: &str, expected: &str) {
+        fn assert_cleans_to(cell: &str, expected: &str) {
             assert_eq!(clean(cell), expected, "{cell:?}");
         }
-        check(" \u{feff}HOSPITAL  GENERAL\u{a0}\0", "HOSPITAL  GENERAL");
-        check("HOSPITAL GENERAL \r\nYAJALÓN", "HOSPITAL GENERAL YAJALÓN");
-        check("Clínica\u{a0}Uno", "Clínica Uno");
-        check("Cli\u{301}nica", "Clínica");
-        check("=\"07\"", "07");
-        check("'=1+1", "=1+1");
-        check("'20 de Noviembre'", "'20 de Noviembre'");
+        assert_cleans_to(" \u{feff}HOSPITAL  GENERAL\u{a0}\0", "HOSPITAL  GENERAL");
+        assert_cleans_to("HOSPITAL GENERAL \r\nYAJALÓN", "HOSPITAL GENERAL YAJALÓN");
+        assert_cleans_to("Clínica\u{a0}Uno", "Clínica Uno");
+        assert_cleans_to("Cli\u{301}nica", "Clínica");
+        assert_cleans_to("=\"07\"", "07");
+        assert_cleans_to("'=1+1", "=1+1");
+        assert_cleans_to("'20 de Noviembre'", "'20 de Noviembre'");
         for marker in ["null", "NaN", "n/a", " \t"] {
-            check(marker, "");
+            assert_cleans_to(marker, "");
         }
     }
 
@@ -112,18 +112,18 @@ mod tests {
     #[test]
     fn numbers_are_normalised() {
         #[track_caller]
-        fn check(cell: &str, expected: &str) {
+        fn assert_cleans_to(cell: &str, expected: &str) {
             assert_eq!(clean(cell), expected, "{cell:?}");
         }
-        check("7.0", "7");
-        check("-7.00", "-7");
-        check("9196740224.0", "9196740224");
-        check("9.196740224E+09", "9196740224");
-        check("1.7061234e1", "17.061234");
+        assert_cleans_to("7.0", "7");
+        assert_cleans_to("-7.00", "-7");
+        assert_cleans_to("9196740224.0", "9196740224");
+        assert_cleans_to("9.196740224E+09", "9196740224");
+        assert_cleans_to("1.7061234e1", "17.061234");
         // This number has lost its last digits, so it is not expanded.
-        check("9.19674E+09", "9.19674E+09");
+        assert_cleans_to("9.19674E+09", "9.19674E+09");
         for text in ["07", "1.20", "1.0.0", ".0", "UNIDAD 2.0", "1e5", "-", "."] {
-            check(text, text);
+            assert_cleans_to(text, text);
         }
         assert_eq!(format_decimal(-92.1 + 1e-14), "-92.1");
         assert_eq!(format_decimal(9_196_740_224.0), "9196740224");

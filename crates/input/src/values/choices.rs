@@ -187,30 +187,38 @@ mod tests {
     #[test]
     fn labels_and_synonyms_are_accepted() {
         #[track_caller]
-        fn check(read: fn(&str) -> Result<i32, ValueError>, published: &str, written: &[&str]) {
+        fn assert_synonyms(
+            read: fn(&str) -> Result<i32, ValueError>,
+            published: &str,
+            written: &[&str],
+        ) {
             let number = read(published).expect("the code is valid");
             for text in written {
                 assert_eq!(read(text), Ok(number), "{text}");
             }
         }
-        check(representation_kind, "helper", &["persona de apoyo", "Ayudante"]);
-        check(stage, "return-owed", &["contrarreferencia pendiente", "contrarreferencia debida"]);
-        check(basis, "consent-request", &["solicitud pendiente", "pregunta pendiente"]);
-        check(basis, "consent", &["consentimiento", "permission"]);
-        check(triage, "red", &["RED", "rojo", "Roja", "ROJO "]);
-        check(triage, "yellow", &["amarillo", "amarilla"]);
-        check(level, "second", &["segundo", "Segundo nivel"]);
-        check(sex, "female", &["mujer", "Femenino"]);
-        check(coverage, "active", &["activo", "activa"]);
-        check(
+        assert_synonyms(representation_kind, "helper", &["persona de apoyo", "Ayudante"]);
+        assert_synonyms(
+            stage,
+            "return-owed",
+            &["contrarreferencia pendiente", "contrarreferencia debida"],
+        );
+        assert_synonyms(basis, "consent-request", &["solicitud pendiente", "pregunta pendiente"]);
+        assert_synonyms(basis, "consent", &["consentimiento", "permission"]);
+        assert_synonyms(triage, "red", &["RED", "rojo", "Roja", "ROJO "]);
+        assert_synonyms(triage, "yellow", &["amarillo", "amarilla"]);
+        assert_synonyms(level, "second", &["segundo", "Segundo nivel"]);
+        assert_synonyms(sex, "female", &["mujer", "Femenino"]);
+        assert_synonyms(coverage, "active", &["activo", "activa"]);
+        assert_synonyms(
             values::parse_bed_area,
             "intensive",
             &["Terapia intensiva", "cuidados intensivos", "UCI"],
         );
-        check(values::age_group, "paediatric", &["pediátrico", "pediatrica"]);
+        assert_synonyms(values::age_group, "paediatric", &["pediátrico", "pediatrica"]);
         let cardiology = ["Cardiología", "cardiologia", "8", "CARDIOLOGY"];
-        check(values::specialty, "cardiology", &cardiology);
-        check(values::specialty, "gynaecology-obstetrics", &["Ginecología"]);
+        assert_synonyms(values::specialty, "cardiology", &cardiology);
+        assert_synonyms(values::specialty, "gynaecology-obstetrics", &["Ginecología"]);
     }
 
     #[test]

@@ -217,7 +217,7 @@ mod tests {
     #[test]
     fn date_formats_give_expected_readings() {
         #[track_caller]
-        fn check(text: &str, expected: [&str; 2]) {
+        fn assert_interpretations(text: &str, expected: [&str; 2]) {
             let actual =
                 interpretations(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
             assert_eq!(actual, expected, "{text}");
@@ -237,26 +237,26 @@ mod tests {
             "2027-01-05T00:00:00.000",
             "5-ene-2027 12:00:00 a. m.",
         ] {
-            check(text, ["2027-01-05"; 2]);
+            assert_interpretations(text, ["2027-01-05"; 2]);
         }
-        check("05/01/2027", ["2027-01-05", "2027-05-01"]);
+        assert_interpretations("05/01/2027", ["2027-01-05", "2027-05-01"]);
         for text in ["1° de mayo de 2027", "1ro. de mayo de 2027", "primero de mayo de 2027"] {
-            check(text, ["2027-05-01"; 2]);
+            assert_interpretations(text, ["2027-05-01"; 2]);
         }
-        check("Martes 05/01/2027", ["2027-01-05", ""]);
+        assert_interpretations("Martes 05/01/2027", ["2027-01-05", ""]);
         let wrong_weekday = DateOrder::default().parse_date("lunes 5 de enero de 2027");
         assert_eq!(wrong_weekday, Err(WRONG_WEEKDAY));
         assert_eq!(DateOrder::default().parse_date("46392"), Err(SERIAL_NUMBER_ERROR));
-        check("5.1.2027", ["2027-01-05", "2027-05-01"]);
-        check("31/01/2027", ["2027-01-31", ""]);
-        check("1/31/2027", ["", "2027-01-31"]);
-        check("07/07/2027", ["2027-07-07"; 2]);
+        assert_interpretations("5.1.2027", ["2027-01-05", "2027-05-01"]);
+        assert_interpretations("31/01/2027", ["2027-01-31", ""]);
+        assert_interpretations("1/31/2027", ["", "2027-01-31"]);
+        assert_interpretations("07/07/2027", ["2027-07-07"; 2]);
         for text in ["martes 5 2027", "lunes 05/01/2027", "5 de enero", "2027-01-05 8:00"] {
-            check(text, ["", ""]);
+            assert_interpretations(text, ["", ""]);
         }
         for text in ["", "soon", "2027-02-30", "05/01/27", "40/40/2027", "1 2 3 2027", "12027-1-1"]
         {
-            check(text, ["", ""]);
+            assert_interpretations(text, ["", ""]);
         }
     }
 }

@@ -27,20 +27,20 @@ use wire::v1::{Author, BedType, Specialty};
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn duration(text: &str) -> Result<Duration, ValueError> {
-    const INVALID: ValueError = invalid(t!("input-write-duration-500ms-10s"));
+    const INVALID_DURATION: ValueError = invalid(t!("input-write-duration-500ms-10s"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
-    let number: u64 = number.parse().map_err(|_| INVALID)?;
+    let number: u64 = number.parse().map_err(|_| INVALID_DURATION)?;
     let factor: u64 = match unit {
         "ms" => 1,
         "s" | "" => 1_000,
         "m" | "min" => 60_000,
         "h" => 3_600_000,
-        _ => return Err(INVALID),
+        _ => return Err(INVALID_DURATION),
     };
     match number.checked_mul(factor) {
         Some(millis @ 1..=86_400_000) => Ok(Duration::from_millis(millis)),
-        _ => Err(INVALID),
+        _ => Err(INVALID_DURATION),
     }
 }
 

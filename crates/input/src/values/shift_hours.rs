@@ -6,8 +6,8 @@
 use crate::values::error::{ValueError, invalid};
 use i18n::t;
 
-const NOON: u32 = 12 * 60;
-const DAY_MINUTES: u32 = 2 * NOON;
+const NOON_MINUTE: u32 = 12 * 60;
+const DAY_MINUTES: u32 = 2 * NOON_MINUTE;
 
 /// A shift that starts at this minute or later is a night shift and ends in the morning.
 const NIGHT_START_MINUTE: u32 = 18 * 60;
@@ -86,15 +86,15 @@ pub(crate) fn parse_range(text: &str) -> Result<[ParsedTime; 2], ValueError> {
 /// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
 pub fn resolve_shift_minutes([from, to]: [ParsedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
     let could_start_later =
-        from.form == TimeNotation::Bare && from.minute_of_day + NOON < to.minute_of_day;
+        from.form == TimeNotation::Bare && from.minute_of_day + NOON_MINUTE < to.minute_of_day;
     let is_from_ambiguous = (from.is_likely_afternoon()
-        && (could_start_later || to.minute_of_day < NOON))
+        && (could_start_later || to.minute_of_day < NOON_MINUTE))
         || (could_start_later && to.form == TimeNotation::Afternoon);
     if is_from_ambiguous {
         return Err((0, AMBIGUOUS_TIME));
     }
     let could_end_later =
-        to.form == TimeNotation::Bare && from.minute_of_day < to.minute_of_day + NOON;
+        to.form == TimeNotation::Bare && from.minute_of_day < to.minute_of_day + NOON_MINUTE;
     if could_end_later
         && from.minute_of_day < NIGHT_START_MINUTE
         && (to.is_likely_afternoon() || to.minute_of_day < from.minute_of_day)
@@ -130,7 +130,7 @@ fn parse(tokens: &[String]) -> Option<ParsedTime> {
     let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
     let (hour, minute) = match (numbers, words) {
         ([], ["mediodia" | "noon"]) => {
-            return Some(ParsedTime { minute_of_day: NOON, form: TimeNotation::Explicit });
+            return Some(ParsedTime { minute_of_day: NOON_MINUTE, form: TimeNotation::Explicit });
         }
         ([], ["medianoche" | "midnight"]) => {
             return Some(ParsedTime { minute_of_day: 0, form: TimeNotation::Explicit });

@@ -100,7 +100,7 @@ mod tests {
     #[test]
     fn parses_names_codes_and_abbreviations() {
         #[track_caller]
-        fn check(inputs: &[&str], letters: &str) {
+        fn assert_state_prefix(inputs: &[&str], letters: &str) {
             for text in inputs {
                 let found =
                     parse_number(text).map(|number| STATES[usize::from(number) - 1].clues_prefix);
@@ -108,32 +108,32 @@ mod tests {
             }
         }
         for (index, state) in (1..).zip(&STATES) {
-            check(
+            assert_state_prefix(
                 &[state.clues_prefix, &state.clues_prefix.to_lowercase(), &format!("{index:02}")],
                 state.clues_prefix,
             );
             let unique = if state.clues_prefix == "MC" { "Estado de México" } else { state.name };
-            check(&[unique, &normalize(unique)], state.clues_prefix);
+            assert_state_prefix(&[unique, &normalize(unique)], state.clues_prefix);
         }
-        check(&["oaxaca", "Oax.", "20", "OC"], "OC");
-        check(&["CDMX", "D.F.", "Ciudad de Mexico", "9", "Distrito Federal"], "DF");
-        check(&["Edomex", "Edo. Méx.", "Estado de México", "MC", "15"], "MC");
-        check(&["Baja California", "B.C."], "BC");
-        check(&["Baja California Sur", "BCS"], "BS");
-        check(&["Michoacán de Ocampo", "mich"], "MN");
-        check(&["Q. Roo", "Quintana Roo"], "QR");
+        assert_state_prefix(&["oaxaca", "Oax.", "20", "OC"], "OC");
+        assert_state_prefix(&["CDMX", "D.F.", "Ciudad de Mexico", "9", "Distrito Federal"], "DF");
+        assert_state_prefix(&["Edomex", "Edo. Méx.", "Estado de México", "MC", "15"], "MC");
+        assert_state_prefix(&["Baja California", "B.C."], "BC");
+        assert_state_prefix(&["Baja California Sur", "BCS"], "BS");
+        assert_state_prefix(&["Michoacán de Ocampo", "mich"], "MN");
+        assert_state_prefix(&["Q. Roo", "Quintana Roo"], "QR");
     }
 
     #[test]
     fn ambiguous_state_error_lists_candidates() {
         #[track_caller]
-        fn check(text: &str, expected: &[&str]) {
+        fn assert_error_lists(text: &str, expected: &[&str]) {
             let message = parse_number(text).expect_err(text).texts().es;
             assert!(expected.iter().all(|name| message.contains(name)), "{message}");
         }
-        check("MX", &["Estado de México (MC)", "Ciudad de México (DF)"]);
-        check("México", &["Estado de México (MC)", "Ciudad de México (DF)"]);
-        check("Chi", &["Chiapas (CS)", "Chihuahua (CH)"]);
+        assert_error_lists("MX", &["Estado de México (MC)", "Ciudad de México (DF)"]);
+        assert_error_lists("México", &["Estado de México (MC)", "Ciudad de México (DF)"]);
+        assert_error_lists("Chi", &["Chiapas (CS)", "Chihuahua (CH)"]);
         for text in ["", "X", "0", "33", "Texas", "ÑÑ"] {
             assert_eq!(parse_number(text), Err(UNKNOWN_STATE), "{text}");
         }

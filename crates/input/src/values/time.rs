@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn local_time_resolves_in_the_zone_of_the_position() {
         #[track_caller]
-        fn check(text: &str, near: Location, expected: &str) {
+        fn assert_resolves_to(text: &str, near: Location, expected: &str) {
             let actual = parse_time(text).and_then(|time| time.resolve_near(Some(near)));
             assert_eq!(actual.map(rfc3339::format).as_deref(), Ok(expected), "{text}");
         }
@@ -247,11 +247,11 @@ mod tests {
             "2027-01-13T09:00",
             "13 de enero de 2027 9:00 a. m.",
         ] {
-            check(text, CAPITAL, "2027-01-13T15:00:00Z");
+            assert_resolves_to(text, CAPITAL, "2027-01-13T15:00:00Z");
         }
-        check("13/01/2027 9:00", TIJUANA, "2027-01-13T17:00:00Z");
-        check("2027-01-13 9:30 pm", CAPITAL, "2027-01-14T03:30:00Z");
-        check("2027-01-13 12:05 AM", CAPITAL, "2027-01-13T06:05:00Z");
+        assert_resolves_to("13/01/2027 9:00", TIJUANA, "2027-01-13T17:00:00Z");
+        assert_resolves_to("2027-01-13 9:30 pm", CAPITAL, "2027-01-14T03:30:00Z");
+        assert_resolves_to("2027-01-13 12:05 AM", CAPITAL, "2027-01-13T06:05:00Z");
     }
 
     #[test]
@@ -289,19 +289,22 @@ mod tests {
     #[test]
     fn ambiguous_time_error_lists_both_readings() {
         #[track_caller]
-        fn check(result: Result<Moment, ValueError>, expected: [&str; 2]) {
+        fn assert_ambiguous(result: Result<Moment, ValueError>, expected: [&str; 2]) {
             let message = result.expect_err("the time is ambiguous").texts().es;
             assert!(expected.iter().all(|reading| message.contains(reading)), "{message}");
         }
         let both = ["2027-01-05", "2027-05-01"];
-        check(parse_time("05/01/2027 9:00").and_then(|time| time.resolve_in(Zone::UTC)), both);
+        assert_ambiguous(
+            parse_time("05/01/2027 9:00").and_then(|time| time.resolve_in(Zone::UTC)),
+            both,
+        );
         let twice =
             parse_time("2027-11-07 1:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
-        check(twice, ["2027-11-07T01:30:00-07:00", "2027-11-07T01:30:00-08:00"]);
+        assert_ambiguous(twice, ["2027-11-07T01:30:00-07:00", "2027-11-07T01:30:00-08:00"]);
         let skipped =
             parse_time("2027-03-14 2:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
-        check(skipped, ["2027-03-14T03:00:00-07:00", ""]);
-        check(parse_moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
+        assert_ambiguous(skipped, ["2027-03-14T03:00:00-07:00", ""]);
+        assert_ambiguous(parse_moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
         for text in ["", "9:00", "soon", "2027-01-13", "2027-01-13 25:00", "2027-01-13 13:00 am"] {
             assert_eq!(parse_time(text), Err(INVALID_DATE_TIME), "{text}");
         }

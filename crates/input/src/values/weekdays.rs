@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn check(texts: &[&str], expected: &[i32]) {
+    fn assert_weekdays(texts: &[&str], expected: &[i32]) {
         for text in texts {
             assert_eq!(parse_days(text).as_deref(), Ok(expected), "{text}");
         }
@@ -130,18 +130,24 @@ mod tests {
     #[test]
     fn lists_ranges_and_phrases_are_read() {
         let working = [1, 2, 3, 4, 5];
-        check(&["lun-vie", "L-V", "De lunes a viernes", "Mon – Fri", "lu, ma, mié-vie"], &working);
-        check(&["del lunes al viernes", "Lun. a Vier.", "entre semana", "días hábiles"], &working);
-        check(
+        assert_weekdays(
+            &["lun-vie", "L-V", "De lunes a viernes", "Mon – Fri", "lu, ma, mié-vie"],
+            &working,
+        );
+        assert_weekdays(
+            &["del lunes al viernes", "Lun. a Vier.", "entre semana", "días hábiles"],
+            &working,
+        );
+        assert_weekdays(
             &["L M M J V", "L-M-X-J-V", "L,M,Mi,J,V", "LMMJV", "Monday through Friday"],
             &working,
         );
-        check(&["Lun-Mié-Vie", "lunes/miércoles/viernes", "L, X y V"], &[1, 3, 5]);
-        check(&["sábados y domingos", "S y D", "Fines de semana"], &[6, 7]);
-        check(&["L-S", "todos los días excepto domingo"], &[1, 2, 3, 4, 5, 6]);
-        check(&["lunes a viernes (menos miércoles)"], &[1, 2, 4, 5]);
-        check(&["sat to mon"], &[1, 6, 7]);
-        check(&["todos los martes"], &[2]);
+        assert_weekdays(&["Lun-Mié-Vie", "lunes/miércoles/viernes", "L, X y V"], &[1, 3, 5]);
+        assert_weekdays(&["sábados y domingos", "S y D", "Fines de semana"], &[6, 7]);
+        assert_weekdays(&["L-S", "todos los días excepto domingo"], &[1, 2, 3, 4, 5, 6]);
+        assert_weekdays(&["lunes a viernes (menos miércoles)"], &[1, 2, 4, 5]);
+        assert_weekdays(&["sat to mon"], &[1, 6, 7]);
+        assert_weekdays(&["todos los martes"], &[2]);
     }
 
     #[test]

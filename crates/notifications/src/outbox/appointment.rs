@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub enum VisitStatus {
     /// A hold that needs no message.
     Held,
-    /// A hold that a waiting list offers.
+    /// A hold that is offered to a patient on a waiting list.
     Offered,
     /// A hold whose slot has since been closed.
     Lapsed,

@@ -15,11 +15,11 @@ use rand::{Rng, SeedableRng};
 use std::path::PathBuf;
 use wire::v1::{CommitmentStatus as Status, Modality};
 
-const SEEDS: u64 = 60;
+const SEED_COUNT: u64 = 60;
 /// Further seeds that have found a bug.
 const REGRESSION_SEEDS: [u64; 1] = [271];
-const STEPS: usize = 120;
-const PATIENTS: usize = 6;
+const STEPS_PER_RUN: usize = 120;
+const PATIENT_COUNT: usize = 6;
 
 /// The kinds of visit: each booking's agenda, and how many slots later than the first it is.
 const VISIT_KINDS: [&[(Agenda, u32)]; 6] = [
@@ -131,7 +131,7 @@ impl World {
             Fault::Crashes,
         ];
         let mut generate = |_| faults.get(self.rng.random_range(0..12)).cloned();
-        self.fake.faults.replace((0..2 * PATIENTS).map(&mut generate).collect());
+        self.fake.faults.replace((0..2 * PATIENT_COUNT).map(&mut generate).collect());
         self.round(self.rng.clone().random_range(0..self.outboxes.len()));
         self.fake.faults.take();
     }
@@ -216,7 +216,7 @@ fn reported_state(message: &Reminder) -> VisitState {
 /// message that patients received.
 fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
     let mut kinds = std::collections::BTreeSet::new();
-    for seed in (0..SEEDS).chain(REGRESSION_SEEDS) {
+    for seed in (0..SEED_COUNT).chain(REGRESSION_SEEDS) {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let outboxes = facilities.iter().enumerate();
         let outboxes =
@@ -230,9 +230,9 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
             outboxes: outboxes.collect(),
             log: Vec::new(),
         };
-        world.patients = (1..=PATIENTS as u128).map(|person| world.book(person)).collect();
-        for _ in 0..STEPS {
-            let patient = world.rng.random_range(0..PATIENTS);
+        world.patients = (1..=PATIENT_COUNT as u128).map(|person| world.book(person)).collect();
+        for _ in 0..STEPS_PER_RUN {
+            let patient = world.rng.random_range(0..PATIENT_COUNT);
             match world.rng.random_range(0..20) {
                 0 => world.check(seed),
                 1..3 => world.fake.now += world.rng.random_range(1..HOUR / 2),

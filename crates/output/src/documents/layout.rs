@@ -10,7 +10,7 @@ const MARGIN: u32 = 15_000;
 /// The bottom of the content area. The page number is below it.
 const CONTENT_BOTTOM: u32 = PAPER_SIZE.1 - MARGIN - 5_000;
 /// The width between the margins.
-const WIDTH: u32 = PAPER_SIZE.0 - 2 * MARGIN;
+const CONTENT_WIDTH: u32 = PAPER_SIZE.0 - 2 * MARGIN;
 /// The number of grid columns in a row.
 const GRID_COLUMNS: u32 = 12;
 /// The distance from a box's edge to its text.
@@ -71,13 +71,13 @@ impl Document {
         self.y += 2_200;
         self.text_at(MARGIN, 3_300, true, title);
         self.y += 4_600;
-        self.fill(MARGIN, self.y, WIDTH, STROKE_WIDTH);
+        self.fill(MARGIN, self.y, CONTENT_WIDTH, STROKE_WIDTH);
         self.y += 1_200;
     }
 
     /// Adds a row of boxes, all as tall as the tallest.
     pub fn add_row(&mut self, fields: &[Field<'_>]) {
-        let width = |field: &Field<'_>| WIDTH * field.columns / GRID_COLUMNS;
+        let width = |field: &Field<'_>| CONTENT_WIDTH * field.columns / GRID_COLUMNS;
         let wrapped = |field: &Field<'_>| wrap(field.value, width(field) - 2 * PADDING);
         let texts: Vec<Vec<String>> = fields.iter().map(wrapped).collect();
         let lines = texts.iter().map(Vec::len).max().unwrap_or(0).max(1);
@@ -94,11 +94,11 @@ impl Document {
     /// Adds a full-width text box that can span pages. If `text` is empty, the box has room for
     /// `hand_lines` lines of handwriting.
     pub fn add_text_box(&mut self, label: &str, text: &str, hand_lines: u32) {
-        let lines = wrap(text, WIDTH - 2 * PADDING);
+        let lines = wrap(text, CONTENT_WIDTH - 2 * PADDING);
         if lines.is_empty() {
             let height = LABEL_FONT.1 + hand_lines * HANDWRITING_LINE;
             self.ensure_space(height);
-            self.draw_box(MARGIN, WIDTH, height, label, &[]);
+            self.draw_box(MARGIN, CONTENT_WIDTH, height, label, &[]);
             self.y += height;
             return;
         }
@@ -112,7 +112,7 @@ impl Document {
             let fit = rest.len().min((free / VALUE_FONT.1) as usize);
             let (here, remaining) = rest.split_at(fit);
             let height = LABEL_FONT.1 + total_length(here.len(), VALUE_FONT.1) + PADDING;
-            self.draw_box(MARGIN, WIDTH, height, label, here);
+            self.draw_box(MARGIN, CONTENT_WIDTH, height, label, here);
             self.y += height;
             (rest, label) = (remaining, &continued_label);
         }
@@ -121,7 +121,7 @@ impl Document {
     /// Adds signature lines side by side, each with a name and a caption.
     pub fn add_signatures(&mut self, captions: &[[&str; 2]]) {
         let count = u32::try_from(captions.len().max(1)).unwrap_or(u32::MAX);
-        let (each, width) = (WIDTH / count, WIDTH / count - 2 * SIGNATURE_GAP);
+        let (each, width) = (CONTENT_WIDTH / count, CONTENT_WIDTH / count - 2 * SIGNATURE_GAP);
         let lines = |[name, caption]: &[&str; 2]| {
             let of = |text: &str, is_bold: bool| {
                 let lines = wrap_in_font(text, width, CAPTION_FONT.0, is_bold);
@@ -248,7 +248,7 @@ mod tests {
         let texts =
             ["", "uno", "uno dos  tres", "a\nb\n\nc", &"ñandú ".repeat(400), &"W".repeat(900)];
         for text in texts {
-            for width in [10_000, 40_000, WIDTH] {
+            for width in [10_000, 40_000, CONTENT_WIDTH] {
                 let lines = wrap(text, width);
                 for line in &lines {
                     assert!(text_width_um(line, VALUE_FONT.0, false) <= width, "{line}");

@@ -222,7 +222,7 @@ impl Note {
             let keys: Vec<_> = FORM.iter().map(|field| field.key).collect();
             return Err(NoteError::UnknownKey { known: keys.join(", ") });
         }
-        FORM.iter().try_for_each(|field| check(field, table.get(field.key)))?;
+        FORM.iter().try_for_each(|field| validate_field(field, table.get(field.key)))?;
         Ok(Self(table))
     }
 
@@ -233,7 +233,7 @@ impl Note {
     }
 }
 
-fn check(field: &FormField, value: Option<&toml::Value>) -> Result<(), NoteError> {
+fn validate_field(field: &FormField, value: Option<&toml::Value>) -> Result<(), NoteError> {
     let key = field.key;
     let text = match value {
         Some(value) => value.as_str().ok_or(NoteError::NotAString { key })?,

@@ -14,10 +14,10 @@ const SHEET_UM: (u32, u32) = (215_900, 279_400);
 const GAP_UM: u32 = 4_000;
 
 /// Columns of cards per sheet.
-const COLUMNS: u32 = 2;
+const SHEET_COLUMNS: u32 = 2;
 
 /// Rows of cards per sheet.
-const ROWS: u32 = 4;
+const SHEET_ROWS: u32 = 4;
 
 /// Side length of the QR code, including its blank border. The card's text uses the remaining
 /// width.
@@ -31,9 +31,9 @@ const FONT_SIZE_UM: u32 = 2_300;
 const LINE_SPACING_UM: u32 = 2_900;
 
 const _: () = {
-    assert!(COLUMNS as usize * ROWS as usize == SHEET_CARDS_MAX);
-    assert!(COLUMNS * CARD_UM.0 + (COLUMNS - 1) * GAP_UM <= SHEET_UM.0);
-    assert!(ROWS * CARD_UM.1 + (ROWS - 1) * GAP_UM <= SHEET_UM.1);
+    assert!(SHEET_COLUMNS as usize * SHEET_ROWS as usize == SHEET_CARDS_MAX);
+    assert!(SHEET_COLUMNS * CARD_UM.0 + (SHEET_COLUMNS - 1) * GAP_UM <= SHEET_UM.0);
+    assert!(SHEET_ROWS * CARD_UM.1 + (SHEET_ROWS - 1) * GAP_UM <= SHEET_UM.1);
 };
 
 /// Draws the front of a credential's card at its physical size.
@@ -84,11 +84,11 @@ pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> 
     }
     let mut drawing = Drawing::new(SHEET_UM.0, SHEET_UM.1);
     let margin = |sheet, card, count| (sheet - count * card - (count - 1) * GAP_UM) / 2;
-    let left = margin(SHEET_UM.0, CARD_UM.0, COLUMNS);
-    let top = margin(SHEET_UM.1, CARD_UM.1, ROWS);
+    let left = margin(SHEET_UM.0, CARD_UM.0, SHEET_COLUMNS);
+    let top = margin(SHEET_UM.1, CARD_UM.1, SHEET_ROWS);
     for (index, signed) in (0..).zip(credentials) {
-        let x = left + index % COLUMNS * (CARD_UM.0 + GAP_UM);
-        let y = top + index / COLUMNS * (CARD_UM.1 + GAP_UM);
+        let x = left + index % SHEET_COLUMNS * (CARD_UM.0 + GAP_UM);
+        let y = top + index / SHEET_COLUMNS * (CARD_UM.1 + GAP_UM);
         drawing.push(Shape::CutLine { x, y, width: CARD_UM.0, height: CARD_UM.1 });
         drawing.overlay(card(signed)?, x, y);
     }

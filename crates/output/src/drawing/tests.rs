@@ -6,7 +6,7 @@ use identity::{Credential, Day, Issuer, RandomBytes};
 use ledger::model::PersonId;
 use std::num::NonZeroU128;
 
-fn signed(generation: u16) -> SignedCredential {
+fn sample_credential(generation: u16) -> SignedCredential {
     let day = |text| Day::parse(text).expect("valid test date");
     let person = PersonId(NonZeroU128::new(7 << 100).expect("nonzero ID"));
     let (issued, expires) = (day("2026-04-13"), day("2036-04-12"));
@@ -15,7 +15,7 @@ fn signed(generation: u16) -> SignedCredential {
 }
 
 /// Decodes the only QR code in a square bitmap.
-fn scan(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
+fn decode_qr_code(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
     let light = |x, y| if is_dark(x, y) { 0 } else { 255 };
     let mut image = rqrr::PreparedImage::prepare_from_greyscale(side, side, light);
     let grids = image.detect_grids();
@@ -28,14 +28,14 @@ fn a_number_is_scanned_as_plain_digits() {
     for number in [7, 5_307, u64::MAX] {
         let picture = QrImage::encode_number(number);
         let side = picture.side_modules() as usize * 4;
-        let text = scan(side, |x, y| picture.is_dark(x as u32 / 4, y as u32 / 4));
+        let text = decode_qr_code(side, |x, y| picture.is_dark(x as u32 / 4, y as u32 / 4));
         assert_eq!(text, number.to_string());
     }
 }
 
 #[test]
 fn png_qr_code_can_be_scanned() {
-    let signed = signed(1);
+    let signed = sample_credential(1);
     let picture = QrImage::encode(&signed).expect("valid credential");
     let file = picture.png(4).expect("valid module size");
     let mut reader =
@@ -45,12 +45,12 @@ fn png_qr_code_can_be_scanned() {
     let side = info.width as usize;
     assert_eq!((info.width, info.height), (picture.side_modules() * 4, info.width));
     let is_dark = |x: usize, y: usize| pixels[y * info.line_size + x / 8] & (0x80 >> (x % 8)) == 0;
-    assert_eq!(scan(side, is_dark), signed.to_text());
+    assert_eq!(decode_qr_code(side, is_dark), signed.to_text());
 }
 
 #[test]
 fn card_has_id1_size_and_can_be_scanned() {
-    let signed = signed(3);
+    let signed = sample_credential(3);
     let drawing = card(&signed).expect("valid credential");
     assert_eq!((drawing.width_um(), drawing.height_um()), (85_600, 53_980));
     let svg = drawing.svg();
@@ -70,12 +70,12 @@ fn card_has_id1_size_and_can_be_scanned() {
             }
         }
     }
-    assert_eq!(scan(860, |x, y| dark[y * 860 + x]), signed.to_text());
+    assert_eq!(decode_qr_code(860, |x, y| dark[y * 860 + x]), signed.to_text());
 }
 
 #[test]
 fn card_text_does_not_overlap_qr_code() {
-    let drawing = card(&signed(u16::MAX)).expect("valid credential");
+    let drawing = card(&sample_credential(u16::MAX)).expect("valid credential");
     let fills = drawing.shapes().iter().filter_map(|shape| match shape {
         Shape::Fill { x, .. } => Some(*x),
         Shape::CutLine { .. } | Shape::Text { .. } => None,
@@ -91,7 +91,7 @@ fn card_text_does_not_overlap_qr_code() {
 
 #[test]
 fn sheet_is_letter_sized() {
-    let cards: Vec<_> = (1..=8).map(signed).collect();
+    let cards: Vec<_> = (1..=8).map(sample_credential).collect();
     let drawing = sheet(&cards).expect("eight cards fit");
     let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::CutLine { .. }));
     assert_eq!(cuts.count(), SHEET_CARDS_MAX);
@@ -99,7 +99,7 @@ fn sheet_is_letter_sized() {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"215.900mm\" height=\"279.400mm\""
     ));
     assert_eq!(sheet(&[]), Err(PictureError::InvalidCardCount { cards: 0 }));
-    let nine: Vec<_> = (1..=9).map(signed).collect();
+    let nine: Vec<_> = (1..=9).map(sample_credential).collect();
     assert_eq!(sheet(&nine), Err(PictureError::InvalidCardCount { cards: 9 }));
 
     let file = pdf(&[drawing.clone(), card(&cards[0]).expect("valid credential")]);
@@ -117,7 +117,7 @@ fn invalid_credential_or_scale_is_rejected() {
     assert_eq!(card(&garbage), Err(PictureError::Malformed { bytes: 20 }));
     let long = SignedCredential::from(vec![7; 5_000]);
     assert_eq!(QrImage::encode(&long), Err(PictureError::Malformed { bytes: 5_000 }));
-    let picture = QrImage::encode(&signed(1)).expect("valid credential");
+    let picture = QrImage::encode(&sample_credential(1)).expect("valid credential");
     assert_eq!(picture.png(0), Err(PictureError::InvalidModuleSize { module_pixels: 0 }));
     assert_eq!(picture.png(65), Err(PictureError::InvalidModuleSize { module_pixels: 65 }));
 }

@@ -10,17 +10,17 @@ use wire::v1;
 #[test]
 fn column_keys_are_unique() {
     #[track_caller]
-    fn check(columns: &[Column]) {
+    fn assert_valid_columns(columns: &[Column]) {
         let mut keys: Vec<_> = columns.iter().map(|column| column.key).collect();
         keys.sort_unstable();
         keys.dedup();
         assert_eq!(keys.len(), columns.len(), "{keys:?}");
     }
     for columns in [WITH_SERVICE.columns(), CAPACITY.columns(), PLACE.columns(), COST.columns()] {
-        check(columns);
+        assert_valid_columns(columns);
     }
     for columns in [GRANT.columns(), COMMITMENT.columns(), MEMBER.columns(), EVENT.columns()] {
-        check(columns);
+        assert_valid_columns(columns);
     }
     for columns in [
         WARD.columns(),
@@ -29,7 +29,7 @@ fn column_keys_are_unique() {
         REFERRAL.columns(),
         DECISION.columns(),
     ] {
-        check(columns);
+        assert_valid_columns(columns);
     }
 }
 
@@ -75,21 +75,29 @@ fn costs_are_shown_in_minutes() {
 }
 
 /// An evening in Tijuana that is already the next day in UTC and in Mexico City.
-const EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
+const TIJUANA_EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
 
 #[test]
 fn times_use_the_facility_time_zone() {
     #[track_caller]
-    fn check(cell: &Cell, stamp: &str, human: &str) {
+    fn assert_time_cell(cell: &Cell, stamp: &str, human: &str) {
         assert_eq!(cell.json(), stamp);
         assert_eq!(cell.to_display_text(Language::Es), human);
     }
     let tijuana = "2027-05-06 23:30:00 America/Tijuana";
-    check(&time(Some(&EVENING), "America/Tijuana"), "2027-05-06T23:30:00-07:00", tijuana);
-    check(&moment(Some(&EVENING), "America/Tijuana"), "2027-05-07T06:30:00Z", tijuana);
+    assert_time_cell(
+        &time(Some(&TIJUANA_EVENING), "America/Tijuana"),
+        "2027-05-06T23:30:00-07:00",
+        tijuana,
+    );
+    assert_time_cell(
+        &moment(Some(&TIJUANA_EVENING), "America/Tijuana"),
+        "2027-05-07T06:30:00Z",
+        tijuana,
+    );
     let capital = "2027-05-07 00:30:00 America/Mexico_City";
     for zone in [NO_FACILITY, "Not/AZone"] {
-        check(&time(Some(&EVENING), zone), "2027-05-07T06:30:00Z", capital);
+        assert_time_cell(&time(Some(&TIJUANA_EVENING), zone), "2027-05-07T06:30:00Z", capital);
     }
     assert_eq!(time(None, "America/Cancun"), Cell::Empty);
 }
@@ -97,7 +105,7 @@ fn times_use_the_facility_time_zone() {
 #[test]
 fn every_table_shows_facility_local_time() {
     #[track_caller]
-    fn check(row: &[Cell]) {
+    fn assert_local_times(row: &[Cell]) {
         let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
         let actual: Vec<_> = times.map(|cell| cell.to_display_text(Language::En)).collect();
         assert!(!actual.is_empty(), "the row has a time");
@@ -105,19 +113,22 @@ fn every_table_shows_facility_local_time() {
             assert_eq!(time, "2027-05-06 23:30:00 America/Tijuana");
         }
     }
-    let (at, time_zone) = (Some(EVENING), "America/Tijuana".to_owned());
+    let (at, time_zone) = (Some(TIJUANA_EVENING), "America/Tijuana".to_owned());
     let booked = v1::Commitment {
         slot_start_time: at,
         grant_time: at,
         time_zone: time_zone.clone(),
         ..Default::default()
     };
-    check(&commitment(&booked));
-    check(&commitment_across_facilities(&booked));
+    assert_local_times(&commitment(&booked));
+    assert_local_times(&commitment_across_facilities(&booked));
     let offer = v1::Offer { deadline_time: at, time_zone: time_zone.clone(), ..Default::default() };
-    check(&made_offer(&offer));
-    check(&pending_offer(&v1::AskedOffer { offer: Some(offer), ..Default::default() }));
-    check(&referral(
+    assert_local_times(&made_offer(&offer));
+    assert_local_times(&pending_offer(&v1::AskedOffer {
+        offer: Some(offer),
+        ..Default::default()
+    }));
+    assert_local_times(&referral(
         &v1::Referral {
             request_time: at,
             expected_time: at,
@@ -126,7 +137,7 @@ fn every_table_shows_facility_local_time() {
         },
         Language::Es,
     ));
-    check(&consent_request(&v1::ConsentRequest {
+    assert_local_times(&consent_request(&v1::ConsentRequest {
         through_time: at,
         deadline_time: at,
         time_zone: time_zone.clone(),
@@ -136,10 +147,10 @@ fn every_table_shows_facility_local_time() {
     let change = v1::ReferralChange { decision: Some(routing), ..Default::default() };
     let happening = Some(v1::event::Happening::Referral(change));
     let actual = v1::Event { time: at, time_zone, happening, ..Default::default() };
-    check(&event(&actual, ""));
-    check(&event(&actual, "America/Tijuana"));
-    check(&access(&actual));
-    check(&decision(&actual));
+    assert_local_times(&event(&actual, ""));
+    assert_local_times(&event(&actual, "America/Tijuana"));
+    assert_local_times(&access(&actual));
+    assert_local_times(&decision(&actual));
 }
 
 #[test]

@@ -29,8 +29,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             for name in ["invitation", "authenticator"] {
                 context.set_cookie(INVITATION_PATH, name, "");
             }
-            // The link is used up, so if no session starts, the holder must sign in. An error page
-            // would offer to resend the form, and would contain the password.
+            // The invitation cannot be used again, so if starting the session fails, redirect to
+            // the sign-in page. An error page would contain the password in its form for retrying.
             let sign_in = account_portal(&session).path() + "sign-in";
             return enter_portal(context, &session).await.or_else(|_| layout::redirect(&sign_in));
         }
@@ -60,8 +60,8 @@ fn open_link(context: &RequestContext<'_>, secret: &str) -> PageResult {
     Ok(response)
 }
 
-/// Returns the invitation's secret and the app's key. A form carries its own, because another
-/// invitation may have been opened in this browser since it was shown.
+/// Returns the invitation's secret and the authenticator app's key. A submitted form includes both,
+/// because opening another invitation may have replaced the cookies.
 fn secret_and_key(context: &RequestContext<'_>) -> [String; 2] {
     ["invitation", "authenticator"].map(|name| match context.is_post() {
         true => context.fields.text(name).to_owned(),
@@ -92,7 +92,8 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let invitation =
         rpc!(context, Accounts.get_invitation(GetInvitationRequest { secret, authenticator_key }))?;
     if !context.is_post() {
-        // A phone may reload the page when its owner returns from the app, so keep the key.
+        // Keep the key in a cookie, because a phone may reload this page when the user switches
+        // back from the authenticator app.
         context.set_cookie(INVITATION_PATH, "authenticator", &invitation.authenticator_key);
     }
     let account = invitation.account.clone().unwrap_or_default();

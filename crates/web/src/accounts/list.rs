@@ -22,7 +22,7 @@ pub(super) fn facility_name(context: &RequestContext<'_>) -> String {
     }
 }
 
-/// Returns the fields that keep an operator's choice of facility.
+/// Returns the fields that pass the facility that an operator selected on to the next page.
 pub(super) fn facility_fields(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["clues"])
 }

@@ -118,7 +118,7 @@ fn card(
                     small { " · " (directory.get(&viewer.facility).display_name) }
                 }
             }
-            a.end href=(evidence_filter(finding, login).to_url("accesses")) {
+            a.end href=(finding_accesses_filter(finding, login).to_url("accesses")) {
                 (t!(context, "web-auditor-see-accesses"))
             }
         }
@@ -129,7 +129,7 @@ fn card(
 }
 
 /// Returns the filter that lists the accesses behind a finding.
-fn evidence_filter(finding: &v1::Finding, login: Fields) -> Fields {
+fn finding_accesses_filter(finding: &v1::Finding, login: Fields) -> Fields {
     let fields = login.with("first", &finding.day).with("last_day", &finding.day);
     match finding.rule() {
         FindingRule::Emergencies => fields.with("basis", AccessBasis::Emergency as i32),

@@ -163,18 +163,23 @@ pub async fn export_summary(context: &RequestContext<'_>) -> PageResult {
     let summary =
         rpc!(context, Audit.get_access_summary(GetAccessSummaryRequest { filter, export }))?;
     let has_more = summary.viewer_count as usize > summary.viewers.len();
-    csv(context, &accesses::summary_rows(&summary), summary.coverage, has_more)
+    csv_response(context, &accesses::summary_rows(&summary), summary.coverage, has_more)
 }
 
 pub async fn export_accesses(context: &RequestContext<'_>) -> PageResult {
     let (filter, export, page_size) = (filter::read(context)?, true, ACCESSES_EXPORTED_MAX);
     let list =
         rpc!(context, Audit.list_accesses(ListAccessesRequest { filter, export, page_size }))?;
-    csv(context, &accesses::access_rows(&list), list.coverage, !list.next_page_token.is_empty())
+    csv_response(
+        context,
+        &accesses::access_rows(&list),
+        list.coverage,
+        !list.next_page_token.is_empty(),
+    )
 }
 
 /// Responds with a CSV file, whose name gives the period and says if rows are missing.
-fn csv(
+fn csv_response(
     context: &RequestContext<'_>,
     rows: &Rows,
     coverage: Option<v1::AccessCoverage>,

@@ -19,7 +19,7 @@ use wire::v1::{self, CommitmentStatus, Role, event::Happening};
 
 /// An action, which one viewer took one or more times on one day.
 struct LogEntry {
-    /// The latest of those events.
+    /// The event of the action's most recent occurrence.
     event: v1::Event,
     description: String,
     count: usize,
@@ -41,9 +41,10 @@ impl LogEntry {
     }
 }
 
-/// Merges repeated actions, newest first, until a page is full. Returns the lines and, if actions
-/// are left over, the revision below which they are. A revision is never split between pages.
-fn summarise(mut all: Vec<LogEntry>) -> (Vec<LogEntry>, Option<u64>) {
+/// Merges repeated actions, newest first, until a page is full. Returns the merged entries and, if
+/// older actions remain, the revision before which the next page starts. A revision is never split
+/// between pages.
+fn merge_repeated_actions(mut all: Vec<LogEntry>) -> (Vec<LogEntry>, Option<u64>) {
     all.sort_by_key(|line| Reverse(line.event.revision));
     let (mut lines, mut revision) = (Vec::<LogEntry>::new(), 0);
     for line in all {
@@ -153,7 +154,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             count: 1,
         });
     }
-    let (lines, rest) = summarise(all);
+    let (lines, rest) = merge_repeated_actions(all);
     let older = rest.or(log.complete_from).and_then(|before| {
         let (from, _) = log.pages.iter().find(|page| page.1 < before).or(log.pages.last())?;
         Some(with("from", from).with("before", before).to_url("seen"))
@@ -243,7 +244,7 @@ mod tests {
     #[test]
     fn one_viewers_repeats_on_one_day_are_merged() {
         let all = vec![line(1, 7, 0), line(2, 7, 1), line(3, 8, 1), line(4, 7, 1)];
-        let (lines, rest) = summarise(all);
+        let (lines, rest) = merge_repeated_actions(all);
         let found: Vec<_> = lines.iter().map(|line| (line.event.revision, line.count)).collect();
         assert_eq!((found, rest), (vec![(4, 2), (3, 1), (1, 1)], None));
     }
@@ -253,7 +254,7 @@ mod tests {
         let count = ACCESS_LINES_SHOWN as u64;
         let mut all: Vec<_> = (1..=count + 2).map(|revision| line(revision, revision, 0)).collect();
         all.push(line(3, 0, 0));
-        let (lines, rest) = summarise(all);
+        let (lines, rest) = merge_repeated_actions(all);
         assert_eq!((lines.len(), rest), (ACCESS_LINES_SHOWN + 1, Some(3)));
     }
 }

@@ -55,7 +55,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         @if commitment.status() == Status::Booked {
             (actions(context, &booking))
-            (shortcuts(context, &booking, &details))
+            (next_booking_tips(context, &booking, &details))
         }
         @if family::is_page_available(context, "receipt") {
             p.screen {
@@ -108,8 +108,9 @@ fn keep_or_release_form(context: &RequestContext<'_>, booking: &BookingView) -> 
     }
 }
 
-/// Renders what would make the next booking easier: a phone for reminders, and a usual clinic.
-fn shortcuts(
+/// Renders suggestions that ease the next booking: adding a phone for reminders, and choosing a
+/// usual clinic.
+fn next_booking_tips(
     context: &RequestContext<'_>,
     booking: &BookingView,
     details: &v1::PersonDetails,

@@ -109,8 +109,9 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     })
 }
 
-/// Books a place or, if it needs the patient's consent, holds it and requests that consent. A
-/// search says beforehand that it is needed, but the way through the patient's own clinic does not.
+/// Books a place or, if it needs the patient's consent, holds it and requests that consent. Search
+/// results show in advance that consent is needed, but a slot chosen at the patient's own clinic
+/// does not.
 async fn book(context: &RequestContext<'_>, place: &str) -> Result<v1::GrantResponse, PageError> {
     let legs = vec![v1::Leg { candidates: single_candidate(place) }];
     let person = context.caller.person.clone();

@@ -12,7 +12,7 @@ use wire::v1::{self, CredentialStatus};
 
 /// How long the credential's on-screen QR code is valid, in days. It is short because screenshots
 /// are easily shared.
-const VALID_DAYS: u32 = 7;
+const QR_CODE_VALID_DAYS: u32 = 7;
 
 /// Fetches the user's registry record. Returns an empty one for an unverified account.
 pub async fn fetch_own_person(context: &RequestContext<'_>) -> Result<v1::Person, PageError> {
@@ -39,7 +39,7 @@ fn sign_credential(
         (current.status() == CredentialStatus::Active).then_some(Credential {
             person: wire::convert::request::parse_person_id("", &person.number).ok()??,
             generation: current.generation.try_into().ok()?,
-            expires: issued.plus(VALID_DAYS)?.min(Day(until.0 - 1)),
+            expires: issued.plus(QR_CODE_VALID_DAYS)?.min(Day(until.0 - 1)),
             issued,
         })
     };
@@ -62,7 +62,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @match sign_credential(context, &person) {
             Ok(code) => {
                 img.code src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
-                p { (t!(context, "web-citizen-show-code-counter", days = VALID_DAYS)) }
+                p { (t!(context, "web-citizen-show-code-counter", days = QR_CODE_VALID_DAYS)) }
                 details {
                     summary { (t!(context, "web-citizen-show-code-text")) } pre { (code.to_text()) }
                 }

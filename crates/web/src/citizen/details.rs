@@ -235,7 +235,7 @@ impl Form<'_> {
         html! {
             label for=(name) { (label) }
             @if self.rejected == Some(name) {
-                // The service names the field as the API does.
+                // The error identifies the rejected field by its path in the API request.
                 @let path = format!("details.{name}");
                 @let error = self.error.replace(&capitalize(&path), label).replace(&path, label);
                 div id="error" { (forms::alert(&error)) }
@@ -245,7 +245,8 @@ impl Form<'_> {
 
     fn input(&self, name: &str, label: Message, kind: &str, autocomplete: &str) -> Markup {
         let is_rejected = self.rejected == Some(name);
-        // The browser would fill in the representative's own details.
+        // Turn off autocomplete for a representative, whose browser would fill in their own
+        // details.
         let autocomplete = if self.context.acting_for.is_some() { "off" } else { autocomplete };
         html! {
             (self.label(name, label))

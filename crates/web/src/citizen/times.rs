@@ -1,4 +1,4 @@
-//! The free days of one service and the times of one of them, on a single page.
+//! A page with a service's days that have free slots, and the free times of the selected day.
 
 use super::{book, dates, waiting};
 use crate::components::booking::BookingView;
@@ -160,7 +160,7 @@ fn alternatives(context: &RequestContext<'_>, facility: &v1::Facility, query: &F
         let to = query.clone().with("part", "").to_url("hours");
         links.push((t!(context, "web-citizen-search-time"), to));
     }
-    // The search moves one appointment, so it cannot stand in for moving a series.
+    // Offer no search when moving a series, because a search can move only one appointment.
     if let Some(search) = search.filter(|_| !query.has("following")) {
         let search = search.with("move", query.text("move"));
         links.push((t!(context, "web-citizen-search-nearby-facilities"), search.to_url("book")));

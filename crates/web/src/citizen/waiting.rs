@@ -124,7 +124,7 @@ pub fn call_suggestion(context: &RequestContext<'_>, facility: &v1::Facility) ->
     } } }
 }
 
-/// Says where a message about an offer goes, or that there is nowhere to send one.
+/// Tells the patient where an offered slot will be announced, or that no contact is stored.
 fn offer_delivery_notice(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
     let has_contact = !details.phone.is_empty() || !details.email.is_empty();
     html! {

@@ -42,7 +42,7 @@ impl From<TimePreference> for Message {
 pub const AFTERNOON_MINUTE: u32 = 14 * 60;
 
 /// The page sizes of the list of days (14) and of the list of times within a day (48).
-const PAGE_SIZES: [i32; 2] = [14, 48];
+const DAY_AND_TIME_PAGE_SIZES: [i32; 2] = [14, 48];
 
 /// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
 pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
@@ -118,7 +118,7 @@ pub async fn page(
             latest_time: day.and_then(|day| timestamp(midnight(day.plus_days(1)?)?)),
             hours: preferred_hours(context),
             by_day: day.is_none(),
-            page_size: PAGE_SIZES[usize::from(day.is_some())],
+            page_size: DAY_AND_TIME_PAGE_SIZES[usize::from(day.is_some())],
             page_token: context.fields.text("from").to_owned(),
         })
     )?;

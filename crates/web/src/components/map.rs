@@ -9,7 +9,7 @@ use wire::v1;
 
 /// The states that are too small to hold a label, each with the point over the sea where its label
 /// is drawn instead. A label east of its state starts at that point; one west of it ends there.
-const CALLOUTS: [(&str, [u32; 2]); 10] = [
+const OFFSHORE_LABELS: [(&str, [u32; 2]); 10] = [
     ("AS", [300, 450]),
     ("CM", [350, 550]),
     ("MC", [450, 600]),
@@ -69,7 +69,7 @@ fn label(outline: &Outline, percent: Option<u32>) -> Markup {
     let ([x, y], code) = (outline.centre, outline.state.clues_prefix);
     let number = percent.map_or_else(|| "–".to_owned(), |percent| percent.to_string());
     html! {
-        @if let Some((_, [to_x, to_y])) = CALLOUTS.iter().find(|(small, _)| *small == code) {
+        @if let Some((_, [to_x, to_y])) = OFFSHORE_LABELS.iter().find(|(small, _)| *small == code) {
             line x1=(x) y1=(y) x2=(to_x) y2=(to_y) {}
             circle cx=(x) cy=(y) r="3" {}
             @let (side, gap) = if *to_x < x { ("west", -6) } else { ("east", 6) };

@@ -14,8 +14,8 @@ use wire::v1;
 
 /// The values of the hidden field `form`, which tells the server whether the ward form or the
 /// clinic form was submitted.
-const WARD: &str = "ward";
-const CLINIC: &str = "clinic";
+const WARD_FORM: &str = "ward";
+const CLINIC_FORM: &str = "clinic";
 
 /// Returns the service code in the submitted form.
 pub fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
@@ -25,7 +25,7 @@ pub fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
 /// Parses the submitted form.
 pub fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
     let fields = &context.fields;
-    if fields.text("form") == CLINIC {
+    if fields.text("form") == CLINIC_FORM {
         return Ok(catalogue::clinic_record(
             submitted_code(context),
             context.required_field("specialty")?,
@@ -67,8 +67,8 @@ pub fn render(
         } }
     });
     html! {
-        (Form { context, action, hidden, name: WARD }.render_ward_form())
-        (Form { context, action, hidden, name: CLINIC }.render_clinic_form())
+        (Form { context, action, hidden, name: WARD_FORM }.render_ward_form())
+        (Form { context, action, hidden, name: CLINIC_FORM }.render_clinic_form())
         (forms::counted_list(t!(context, "web-operator-services"), rows))
     }
 }

@@ -12,7 +12,7 @@ use prost_types::Timestamp;
 use wire::v1::{self, CommitmentStatus as Status, Modality};
 
 /// One time zone for each of Mexico's winter UTC offsets.
-const ZONES: [&str; 4] =
+const ZONE_PER_UTC_OFFSET: [&str; 4] =
     ["America/Tijuana", "America/Hermosillo", "America/Mexico_City", "America/Cancun"];
 
 /// Renders `time` in each Mexican zone whose clock differs from `own_zone`, since a patient who
@@ -22,7 +22,7 @@ pub fn other_zone_times(
     time: Option<Timestamp>,
     own_zone: &str,
 ) -> Markup {
-    let others = ZONES
+    let others = ZONE_PER_UTC_OFFSET
         .iter()
         .filter(|zone| datetime::format_hour(time, zone) != datetime::format_hour(time, own_zone));
     html! { @for zone in others {

@@ -37,7 +37,7 @@ pub fn code_forms(
     }
 }
 
-/// Renders the way to consent with a code.
+/// Renders the card for recording a patient's consent with a one-time code.
 pub fn consent_card(
     context: &RequestContext<'_>,
     send: Fields,
@@ -51,7 +51,7 @@ pub fn consent_card(
     } }
 }
 
-/// Renders the way to answer a hold's consent request with a code, while it has one.
+/// Renders the forms for answering a hold's pending consent request with a one-time code.
 pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let id = with("id", hold.commitment.id);
     let until = consent::requested_expiry(context, hold).seconds();

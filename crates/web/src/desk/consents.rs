@@ -17,7 +17,7 @@ use uuid::Uuid;
 use wire::v1::{self, Purpose};
 
 /// The validity of a consent recorded here, in days.
-const VALID_DAYS: u64 = 30;
+const CONSENT_VALID_DAYS: u64 = 30;
 
 /// Renders the form that records a consent for the patient in `case`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -39,7 +39,7 @@ pub async fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str
         h2 { (title) }
         @if let Some(reason) = reason { (forms::alert(reason)) }
         (super::case::earlier_case_links(context, case))
-        p { (t!(context, "web-desk-ask-authorise-book", institution, days = VALID_DAYS)) }
+        p { (t!(context, "web-desk-ask-authorise-book", institution, days = CONSENT_VALID_DAYS)) }
         div.columns {
             div.card { (forms::form("consent", case.query(), fields)) }
             (codes::consent_card(context, case.query(), "consent", case.query()))
@@ -59,8 +59,9 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     ];
     // Count the validity from the start of today instead of from now, so that resubmitting the form
     // produces an identical request.
-    let until =
-        ledger::model::Day::of(context.now).start().plus_seconds((VALID_DAYS + 1) * DAY_SECONDS);
+    let until = ledger::model::Day::of(context.now)
+        .start()
+        .plus_seconds((CONSENT_VALID_DAYS + 1) * DAY_SECONDS);
     let scope = v1::Scope {
         purposes: purposes.map(Into::into).to_vec(),
         institution_codes: vec![context.caller.institution_code.clone()],

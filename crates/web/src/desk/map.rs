@@ -8,7 +8,7 @@ use maud::{Markup, html};
 use wire::v1;
 
 /// The radius of the outer ring, in SVG units.
-const RADIUS: f64 = 128.0;
+const OUTER_RING_RADIUS: f64 = 128.0;
 
 /// The least distance between the centres of two pins, in SVG units.
 const PIN_SPACING: f64 = 25.0;
@@ -29,8 +29,8 @@ pub fn render(
         return html! {};
     }
     let kilometres = |place: &v1::Candidate| f64::from(place.distance_metres()) / 1_000.0;
-    let rings = rings(all.iter().map(kilometres).fold(0.0, f64::max));
-    let scale = |distance: f64| RADIUS * (distance / f64::from(rings[2])).sqrt();
+    let rings = ring_distances_km(all.iter().map(kilometres).fold(0.0, f64::max));
+    let scale = |distance: f64| OUTER_RING_RADIUS * (distance / f64::from(rings[2])).sqrt();
     let points: Vec<Point> = all
         .iter()
         .map(|place| {
@@ -65,7 +65,7 @@ pub fn render(
 }
 
 /// Returns three rings, of which the last contains the farthest place.
-fn rings(farthest: f64) -> [u32; 3] {
+fn ring_distances_km(farthest: f64) -> [u32; 3] {
     let last = RING_DISTANCES_KM.iter().position(|ring| f64::from(*ring) >= farthest);
     let last = last.unwrap_or(RING_DISTANCES_KM.len() - 1).max(3);
     [RING_DISTANCES_KM[last - 3], RING_DISTANCES_KM[last - 1], RING_DISTANCES_KM[last]]
@@ -81,13 +81,14 @@ fn are_pins_apart(one: Point, other: Point) -> bool {
     right * right + down * down >= PIN_SPACING * PIN_SPACING
 }
 
-/// Places each pin at its point, or as near to it as the centre and the earlier pins leave room.
+/// Positions each pin at its point, or at the nearest spot that overlaps neither the map's centre
+/// nor an earlier pin.
 fn spread_pins(points: &[Point]) -> Vec<Point> {
     let mut taken = vec![(0.0, 0.0)];
     for &(x, y) in points {
         let spiral = (0..200).map(|step| polar_point(f64::from(step) * 0.7, f64::from(step) * 0.9));
         let free = spiral.map(|(right, down)| (x + right, y + down)).find(|(x, y)| {
-            x.abs().max(y.abs()) <= RADIUS + 8.0
+            x.abs().max(y.abs()) <= OUTER_RING_RADIUS + 8.0
                 && taken.iter().all(|other| are_pins_apart((*x, *y), *other))
         });
         taken.push(free.unwrap_or((x, y)));
@@ -101,13 +102,13 @@ mod tests {
 
     #[test]
     fn outer_ring_contains_the_farthest_place() {
-        assert_eq!(rings(0.0), [1, 5, 10]);
-        assert_eq!(rings(61.0), [10, 50, 100]);
+        assert_eq!(ring_distances_km(0.0), [1, 5, 10]);
+        assert_eq!(ring_distances_km(61.0), [10, 50, 100]);
     }
 
     #[test]
     fn pins_at_one_point_do_not_overlap() {
-        for point in [(0.0, 0.0), (0.0, -RADIUS)] {
+        for point in [(0.0, 0.0), (0.0, -OUTER_RING_RADIUS)] {
             let pins = spread_pins(&[point; 6]);
             for (nth, pin) in pins.iter().enumerate() {
                 assert!(pins[..nth].iter().all(|other| are_pins_apart(*pin, *other)));

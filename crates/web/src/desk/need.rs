@@ -14,10 +14,10 @@ use output::tables::labels;
 use wire::v1::{self, AgeGroup, BedArea, Triage};
 
 /// The types of bed that have a button. The others can be typed.
-const AREAS: [BedArea; 4] =
+const AREAS_WITH_BUTTON: [BedArea; 4] =
     [BedArea::Intensive, BedArea::Emergency, BedArea::General, BedArea::Labour];
 
-/// A case with a complete need.
+/// A patient's visit to the desk (case), with a care need complete enough to search for.
 pub struct CaseNeed {
     pub case: Case,
     pub need: v1::Need,
@@ -36,7 +36,7 @@ impl CaseNeed {
         Self::new(context, case, &known)
     }
 
-    /// Reads the need that the request names, completed with what is known.
+    /// Reads the care need from the request, and fills its gaps from the patient's stored data.
     pub fn new(
         context: &RequestContext<'_>,
         case: Case,
@@ -76,7 +76,8 @@ impl PatientFacts {
         known
     }
 
-    /// Fills in the age, sex and reason that the clerk did not type. Only a bed keeps the reason.
+    /// Fills in the age, sex and reason for care that the clerk did not type. The stored reason is
+    /// used only if the need is for a bed.
     fn fill_missing(&self, mut typed: ParsedNeed) -> ParsedNeed {
         let summary = &mut typed.summary;
         for known in [&self.referral, &self.details] {
@@ -135,8 +136,8 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&save(context, &case, changed.as_deref().unwrap_or(text)))
 }
 
-/// Applies the pressed button. Returns `None` if there is none, or if rewriting the text would lose
-/// an unclear word.
+/// Changes the need according to the pressed button. Returns `None` if no button was pressed, or if
+/// regenerating the need's text would drop a word that is still unclear.
 fn apply_button(fields: &Fields, mut typed: ParsedNeed) -> Option<ParsedNeed> {
     if let Some(area) = fields.parsed::<i32>("area") {
         typed.set_area(area.try_into().ok()?);
@@ -197,7 +198,7 @@ fn buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
     html! {
         fieldset {
             legend { (t!(context, "web-desk-bed-type")) }
-            @for area in AREAS {
+            @for area in AREAS_WITH_BUTTON {
                 button name="area" value=(area as i32) formnovalidate
                     aria-pressed=(bed.area() == area) {
                     @match area {

@@ -1,4 +1,4 @@
-//! The patient at the top of a desk's page.
+//! The header that identifies the patient at the top of the desk's pages.
 
 use crate::components::patients::Patients;
 use crate::components::{datetime, forms};
@@ -44,7 +44,8 @@ fn age_on(birth: &str, today: &str) -> Option<u32> {
     Some(number(today)?.checked_sub(number(birth)?)? / 10_000)
 }
 
-/// Returns how to refer to a patient without a name: as they were identified at this computer.
+/// Returns a label for a patient whose name is unknown, based on how the clerk identified them in
+/// this browser.
 pub fn fallback_name(context: &RequestContext<'_>, person: &[u8]) -> String {
     let case = Case::of_person(context, person);
     let mark = case.as_ref().map(|case| case.0.text("mark"));

@@ -72,7 +72,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     worklists::page_with_counts(context, &number, layout, body).await
 }
 
-/// Returns a case's one number: its referral's, or else its booking's.
+/// Returns the number that staff use for a case: the referral's ID or, without a referral, the
+/// booking's ID.
 pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
     match last_segment(referral) {
         "" => t!(context, "web-desk-booking-id", id = booking),
@@ -80,7 +81,8 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
     }
 }
 
-/// Returns a booking's status, without the booking's number if its referral's stands for it.
+/// Returns a booking's status as a title. The booking's number is omitted if the page shows its
+/// referral's number instead.
 fn title(context: &RequestContext<'_>, booking: &BookingView) -> String {
     let commitment = &booking.commitment;
     match commitment.status() {

@@ -1,4 +1,4 @@
-//! The places that a search found, each with the button that takes it.
+//! Renders search results, each with a button that holds or books the place.
 
 use super::need::{self, CaseNeed};
 use super::{case, map};
@@ -14,15 +14,15 @@ use output::Cell;
 use output::tables::labels;
 use wire::v1::{self, BasisKind};
 
-/// What the rows of one search share.
+/// Renders the rows of one search's results.
 struct RowRenderer<'a> {
     context: &'a RequestContext<'a>,
     origin: v1::Facility,
-    /// A row names its kind of place only if it differs from this.
+    /// The kind of place searched for. A row shows its own kind only if that differs.
     need_label: String,
     is_emergency: bool,
-    /// Whether the best place gets the focus. It does not once the patient has a place, or if
-    /// the wrong patient may be open.
+    /// Whether the best place's button gets the keyboard focus. False if the patient already has a
+    /// place, or if the clerk may have opened the wrong patient.
     has_focus: bool,
 }
 
@@ -89,7 +89,7 @@ pub async fn render(
 }
 
 impl RowRenderer<'_> {
-    /// Renders the best places that a less demanding search finds.
+    /// Renders the best places found by relaxing the search, for example with a larger radius.
     async fn alternatives(&self, remedies: &v1::Remedies) -> Markup {
         let context = self.context;
         let alternatives = [

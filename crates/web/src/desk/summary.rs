@@ -1,4 +1,4 @@
-//! The age, sex and reason that a case carries to the receiving facility.
+//! The case summary for the receiving facility: the patient's age, sex and reason for care.
 
 use super::details;
 use crate::components::patients::Patients;
@@ -12,8 +12,8 @@ use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1;
 
-/// Stores the summary of a hold, booking or referral as the form's second write. Returns its
-/// revision.
+/// Stores the summary of a hold, booking or referral, and returns the revision. It uses the request
+/// ID of a form submission's second write.
 pub async fn put(
     context: &RequestContext<'_>,
     item: &str,
@@ -53,7 +53,7 @@ pub fn form(context: &RequestContext<'_>, patients: &Patients, item: &str) -> Ma
         p.hint { (t!(context, "web-desk-reason-hint")) }
         div.actions { button { (t!(context, "web-desk-send-summary")) } }
     };
-    // A case's path serves only the pages of `enter_case`.
+    // Hide the form under a `for-KEY/` path, because `enter_case` does not allow its action there.
     html! { @if context.subject_key.is_empty() { details.screen id="summary" {
         summary { (t!(context, "web-desk-correct-summary")) }
         (forms::form("summary", with("item", item), content))

@@ -1,4 +1,4 @@
-//! Takes a place for the patient at the desk, or refers them.
+//! Holds or books a place for the patient at the desk, or creates a referral.
 
 use super::need::{self, CaseNeed};
 use super::{referral, summary};
@@ -125,8 +125,8 @@ async fn create_referral(
     send_summary_and_open(context, case_need, &created.name, query, "referral").await
 }
 
-/// Sends the case's summary to the facility, and opens the page of `item`. The patient has the
-/// place even if the summary fails, so that is only a warning.
+/// Sends the case summary to the facility, and redirects to the page of `item`. A failure to send
+/// is only a warning, because the patient already has the place.
 async fn send_summary_and_open(
     context: &RequestContext<'_>,
     case_need: &CaseNeed,

@@ -62,8 +62,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     worklists::page_with_counts(context, &number, layout, body).await
 }
 
-/// Replaces the legal basis of the offer that has the place with that of its hold or booking. An
-/// offer records its basis when it was made, and the patient may have consented since.
+/// Copies the current legal basis of the hold or booking to the offer that it came from. The
+/// offer's own basis may be outdated, since the patient may have consented later.
 async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
     let id = last_segment(&item.commitment);
     let has_place =

@@ -18,7 +18,7 @@ use wire::names::last_segment;
 use wire::v1::{self, ReferralStage as Stage};
 
 /// The referral lists, with their anchors. [`worklist_index`] returns an index into them.
-const LISTS: [(&str, Message); 5] = [
+const REFERRAL_WORKLISTS: [(&str, Message); 5] = [
     ("overdue", t!("web-desk-overdue-2")),
     ("triage", t!("web-desk-waiting-triage")),
     ("searching", t!("web-desk-searching-place")),
@@ -38,7 +38,7 @@ fn worklist_index(referral: &v1::Referral) -> usize {
 
 /// The facility's open referrals by list, oldest first, and the clerk's pending justifications.
 struct Worklists {
-    referrals: [Vec<v1::Referral>; LISTS.len()],
+    referrals: [Vec<v1::Referral>; REFERRAL_WORKLISTS.len()],
     unjustified: Vec<v1::Justification>,
 }
 
@@ -73,7 +73,7 @@ impl Worklists {
     }
 
     fn render_counts(&self, context: &RequestContext<'_>) -> Markup {
-        let counts = LISTS.into_iter().zip(self.referrals.iter().map(Vec::len));
+        let counts = REFERRAL_WORKLISTS.into_iter().zip(self.referrals.iter().map(Vec::len));
         let unjustified = (("justify", t!("web-desk-emergencies-justify")), self.unjustified.len());
         html! { @for ((anchor, title), count) in counts.chain([unjustified]) {
             a href={ (context.home_path()) "#list-" (anchor) } {
@@ -99,7 +99,7 @@ impl Worklists {
             reservation::justification_row(context, entry, referral, zone)
         };
         html! {
-            @for ((anchor, title), list) in LISTS.into_iter().zip(&self.referrals) {
+            @for ((anchor, title), list) in REFERRAL_WORKLISTS.into_iter().zip(&self.referrals) {
                 @let rows = list.iter().map(|item| row(context, item, patients, directory, &cases));
                 section id={ "list-" (anchor) } hidden[list.is_empty()] {
                     (forms::counted_list(context.translate(title), rows))
@@ -182,7 +182,7 @@ pub async fn home(context: &RequestContext<'_>) -> PageResult {
     render_home(context, Markup::default()).await
 }
 
-/// Renders the worklists, under what the search box `found`.
+/// Renders the home page: the search results in `found`, followed by the worklists.
 pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
     let (lists, cases) = (Box::pin(Worklists::fetch(context)).await?, Case::all(context));

@@ -20,7 +20,8 @@ pub enum Period {
 }
 
 impl Period {
-    /// Returns, in seconds, the period's length and the longest gap that the line still crosses.
+    /// Returns the period's length and the longest gap between samples that the chart still
+    /// connects with a line, both in seconds.
     const fn length_and_gap(self) -> (u64, u64) {
         match self {
             Self::Day => (DAY_SECONDS, 3_600),
@@ -61,7 +62,7 @@ fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Marku
     let ((length, gap), now) = (period.length_and_gap(), context.now.seconds());
     let values = points.iter().map(|(_, percent)| percent.round() as u32);
     let (least, most) = (values.clone().min().unwrap_or(0), values.max().unwrap_or(0));
-    let [bottom, top] = axis(least, most);
+    let [bottom, top] = vertical_axis_range(least, most);
     let x = |time: u64| 100.0 - 100.0 * now.saturating_sub(time).min(length) as f64 / length as f64;
     let y = |percent: f64| 100.0 * (f64::from(top) - percent) / f64::from(top - bottom);
     let (mut line, mut shade) = (String::new(), String::new());
@@ -84,7 +85,7 @@ fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Marku
                 line x2="100%" y1=(height) y2=(height) {}
                 text.level dx="-0.5em" y=(height) { (percent_text(Some(level))) }
             }
-            @for (time, label) in ticks(context, period) {
+            @for (time, label) in time_axis_ticks(context, period) {
                 text.tick x=(share(x(time))) y="100%" dy="1.3em" { (label) }
             }
             svg viewBox="0 0 100 100" preserveAspectRatio="none" {
@@ -97,8 +98,9 @@ fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Marku
     }
 }
 
-/// Returns the ends of the vertical axis. They and their middle are multiples of five.
-fn axis(least: u32, most: u32) -> [u32; 2] {
+/// Returns the lowest and highest value of the vertical axis. Both, and their midpoint, are
+/// multiples of five.
+fn vertical_axis_range(least: u32, most: u32) -> [u32; 2] {
     let bottom = least / 5 * 5;
     let span = (most - bottom).div_ceil(10).max(1) * 10;
     let top = (bottom + span).min(100);
@@ -106,10 +108,10 @@ fn axis(least: u32, most: u32) -> [u32; 2] {
 }
 
 /// Returns the labelled times: every sixth hour or every second week, and now.
-fn ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, String)> {
+fn time_axis_ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, String)> {
     let (now, step) = (context.now.seconds(), period.length_and_gap().0 / 4);
     let newest = match period {
-        // Leave room for the label of the present.
+        // Keep the last tick far enough from the end to leave room for the "now" label.
         Period::Day => now.saturating_sub(step * 3 / 4) / step * step,
         Period::Weeks => now.saturating_sub(step),
     };
@@ -134,10 +136,10 @@ mod tests {
 
     #[test]
     fn axis_covers_values_and_is_capped_at_100() {
-        assert_eq!(axis(71, 77), [70, 80]);
+        assert_eq!(vertical_axis_range(71, 77), [70, 80]);
         for most in 0..=100 {
             for least in 0..=most {
-                let [bottom, top] = axis(least, most);
+                let [bottom, top] = vertical_axis_range(least, most);
                 assert!(bottom <= least && most <= top && bottom < top && top <= 100);
             }
         }

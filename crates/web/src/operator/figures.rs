@@ -1,4 +1,4 @@
-//! The figures of a region that the wall and the detail pages share.
+//! Renders a region's occupancy figures, for the national dashboard and the region pages.
 
 use crate::components::map::percent_text;
 use crate::components::occupancy::COLOUR_THRESHOLDS;
@@ -56,14 +56,14 @@ pub fn format_change(now: u32, before: u32) -> String {
     }
 }
 
-/// Formats a state's range for three days from now.
+/// Formats the range of occupancy that is forecast for a state three days from now.
 pub fn format_forecast(state: &v1::RegionOccupancy) -> String {
     let outlook = state.outlook.unwrap_or_default();
     let high = percent_text(outlook.high_percent);
     outlook.low_percent.map_or_else(|| high.clone(), |low| format!("{low}–{high}"))
 }
 
-/// Renders a state's mark, if it is near a limit or has reached one.
+/// Renders a warning badge if a state is near an occupancy limit or has reached one.
 pub fn limit_badge(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
     let outlook = state.outlook.unwrap_or_default();
     html! {

@@ -1,4 +1,4 @@
-//! The cluster's health, at a glance on the wall and in detail on its own page.
+//! The cluster's health: a summary for the national dashboard, and a page with the details.
 
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};

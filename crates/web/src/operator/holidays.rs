@@ -12,7 +12,7 @@ use wire::names::last_segment;
 use wire::v1;
 
 /// The fields of the form: name, type and label.
-const FIELDS: [(&str, &str, Message); 3] = [
+const HOLIDAY_FORM_FIELDS: [(&str, &str, Message); 3] = [
     ("date", "date", t!("web-operator-date")),
     ("name", "text", t!("web-operator-name")),
     ("source", "text", t!("web-operator-source-contract-circular")),
@@ -57,7 +57,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         }
     });
     let inputs = html! {
-        div.numbers { @for (name, kind, label) in FIELDS { label {
+        div.numbers { @for (name, kind, label) in HOLIDAY_FORM_FIELDS { label {
             (context.translate(label))
             input type=(kind) name=(name) value=(context.fields.text(name)) required;
         } } }
@@ -93,10 +93,11 @@ async fn apply_change(context: &RequestContext<'_>) -> Result<(), PageError> {
     if context.fields.has("remove") {
         days.retain(|day| day.date != context.fields.text("remove"));
     } else {
-        let day =
-            holidays::parse_holiday(FIELDS.map(|(name, ..)| context.fields.text(name).trim()));
+        let day = holidays::parse_holiday(
+            HOLIDAY_FORM_FIELDS.map(|(name, ..)| context.fields.text(name).trim()),
+        );
         let day = day.map_err(|(index, error)| {
-            context.invalid_field(context.translate(FIELDS[index].2), &error)
+            context.invalid_field(context.translate(HOLIDAY_FORM_FIELDS[index].2), &error)
         })?;
         days.retain(|existing| existing.date != day.date);
         days.push(day);

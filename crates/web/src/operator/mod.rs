@@ -1,4 +1,5 @@
-//! The operations centre: the wall, the pages of each region, and the catalogue's forms.
+//! The operator's portal: the national dashboard (the "wall"), each region's page, and the
+//! catalogue's forms.
 
 mod chart;
 mod figures;
@@ -30,7 +31,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
     live::periodic_stream(context)
 }
 
-/// Renders the wall, or the details of the region that the query names.
+/// Renders the national dashboard, or the details of the region that the query names.
 async fn home(context: &RequestContext<'_>) -> PageResult {
     let selection = selection::Selection::parse(context)?;
     if selection::REGION_FIELDS.iter().any(|name| context.fields.has(name)) {

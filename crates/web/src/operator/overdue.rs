@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1;
 
-/// The number of referrals that fit on the wall.
+/// The number of overdue referrals that fit on the national dashboard.
 const WALL_ROWS_MAX: usize = 3;
 
 /// Fetches the overdue referrals of a state, or of the country if it is empty, most urgent first.
@@ -42,7 +42,7 @@ fn age(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
     context.render_elapsed(str::to_owned, referral.request_time)
 }
 
-/// Renders the most urgent ones in the country, one line each.
+/// Renders the country's most urgent overdue referrals, one line each.
 pub async fn summary(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let all = fetch(context, "").await?;
     let shown = &all[..all.len().min(WALL_ROWS_MAX)];
@@ -73,7 +73,7 @@ pub async fn summary(context: &RequestContext<'_>) -> Result<Markup, PageError> 
     })
 }
 
-/// Renders those of a state or of the country, with the facilities to call.
+/// Renders the overdue referrals of a state or the country, with the facilities to call.
 pub async fn list(context: &RequestContext<'_>, state: &str) -> Result<Markup, PageError> {
     let all = fetch(context, state).await?;
     let shown = &all[..all.len().min(ROWS_MAX)];

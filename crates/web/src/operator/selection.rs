@@ -18,7 +18,7 @@ const MAIN_AREAS: [BedArea; 4] =
 
 /// A region and an area.
 pub struct Selection {
-    /// The region, as the service names it.
+    /// The region's name in API requests.
     pub region: String,
     /// The area's number; 0 for all.
     pub area: i32,
@@ -39,7 +39,7 @@ impl Selection {
         Ok(Self { region, area })
     }
 
-    /// Fetches the current figures.
+    /// Fetches the current occupancy of the selected region and bed area.
     pub async fn fetch_current(
         &self,
         context: &RequestContext<'_>,
@@ -55,7 +55,7 @@ impl Selection {
         )
     }
 
-    /// Fetches the history.
+    /// Fetches the occupancy history of the selected region and bed area.
     pub async fn fetch_history(
         &self,
         context: &RequestContext<'_>,

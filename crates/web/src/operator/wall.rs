@@ -14,12 +14,12 @@ use maud::{Markup, html};
 use wire::v1;
 
 /// The number of states listed.
-const FULLEST_STATES: usize = 5;
+const FULLEST_STATES_SHOWN: usize = 5;
 
 /// The number of institutions that fit beside the map.
-const LARGEST_INSTITUTIONS: usize = 3;
+const INSTITUTIONS_SHOWN: usize = 3;
 
-/// Renders the wall.
+/// Renders the national occupancy dashboard.
 pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
     let (country, history) =
         (selection.fetch_current(context).await?, selection.fetch_history(context).await?);
@@ -89,7 +89,7 @@ fn fullest_states(context: &RequestContext<'_>, states: &[v1::RegionOccupancy]) 
         }
         table {
             thead { tr { @for text in headings { th scope="col" { (context.translate(text)) } } } }
-            tbody { @for state in states.iter().take(FULLEST_STATES) { tr {
+            tbody { @for state in states.iter().take(FULLEST_STATES_SHOWN) { tr {
                 th scope="row" {
                     a href=(region_url(context, &state.name)) { (state.display_name) }
                 }
@@ -104,7 +104,7 @@ fn fullest_states(context: &RequestContext<'_>, states: &[v1::RegionOccupancy]) 
 
 fn institutions(all: &[v1::RegionOccupancy]) -> Markup {
     html! {
-        ul.institutions { @for institution in all.iter().take(LARGEST_INSTITUTIONS) { li {
+        ul.institutions { @for institution in all.iter().take(INSTITUTIONS_SHOWN) { li {
             span { (places::institution_label(&institution.name)) }
             (occupancy::bar(percent(institution).unwrap_or_default()))
             b { (percent_text(percent(institution))) }

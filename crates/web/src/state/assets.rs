@@ -47,7 +47,8 @@ impl Assets {
     pub fn new(colour: &str, logo: Option<&str>) -> Self {
         let mut by_name = BTreeMap::new();
         for (name, rules) in STYLES {
-            let rules: String = COMMON_STYLE.lines().chain(rules.lines()).map(minify).collect();
+            let rules: String =
+                COMMON_STYLE.lines().chain(rules.lines()).map(minify_css_line).collect();
             let text = format!("{rules}:root{{--own:{colour}}}");
             by_name.insert(name.to_owned(), Asset { media_type: "text/css; charset=utf-8", text });
         }
@@ -70,7 +71,7 @@ impl Assets {
 
 /// Removes the indentation of a line of CSS. A line that does not end in punctuation keeps a space,
 /// because a value or selector continues on the next one.
-fn minify(line: &str) -> String {
+fn minify_css_line(line: &str) -> String {
     let line = line.trim();
     if line.ends_with([';', '{', '}', ',', '/']) { line.to_owned() } else { format!("{line} ") }
 }

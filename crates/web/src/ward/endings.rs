@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
 
-const COOKIE: &str = "endings";
+const ENDED_BOOKINGS_COOKIE: &str = "endings";
 
 /// Returns the recently ended bookings that can still be restored, newest first, each as the fields
 /// of its confirmation notice. The `time` field is in Unix seconds.
@@ -16,7 +16,10 @@ pub fn recent(context: &RequestContext<'_>) -> Vec<Fields> {
         let age = notice.parsed("time").map(|time| context.now.seconds().saturating_sub(time));
         age.is_some_and(|age| age < CORRECTION_WINDOW_SECONDS)
     };
-    let all = context.cookie(COOKIE).split('|').map(|entry| Fields::read(entry.as_bytes()));
+    let all = context
+        .cookie(ENDED_BOOKINGS_COOKIE)
+        .split('|')
+        .map(|entry| Fields::read(entry.as_bytes()));
     all.filter(is_recent).take(CASES_MAX).collect()
 }
 
@@ -27,5 +30,5 @@ pub fn update(context: &RequestContext<'_>, notice: &Fields) {
     let newest = (!notice.has("undo")).then(|| ending.with("time", context.now.seconds()));
     let others = recent(context).into_iter().filter(|other| other.text("id") != notice.text("id"));
     let all: Vec<_> = newest.into_iter().chain(others).map(|ending| ending.to_string()).collect();
-    context.set_cookie(&context.home_path(), COOKIE, all.join("|"));
+    context.set_cookie(&context.home_path(), ENDED_BOOKINGS_COOKIE, all.join("|"));
 }

@@ -30,7 +30,7 @@ pub const MOVE_BUTTONS: [(Message, BedState, BedState, BedState); 8] = [
 ];
 
 /// The class and label of each figure of a row, in the order of [`Ward::figures`].
-const COLUMNS: [(&str, Message); 5] = [
+const FIGURE_COLUMNS: [(&str, Message); 5] = [
     ("occupied", t!("web-ward-occupied")),
     ("reserved", t!("web-ward-reserved")),
     ("cleaning", t!("web-ward-cleaning")),
@@ -40,7 +40,7 @@ const COLUMNS: [(&str, Message); 5] = [
 
 /// A ward and the current state of its beds.
 pub struct Ward {
-    /// The name that tells the ward from the facility's others.
+    /// A display name that distinguishes this ward from the facility's other wards.
     pub label: String,
     /// The cluster's record of the ward.
     pub capacity: v1::Capacity,
@@ -115,7 +115,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
         div.figures.legend aria-hidden="true" {
             span { (t!(context, "web-ward-service")) }
             span.gauge { (t!(context, "web-ward-occupancy")) }
-            @for (class, label) in COLUMNS { span.figure {
+            @for (class, label) in FIGURE_COLUMNS { span.figure {
                 svg { rect class=(class) width="100%" height="100%" {} }
                 (context.translate(label))
             } }
@@ -147,7 +147,7 @@ fn render_bar(figures: [u32; 5]) -> Markup {
         occupancy::percent(figures[..column].iter().sum(), total).unwrap_or_default()
     };
     html! { svg aria-hidden="true" {
-        @for (column, (class, _)) in COLUMNS.iter().enumerate() { @if figures[column] > 0 {
+        @for (column, (class, _)) in FIGURE_COLUMNS.iter().enumerate() { @if figures[column] > 0 {
             rect class=(class) x={ (edge(column)) "%" } y="1" height="18" rx="3"
                 width={ (edge(column + 1) - edge(column)) "%" } {}
         } }
@@ -167,7 +167,7 @@ fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
                     (render_bar(figures))
                     strong { @if let Some(percent) = percent { (percent) " %" } }
                 } " "
-                @for ((class, label), beds) in COLUMNS.iter().zip(figures) {
+                @for ((class, label), beds) in FIGURE_COLUMNS.iter().zip(figures) {
                     span class={ "figure " (class) } {
                         small { (context.translate(*label)) } " " (beds)
                     } " "

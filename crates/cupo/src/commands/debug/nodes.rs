@@ -61,8 +61,8 @@ async fn discover(context: &Context) -> Result<BTreeMap<u64, String>, ClientErro
 
 type ServerResults<T> = Vec<(String, Result<T, ClientError>)>;
 
-/// Fails if every call failed. A rejection explains more than a missing response, so it is
-/// preferred.
+/// Fails if every call failed. Reports a server's rejection if there is one, because that is more
+/// informative than a missing response.
 fn require_one_success<T>(results: ServerResults<T>) -> Result<ServerResults<T>, ClientError> {
     if results.iter().any(|(_, result)| result.is_ok()) {
         return Ok(results);

@@ -25,7 +25,8 @@ pub(super) fn sign_in(common: &GlobalOptions, username: &str) -> Result<Tokens, 
     })
 }
 
-/// Reads a line from stdin. On a terminal, it prompts first, and shows the typing only if `echoes`.
+/// Reads a line from stdin. On a terminal, prints `prompt` first, and hides the typed characters
+/// unless `echoes` is set.
 fn read_line(prompt: Message, echoes: bool) -> io::Result<String> {
     let stdin = io::stdin();
     let terminal = tcgetattr(&stdin).ok();

@@ -252,11 +252,11 @@ fn local_time_text(zone: Option<Zone>, moment: Moment) -> String {
 /// Returns the great-circle distance between two points in degrees (haversine formula), in whole
 /// kilometres.
 fn distance_km(from: (f64, f64), to: (f64, f64)) -> u32 {
-    const RADIUS: f64 = 6_371.0;
+    const EARTH_RADIUS_KM: f64 = 6_371.0;
     let (dy, dx) = ((to.0 - from.0).to_radians(), (to.1 - from.1).to_radians());
     let across = from.0.to_radians().cos() * to.0.to_radians().cos();
     let half = (dy / 2.0).sin().powi(2) + across * (dx / 2.0).sin().powi(2);
-    (2.0 * RADIUS * half.sqrt().min(1.0).asin()).round() as u32
+    (2.0 * EARTH_RADIUS_KM * half.sqrt().min(1.0).asin()).round() as u32
 }
 
 impl Explain for SheetError {

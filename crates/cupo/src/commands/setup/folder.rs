@@ -23,7 +23,7 @@ const ISSUER_FILE: &str = "issuer.toml";
 /// The operator's files that every node gets, whether or not a setting names them.
 const SHARED_FILES: [&str; 4] = [CLUSTER_FILE, "callers.toml", "identity.toml", "backup.key"];
 
-/// A set-up's folder, locked against other runs.
+/// The output folder of `cupo setup`, locked against concurrent runs.
 #[derive(Debug)]
 pub(super) struct Folder {
     root: PathBuf,
@@ -33,7 +33,7 @@ pub(super) struct Folder {
 }
 
 impl Drop for Folder {
-    /// Leaves no empty folder behind after invalid arguments.
+    /// Removes a newly created folder that is still empty, as after invalid arguments.
     fn drop(&mut self) {
         if self.is_created {
             drop(fs::remove_dir(&self.root));
@@ -80,7 +80,7 @@ impl Folder {
         let read = |name: &str| fs::read_to_string(directory.join(name)).unwrap_or_default();
         let port = format!(":{}\"", address.port());
         let has_port = |line: &str| line.starts_with("listen") && line.contains(&port);
-        // The operator may have put a user's name before the host.
+        // The `host` file may contain `user@host`, so compare only the host.
         read("host").trim().rsplit('@').next() == Some(address.host())
             && read("node.toml").lines().any(has_port)
     }
@@ -93,7 +93,7 @@ impl Folder {
     pub fn read_cluster_file(&self) -> Result<Option<ClusterFile>, CommandError> {
         let file = self.cluster_file();
         let has_node_file = |node: &u64| self.node(*node).join("node.toml").exists();
-        if !file.exists() && !numbered_entries(&self.root, "")?.iter().any(has_node_file) {
+        if !file.exists() && !node_ids_in_directory(&self.root, "")?.iter().any(has_node_file) {
             return Ok(None);
         }
         let originals = SHARED_FILES.map(|name| self.operator().join(name));
@@ -107,7 +107,7 @@ impl Folder {
 
     /// Returns the IDs of all nodes that ever had a certificate.
     pub fn certified_nodes(&self) -> Result<BTreeSet<u64>, LocalError> {
-        numbered_entries(&self.certificates(), ".pem")
+        node_ids_in_directory(&self.certificates(), ".pem")
     }
 
     /// Checks a cluster file as a node would, without installing it.
@@ -138,7 +138,8 @@ impl Folder {
         update(&self.cluster_file(), cluster.text.as_bytes())
     }
 
-    /// Renames a removed node's folder. It is not deleted, because it may hold a trial's data.
+    /// Renames a removed node's folder instead of deleting it, because it may hold the data of a
+    /// trial cluster.
     pub fn retire_node(&self, node: u64) -> Result<(), LocalError> {
         let (from, to) = (self.node(node), self.removed_node(node));
         if from.exists() { fs::rename(from, &to).map_err(unwritable(&to)) } else { Ok(()) }
@@ -219,7 +220,7 @@ fn collect_strings(value: toml::Value, strings: &mut BTreeSet<String>) {
 }
 
 /// Returns N for each entry of a directory that is named `node-N` plus this suffix.
-fn numbered_entries(directory: &Path, suffix: &str) -> Result<BTreeSet<u64>, LocalError> {
+fn node_ids_in_directory(directory: &Path, suffix: &str) -> Result<BTreeSet<u64>, LocalError> {
     if !directory.exists() {
         return Ok(BTreeSet::new());
     }

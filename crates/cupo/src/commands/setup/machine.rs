@@ -5,21 +5,24 @@ use i18n::t;
 use input::values::ValueError;
 use std::ops::RangeInclusive;
 
-/// The client port of a machine that names none.
-const DEFAULT_PORT: u16 = 7_401;
+/// The client port to use when an address has no port.
+const DEFAULT_CLIENT_PORT: u16 = 7_401;
 
 /// The allowed client ports: those that a node can bind without privileges, and that its
 /// configuration accepts.
-const PORTS: RangeInclusive<u16> = 1_024..=55_535;
+const ALLOWED_CLIENT_PORTS: RangeInclusive<u16> = 1_024..=55_535;
 
 /// Parses `HOST` or `HOST:PORT`. An IPv6 address with a port is written in brackets.
 pub(super) fn parse(text: &str) -> Result<Address, ValueError> {
-    let readings =
-        [text.to_owned(), format!("{text}:{DEFAULT_PORT}"), format!("[{text}]:{DEFAULT_PORT}")];
+    let readings = [
+        text.to_owned(),
+        format!("{text}:{DEFAULT_CLIENT_PORT}"),
+        format!("[{text}]:{DEFAULT_CLIENT_PORT}"),
+    ];
     let address = readings.iter().find_map(|reading| reading.parse::<Address>().ok());
-    let (least, most) = PORTS.into_inner();
+    let (least, most) = ALLOWED_CLIENT_PORTS.into_inner();
     let invalid = || ValueError::FormattedMessage(t!("setup-machine-invalid", least, most));
-    address.filter(|address| PORTS.contains(&address.port())).ok_or_else(invalid)
+    address.filter(|address| ALLOWED_CLIENT_PORTS.contains(&address.port())).ok_or_else(invalid)
 }
 
 #[cfg(test)]

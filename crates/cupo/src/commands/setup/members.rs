@@ -36,7 +36,7 @@ pub(super) struct Backup {
     pub to: String,
 }
 
-/// What a run does to the members.
+/// The changes that one run of `cupo setup` makes to the member list.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Change {
     /// Whether the folder had no cluster yet.

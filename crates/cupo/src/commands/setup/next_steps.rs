@@ -7,10 +7,11 @@ use super::members::{Change, ClusterFile, Member};
 use super::templates::quote;
 use i18n::{Texts, t};
 
-/// The fewest nodes that survive the loss of one.
+/// The smallest cluster that keeps a quorum when one node fails.
 const FAULT_TOLERANT_NODES_MIN: usize = 3;
 
-/// Returns the next steps, or `None` if the run only refreshed the copies.
+/// Returns the operator's next steps, or `None` if this run only refreshed the files in existing
+/// nodes' folders.
 pub(super) fn describe(
     folder: &Folder,
     args: &Setup,
@@ -52,7 +53,8 @@ pub(super) fn describe(
         ];
         [start, connect, init.map(String::from).to_vec()].concat()
     } else {
-        // Nodes leave first, because the deployment revokes certificates that a quorum may need.
+        // Remove nodes before deploying, because deploying revokes their certificates, and the
+        // cluster may still need those nodes for a quorum.
         let (removals, additions) = membership_commands(folder, &starting, &args.remove);
         [connect, removals, start, additions, vec!["cupo cluster status".to_owned()]].concat()
     };

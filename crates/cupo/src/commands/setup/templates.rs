@@ -100,12 +100,12 @@ pub(super) fn deploy_script(cluster: &str) -> String {
         ("text_usage", t!(language, "setup-script-deploy-usage")),
         ("text_failed", t!(language, "setup-script-deploy-failed")),
     ];
-    script(include_str!("scripts/deploy.sh"), &variables)
+    fill_script_template(include_str!("scripts/deploy.sh"), &variables)
 }
 
 pub(super) fn on_script() -> String {
     let usage = t!(process::current(), "setup-script-on-usage");
-    script(include_str!("scripts/on.sh"), &[("text_usage", usage)])
+    fill_script_template(include_str!("scripts/on.sh"), &[("text_usage", usage)])
 }
 
 pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> String {
@@ -127,11 +127,11 @@ pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> S
         ("text_stopped", t!(language, "setup-script-stopped")),
         ("text_not_started", t!(language, "setup-script-not-started")),
     ];
-    script(include_str!("scripts/install.sh"), &variables)
+    fill_script_template(include_str!("scripts/install.sh"), &variables)
 }
 
 /// Replaces a script's `# VARIABLES` line with these assignments.
-fn script(template: &str, variables: &[(&str, &str)]) -> String {
+fn fill_script_template(template: &str, variables: &[(&str, &str)]) -> String {
     let lines = variables.iter().map(|(name, value)| format!("{name}={}\n", quote(value)));
     template.replace("# VARIABLES\n", &String::from_iter(lines))
 }

@@ -52,7 +52,8 @@ pub(super) fn service_headings(row: &Row<'_>) -> Vec<String> {
     headings.map(|(_, heading)| heading.into_owned()).collect()
 }
 
-/// What a service sheet holds besides its facilities.
+/// The line numbers and original cells of a service sheet, kept for comparing the sheet with the
+/// cluster.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceSheet {
     headings: BTreeMap<Column, String>,

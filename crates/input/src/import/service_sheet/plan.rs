@@ -29,7 +29,8 @@ use wire::v1::{
 pub struct ConfirmedBeds(pub(super) BTreeMap<String, u32>);
 
 impl ConfirmedBeds {
-    /// Fetches the numbers of the catalogue's facilities that the cluster already has.
+    /// Fetches the confirmed numbers of beds of those facilities in the catalogue that the cluster
+    /// already has.
     ///
     /// # Errors
     /// Fails if a server rejects a call or none responds in time.
@@ -57,7 +58,7 @@ impl ConfirmedBeds {
         Ok(Self(beds))
     }
 
-    /// Confirms each number.
+    /// Confirms each ward's number of beds in the cluster.
     ///
     /// # Errors
     /// Fails if a server rejects a call or none responds in time.
@@ -109,7 +110,7 @@ impl Catalogue {
     }
 }
 
-/// The state of a comparison.
+/// The state of the comparison between a service sheet and the cluster.
 struct Plan<'a> {
     sheet: &'a ServiceSheet,
     confirmed: &'a ConfirmedBeds,
@@ -147,7 +148,8 @@ impl Plan<'_> {
             let is_open = stored.status() == ServiceStatus::Open;
             let Some(service) = row.services.iter().find(|new| new.code.as_str() == code) else {
                 total += 1;
-                // A ward whose beds were never confirmed cannot be booked, so it does no harm.
+                // Do not warn about an omitted ward whose beds were never confirmed, since it
+                // cannot be booked.
                 if is_open && (confirmed.is_some() || kind.is_some_and(|kind| !kind.is_bed())) {
                     let warning = Warning::ServiceOmitted { code: code.to_owned() };
                     self.report(facility_line, row, DiagnosticKind::Warned(warning));

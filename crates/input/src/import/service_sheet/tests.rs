@@ -14,8 +14,8 @@ const HEADING: &str = "CLUES,Facility name,Level of care,Municipality code,Latit
     Service,Bed type,Beds,Age group,Ventilator,Specialty,Teleconsultation";
 
 /// The cells that describe the hospital, and the same cells left empty.
-const DETAILS: &str = "OCIMB000012,Sample Hospital,second,67,17.06,-96.72";
-const NO_DETAILS: &str = "OCIMB000012,,,,,";
+const HOSPITAL_CELLS: &str = "OCIMB000012,Sample Hospital,second,67,17.06,-96.72";
+const EMPTY_HOSPITAL_CELLS: &str = "OCIMB000012,,,,,";
 
 fn read(rows: &[(&str, &str)]) -> Catalogue {
     let lines = rows.iter().map(|(facility, service)| format!("{facility},{service}\n"));
@@ -24,7 +24,7 @@ fn read(rows: &[(&str, &str)]) -> Catalogue {
 }
 
 /// Returns each diagnostic as `LINE CODE`, followed by the column of a rejection.
-fn findings(catalogue: &Catalogue) -> Vec<String> {
+fn diagnostic_summaries(catalogue: &Catalogue) -> Vec<String> {
     let describe = |Diagnostic { line, kind, .. }: &Diagnostic| match kind {
         DiagnosticKind::Warned(warning) => format!("{line} {}", warning.code()),
         DiagnosticKind::Skipped(skip) => format!("{line} {}", skip.code()),
@@ -43,12 +43,12 @@ fn services(catalogue: &Catalogue) -> Vec<(&str, Option<u32>)> {
 #[test]
 fn rows_in_any_order_become_one_facility_with_confirmed_beds() {
     let catalogue = read(&[
-        (NO_DETAILS, ",UCI,6 camas,Adultos,Sí,,no"),
-        (DETAILS, "Medicina Interna,general,40,todas,,,"),
-        (DETAILS, ",,0,,,Cardiología,"),
-        (NO_DETAILS, ",-,,,,dermatology,x"),
+        (EMPTY_HOSPITAL_CELLS, ",UCI,6 camas,Adultos,Sí,,no"),
+        (HOSPITAL_CELLS, "Medicina Interna,general,40,todas,,,"),
+        (HOSPITAL_CELLS, ",,0,,,Cardiología,"),
+        (EMPTY_HOSPITAL_CELLS, ",-,,,,dermatology,x"),
     ]);
-    assert_eq!(findings(&catalogue), [""; 0]);
+    assert_eq!(diagnostic_summaries(&catalogue), [""; 0]);
     let expected = [
         ("bed-intensive-adult-ventilator", Some(6)),
         ("medicina-interna", Some(40)),
@@ -64,36 +64,40 @@ fn rows_in_any_order_become_one_facility_with_confirmed_beds() {
 #[test]
 fn invalid_cell_is_reported_with_its_line_and_column() {
     for (facility, service, expected) in [
-        (NO_DETAILS, ",intensive,,,,,", "invalid Beds"),
-        (NO_DETAILS, ",intensive,0,,,,", "invalid Beds"),
-        (NO_DETAILS, ",intensive,10001,,,,", "invalid Beds"),
-        (NO_DETAILS, ",intensive,1.5,,,,", "invalid Beds"),
-        (NO_DETAILS, ",hammock,4,,,,", "invalid Bed type"),
-        (NO_DETAILS, "Floor 2,,4,,,,", "invalid Bed type"),
-        (NO_DETAILS, ",intensive,4,old,,,", "invalid Age group"),
-        (NO_DETAILS, ",intensive,4,,3,,", "invalid Ventilator"),
-        (NO_DETAILS, ",intensive,4,,#REF!,,", "formula-error Ventilator"),
-        (NO_DETAILS, ",intensive,4,,,cardiology,", "invalid Specialty"),
-        (NO_DETAILS, ",intensive,4,,,,yes", "invalid Teleconsultation"),
-        (NO_DETAILS, ",,4,,,cardiology,", "invalid Beds"),
-        (NO_DETAILS, ",,,,,cirugía,", "invalid Specialty"),
-        (NO_DETAILS, "¿?,intensive,4,,,,", "invalid Service"),
-        (NO_DETAILS, ",general,4,,,,", "conflict Service"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,,,,,", "invalid Beds"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,0,,,,", "invalid Beds"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,10001,,,,", "invalid Beds"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,1.5,,,,", "invalid Beds"),
+        (EMPTY_HOSPITAL_CELLS, ",hammock,4,,,,", "invalid Bed type"),
+        (EMPTY_HOSPITAL_CELLS, "Floor 2,,4,,,,", "invalid Bed type"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,4,old,,,", "invalid Age group"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,4,,3,,", "invalid Ventilator"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,4,,#REF!,,", "formula-error Ventilator"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,4,,,cardiology,", "invalid Specialty"),
+        (EMPTY_HOSPITAL_CELLS, ",intensive,4,,,,yes", "invalid Teleconsultation"),
+        (EMPTY_HOSPITAL_CELLS, ",,4,,,cardiology,", "invalid Beds"),
+        (EMPTY_HOSPITAL_CELLS, ",,,,,cirugía,", "invalid Specialty"),
+        (EMPTY_HOSPITAL_CELLS, "¿?,intensive,4,,,,", "invalid Service"),
+        (EMPTY_HOSPITAL_CELLS, ",general,4,,,,", "conflict Service"),
         ("OCIMB000012,Another,,,,", ",intensive,4,,,,", "conflict Facility name"),
         ("OCIMB000012,,,,18,", ",intensive,4,,,,", "conflict Latitude"),
         ("OCIMB000024,,,,,", ",intensive,4,,,,", "missing Facility name"),
         (",,,,,", ",intensive,4,,,,", "missing CLUES"),
     ] {
-        let catalogue = read(&[(DETAILS, ",general,40,,,,"), (facility, service)]);
-        assert_eq!(findings(&catalogue), [format!("3 {expected}")], "{facility},{service}");
+        let catalogue = read(&[(HOSPITAL_CELLS, ",general,40,,,,"), (facility, service)]);
+        assert_eq!(
+            diagnostic_summaries(&catalogue),
+            [format!("3 {expected}")],
+            "{facility},{service}"
+        );
     }
 }
 
 #[test]
 fn services_past_the_limit_are_rejected_once() {
     let names: Vec<String> = (0..300).map(|n| format!("Room {n},,,,,cardiology,")).collect();
-    let rows: Vec<_> = names.iter().map(|service| (DETAILS, service.as_str())).collect();
-    assert_eq!(findings(&read(&rows)), ["258 conflict Service"]);
+    let rows: Vec<_> = names.iter().map(|service| (HOSPITAL_CELLS, service.as_str())).collect();
+    assert_eq!(diagnostic_summaries(&read(&rows)), ["258 conflict Service"]);
 }
 
 #[test]
@@ -110,12 +114,15 @@ fn templates_are_valid_but_their_samples_are_skipped() {
         let csv = String::from_utf8(template::to_csv(language).expect("CSV")).expect("UTF-8");
         for bytes in [template::to_workbook(language).expect("a workbook"), csv.clone().into()] {
             let catalogue = Catalogue::read(&bytes, Moment::ZERO).expect("a table");
-            assert_eq!(findings(&catalogue), ["2 sample", "3 sample", "4 sample", "5 sample"]);
+            assert_eq!(
+                diagnostic_summaries(&catalogue),
+                ["2 sample", "3 sample", "4 sample", "5 sample"]
+            );
             assert_eq!((catalogue.facilities.len(), catalogue.warnings.texts().len()), (0, 0));
         }
         let filled = Catalogue::read(csv.replace(SAMPLE_CLUES, CLUES).as_bytes(), Moment::ZERO);
         let filled = filled.expect("a table");
-        assert_eq!((findings(&filled), services(&filled).len()), (vec![], 4));
+        assert_eq!((diagnostic_summaries(&filled), services(&filled).len()), (vec![], 4));
     }
 }
 
@@ -132,7 +139,7 @@ fn every_choice_of_a_template_is_a_distinct_service() {
         columns[9].cells = areas;
         let bytes = workbook::write(["a", "b"], &columns).expect("a workbook");
         let catalogue = Catalogue::read(&bytes, Moment::ZERO).expect("a table");
-        assert_eq!((findings(&catalogue), services(&catalogue).len()), (vec![], count));
+        assert_eq!((diagnostic_summaries(&catalogue), services(&catalogue).len()), (vec![], count));
     }
 }
 
@@ -165,29 +172,29 @@ fn service_name(code: &str) -> String {
 
 #[test]
 fn edited_sheet_is_compared_with_the_cluster() {
-    let original = read(&[(DETAILS, "Ward,general,40,,,,")]);
+    let original = read(&[(HOSPITAL_CELLS, "Ward,general,40,,,,")]);
     let mut facility = stored(&original.facilities[0].1);
     let beds = |count| ConfirmedBeds([(service_name("ward"), count)].into());
     let compare = |facility: &Facility, confirmed: &ConfirmedBeds, row: (&str, &str)| {
         let mut catalogue = read(&[row]);
         let existing = ExistingFacilities::new(vec![facility.clone()]);
         let to_confirm = catalogue.plan_services(&existing, confirmed);
-        (findings(&catalogue).join(", "), catalogue.unchanged_count, to_confirm)
+        (diagnostic_summaries(&catalogue).join(", "), catalogue.unchanged_count, to_confirm)
     };
     let none = ConfirmedBeds::default;
     for (row, finding, unchanged, to_confirm) in [
-        ((DETAILS, "Ward,general,40,,,,"), "", 1, none()),
+        ((HOSPITAL_CELLS, "Ward,general,40,,,,"), "", 1, none()),
         (("OCIMB000012,Sample Hospital,,,,", "Ward,general,40,,,,"), "", 1, none()),
         (("OCIMB000012,Another,,,,", "Ward,general,40,,,,"), "2 renamed", 0, none()),
-        ((DETAILS, "Ward,general,35,,,,"), "2 beds-changed", 0, beds(35)),
-        ((DETAILS, "Floor,general,40,,,,"), "2 service-omitted", 0, none()),
-        ((DETAILS, "Ward,intensive,40,,,,"), "2 conflict Service", 1, none()),
+        ((HOSPITAL_CELLS, "Ward,general,35,,,,"), "2 beds-changed", 0, beds(35)),
+        ((HOSPITAL_CELLS, "Floor,general,40,,,,"), "2 service-omitted", 0, none()),
+        ((HOSPITAL_CELLS, "Ward,intensive,40,,,,"), "2 conflict Service", 1, none()),
     ] {
         let expected = (finding.to_owned(), unchanged, to_confirm);
         assert_eq!(compare(&facility, &beds(40), row), expected, "{row:?}");
     }
     // The import itself confirms a number that was only proposed.
-    let row = (DETAILS, "Ward,general,35,,,,");
+    let row = (HOSPITAL_CELLS, "Ward,general,35,,,,");
     assert_eq!(compare(&facility, &none(), row), (String::new(), 0, none()));
     facility.services[0].status = ServiceStatus::Closed.into();
     assert_eq!(compare(&facility, &beds(40), row), ("2 service-closed".to_owned(), 1, none()));

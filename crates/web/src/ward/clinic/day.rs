@@ -21,7 +21,7 @@ use wire::v1::{self, CommitmentStatus as Status};
 pub const FILTER_FIELDS: [&str; 5] = ["date", "practitioner", "service", "status", "skip"];
 
 /// The values of the `status` filter.
-const STATUSES: [(&str, Status); 4] = [
+const STATUS_FILTERS: [(&str, Status); 4] = [
     ("expected", Status::Booked),
     ("waiting", Status::Arrived),
     ("attended", Status::Fulfilled),
@@ -106,7 +106,7 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
 
 /// Returns whether a confirmed appointment passes the filters other than its day and name.
 fn matches_filters(filters: &Fields, booking: &v1::Commitment) -> bool {
-    let status = STATUSES.iter().find(|(code, _)| *code == filters.text("status"));
+    let status = STATUS_FILTERS.iter().find(|(code, _)| *code == filters.text("status"));
     booking.status() != Status::Held
         && status.is_none_or(|(_, status)| *status == booking.status())
         && filters.parsed("practitioner").is_none_or(|number: u32| number == booking.practitioner)
@@ -129,7 +129,7 @@ fn description(context: &RequestContext<'_>, clinic: &Clinic, date: LocalDate) -
     parts.extend(
         fields.has("service").then(|| clinic.service_label(context, fields.text("service"))),
     );
-    let status = STATUSES.iter().find(|(code, _)| *code == fields.text("status"));
+    let status = STATUS_FILTERS.iter().find(|(code, _)| *code == fields.text("status"));
     let status = status.and_then(|(_, status)| visits::status_label(*status));
     parts.extend(status.map(|label| context.translate(label).to_owned()));
     parts.retain(|part| !part.is_empty());
@@ -206,7 +206,7 @@ fn filter_form(
     let services = clinic.services().map(|service| {
         (last_segment(&service.name).to_owned(), clinic.service_label(context, &service.name))
     });
-    let statuses = STATUSES.iter().filter_map(|(code, status)| {
+    let statuses = STATUS_FILTERS.iter().filter_map(|(code, status)| {
         Some(((*code).to_owned(), context.translate(visits::status_label(*status)?).to_owned()))
     });
     let content = html! { div.filters.screen {

@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use wire::v1::{self, Sex};
 
 /// The form's inputs: their field of `PersonDetails`, label and HTML type.
-const INPUTS: [(&str, Message, &str); 7] = [
+const DETAIL_INPUTS: [(&str, Message, &str); 7] = [
     ("full_name", t!("web-clinic-details-name"), "text"),
     ("birth_date", t!("web-clinic-details-birth-date"), "date"),
     ("sex", t!("web-clinic-details-sex"), "select"),
@@ -124,7 +124,7 @@ fn changed_fields(form: &Fields) -> (v1::PersonDetails, Vec<String>) {
         postcode: value("postcode"),
         ..Default::default()
     };
-    let emptied = INPUTS.iter().filter(|(name, ..)| changed(name) == Some(""));
+    let emptied = DETAIL_INPUTS.iter().filter(|(name, ..)| changed(name) == Some(""));
     (details, emptied.map(|(name, ..)| (*name).to_owned()).collect())
 }
 
@@ -135,16 +135,16 @@ fn render(
     failure: Option<&PageError>,
 ) -> PageResult {
     let field = failure.and_then(PageError::rejected_field).unwrap_or_default();
-    let rejected = INPUTS.iter().find(|(name, ..)| field.rsplit('.').next() == Some(name));
+    let rejected = DETAIL_INPUTS.iter().find(|(name, ..)| field.rsplit('.').next() == Some(name));
     let error = failure.map(|failure| match rejected {
         Some((_, label, _)) => failure.message_with_label(context, context.translate(*label)),
         None => failure.message(context),
     });
-    let hidden = INPUTS.iter().fold(with("id", id), |all, (name, ..)| {
+    let hidden = DETAIL_INPUTS.iter().fold(with("id", id), |all, (name, ..)| {
         all.with(&original_field_name(name), values.text(&original_field_name(name)))
     });
     let content = html! {
-        div.details { @for (name, label, kind) in INPUTS { label {
+        div.details { @for (name, label, kind) in DETAIL_INPUTS { label {
             (context.translate(label))
             @if kind == "select" { (select(context, name, values.text(name))) } @else {
                 @let is_rejected = rejected.is_some_and(|(other, ..)| *other == name);

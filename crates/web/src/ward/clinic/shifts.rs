@@ -26,16 +26,16 @@ pub struct Form {
     button: Message,
 }
 
-const FROM: Field = (Column::From, t!("web-ward-8-00"));
-const TO: Field = (Column::To, t!("web-ward-14-00"));
-const MINUTES: Field = (Column::Minutes, t!("web-ward-minutes-per-visit"));
-const CAPACITY: Field = (Column::Capacity, t!("web-ward-patients-per-slot-1"));
+const START_TIME_FIELD: Field = (Column::From, t!("web-ward-8-00"));
+const END_TIME_FIELD: Field = (Column::To, t!("web-ward-14-00"));
+const SLOT_MINUTES_FIELD: Field = (Column::Minutes, t!("web-ward-minutes-per-visit"));
+const CAPACITY_FIELD: Field = (Column::Capacity, t!("web-ward-patients-per-slot-1"));
 const FIRST_DAY: Field = (Column::First, t!("web-ward-first-day"));
 const LAST_DAY: Field = (Column::Last, t!("web-ward-last-day-optional"));
 const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
 
 const ADVANCED_FIELDS: [Field; 7] = [
-    CAPACITY,
+    CAPACITY_FIELD,
     (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
     (Column::Holidays, t!("web-ward-holidays-2")),
     FIRST_DAY,
@@ -44,7 +44,7 @@ const ADVANCED_FIELDS: [Field; 7] = [
     (Column::MonthWeeks, t!("web-ward-only-weeks-month-1")),
 ];
 
-const QUOTAS: [Field; 5] = [
+const QUOTA_FIELDS: [Field; 5] = [
     (Column::WalkIn, t!("web-ward-walk")),
     (Column::Desk, t!("web-ward-referral-desk")),
     (Column::App, t!("web-ward-online")),
@@ -55,11 +55,16 @@ const QUOTAS: [Field; 5] = [
 /// The form for a recurring shift.
 pub const SHIFT: Form = Form {
     name: "shift",
-    required: &[(Column::Days, t!("web-ward-days-mon-fri")), FROM, TO, MINUTES],
+    required: &[
+        (Column::Days, t!("web-ward-days-mon-fri")),
+        START_TIME_FIELD,
+        END_TIME_FIELD,
+        SLOT_MINUTES_FIELD,
+    ],
     optional: &[PRACTITIONER],
     collapsed: &[
         (t!("web-ward-capacity-breaks-weeks"), &ADVANCED_FIELDS),
-        (t!("web-ward-quotas-slots-reserved"), &QUOTAS),
+        (t!("web-ward-quotas-slots-reserved"), &QUOTA_FIELDS),
     ],
     button: t!("web-ward-add-shift"),
 };
@@ -69,15 +74,15 @@ pub const CLOSURE: Form = Form {
     name: "closure",
     required: &[FIRST_DAY],
     optional: &[LAST_DAY, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
-    collapsed: &[(t!("web-ward-close-only-hours"), &[FROM, TO])],
+    collapsed: &[(t!("web-ward-close-only-hours"), &[START_TIME_FIELD, END_TIME_FIELD])],
     button: t!("web-ward-close-days"),
 };
 
 /// The form for a one-off extra session.
 pub const EXTRA_SESSION: Form = Form {
     name: "extra",
-    required: &[FIRST_DAY, FROM, TO, MINUTES],
-    optional: &[LAST_DAY, CAPACITY, PRACTITIONER],
+    required: &[FIRST_DAY, START_TIME_FIELD, END_TIME_FIELD, SLOT_MINUTES_FIELD],
+    optional: &[LAST_DAY, CAPACITY_FIELD, PRACTITIONER],
     collapsed: &[],
     button: t!("web-ward-add-session"),
 };
