@@ -7,7 +7,7 @@ fn simulate(seed: u64, nodes: u64, seconds: u64, mutant: Option<Mutant>) -> RunR
     run(RunConfig { seed, nodes, seconds, mutant, show_trace: false })
 }
 
-fn assert_clean(result: &RunResult, label: &str) {
+fn assert_no_violations(result: &RunResult, label: &str) {
     assert!(result.violations.is_empty(), "{label}: {:#?}", result.violations);
 }
 
@@ -39,7 +39,7 @@ fn regression_seeds_are_documented_and_pass() {
             panic!("{line}");
         };
         if nth < REGRESSION_SEEDS {
-            assert_clean(&simulate(seed, nodes, 20, None), line);
+            assert_no_violations(&simulate(seed, nodes, 20, None), line);
         }
     }
 }
@@ -49,7 +49,7 @@ fn regression_seeds_are_documented_and_pass() {
 fn sample_seeds_have_no_violations() {
     for seed in 1_000..1_005 {
         let nodes = if seed % 4 == 0 { 5 } else { 3 };
-        assert_clean(&simulate(seed, nodes, 20, None), &format!("seed {seed}"));
+        assert_no_violations(&simulate(seed, nodes, 20, None), &format!("seed {seed}"));
     }
 }
 

@@ -7,26 +7,26 @@ use simulations::model_test::{Coverage, Failure, replay, run, shrink, significan
 
 /// Number of seeds: enough to run each kind of stress sequence four times. `simulations model
 /// --seeds 240` reaches all outcomes.
-const SEEDS: u64 = 4 * STRESS_KINDS;
-/// The minimum percentage of the required (operation, outcome) pairs that the `SEEDS` scenarios
+const SEED_COUNT: u64 = 4 * STRESS_KINDS;
+/// The minimum percentage of the required (operation, outcome) pairs that all seeds' scenarios
 /// must reach together.
 const COVERAGE_PERCENT_MIN: usize = 97;
 /// Number of commands in each seed's scenario.
-const COMMANDS: u64 = 4_000;
+const COMMANDS_PER_SCENARIO: u64 = 4_000;
 
 /// Number of seeds within which every model mutant must be detected.
-const MUTANT_SEEDS: u64 = 24;
+const SEEDS_PER_MUTANT_MAX: u64 = 24;
 /// Commands per scenario when checking that a deliberate bug in the model is detected.
 const MUTANT_COMMANDS: u64 = 3_000;
 /// Number of commands in a scenario that is shrunk. It is small because shrinking replays the
 /// scenario hundreds of times.
-const SHRINK_COMMANDS: u64 = 400;
+const COMMANDS_IN_SCENARIO_TO_SHRINK: u64 = 400;
 
 #[test]
 fn ledger_matches_model_and_reaches_most_outcomes() {
     let mut coverage = Coverage::default();
-    for seed in 0..SEEDS {
-        let report = run(seed, COMMANDS, None);
+    for seed in 0..SEED_COUNT {
+        let report = run(seed, COMMANDS_PER_SCENARIO, None);
         assert!(report.failure.is_none(), "seed {seed}: {}", describe(report.failure));
         coverage.add(&report.coverage);
     }
@@ -42,10 +42,13 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
 #[test]
 fn every_model_mutant_is_detected() {
     for mutant in ModelMutant::ALL {
-        let first_failure = (0..MUTANT_SEEDS)
+        let first_failure = (0..SEEDS_PER_MUTANT_MAX)
             .find(|seed| run(*seed, MUTANT_COMMANDS, Some(mutant)).failure.is_some());
         println!("{mutant:?}: seed {first_failure:?}");
-        assert!(first_failure.is_some(), "{mutant:?} was not detected within {MUTANT_SEEDS} seeds");
+        assert!(
+            first_failure.is_some(),
+            "{mutant:?} was not detected within {SEEDS_PER_MUTANT_MAX} seeds"
+        );
     }
 }
 
@@ -72,7 +75,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
 
 /// Returns the first failure that a model mutant causes.
 fn first_failure(mutant: ModelMutant) -> Failure {
-    let mut reports = (0..10 * MUTANT_SEEDS).map(|seed| run(seed, SHRINK_COMMANDS, Some(mutant)));
+    let mut reports = (0..10 * SEEDS_PER_MUTANT_MAX)
+        .map(|seed| run(seed, COMMANDS_IN_SCENARIO_TO_SHRINK, Some(mutant)));
     reports.find_map(|report| report.failure).expect("the mutant is detected")
 }
 

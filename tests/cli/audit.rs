@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 /// The CLI arguments that identify the caller as an auditor. An anonymous caller may not read the
 /// whole journal.
-const AUDITOR: [&str; 2] = ["--author", "auditor:1"];
+const AUDITOR_ARGS: [&str; 2] = ["--author", "auditor:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nodes_sign_one_journal_and_export_verifies_offline() {
@@ -41,7 +41,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     for (file, from) in [(&whole, "1"), (&part, middle.as_str())] {
         let file = file.to_str().expect("the path is UTF-8");
         let export = ["audit", "export", file, "--from", from, "--until", &until];
-        cluster.cli(&[&export[..], &first, &AUDITOR].concat()).await.expect_success();
+        cluster.cli(&[&export[..], &first, &AUDITOR_ARGS].concat()).await.expect_success();
     }
     let anonymous = cluster.cli(&["audit", "export", "nobody"]).await;
     assert_eq!(anonymous.stderr_field("reason"), Some("ROLE_MISSING"), "{}", anonymous.err);
@@ -50,12 +50,12 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
         node.kill();
     }
     for file in [&whole, &part] {
-        let report = verify(file, &["--key", &key, "-o", "json"]).json();
+        let report = verify_export(file, &["--key", &key, "-o", "json"]).json();
         assert_eq!(report["last"].as_u64(), Some(revision), "{report}");
         assert_eq!(report["root"], heads[0]["root"], "{report}");
     }
     let other = "00".repeat(32);
-    assert_eq!(verify(&whole, &["--key", &other]).code, Some(1));
+    assert_eq!(verify_export(&whole, &["--key", &other]).code, Some(1));
     check_tampering(&whole);
 }
 
@@ -104,7 +104,7 @@ async fn check_proofs(cluster: &Cluster, revision: u64) {
 /// count.
 async fn check_who_saw(cluster: &Cluster) -> usize {
     let output = cluster
-        .cli(&[&["audit", "tail", "-o", "ndjson"], &AUDITOR[..]].concat())
+        .cli(&[&["audit", "tail", "-o", "ndjson"], &AUDITOR_ARGS[..]].concat())
         .await
         .expect_success();
     let events: Vec<Value> =
@@ -151,7 +151,7 @@ fn check_tampering(whole: &Path) {
         let mut bytes = original.clone();
         bytes[position] ^= 1;
         fs::write(&forged, &bytes).expect("the file is writable");
-        let output = verify(&forged, &[]);
+        let output = verify_export(&forged, &[]);
         assert_eq!(output.code, Some(1), "{}", output.err);
         assert_eq!(output.stderr_field("reason"), Some("EXPORT_DAMAGED"), "{}", output.err);
         let offset = output.err.split("at byte ").nth(1).expect("the error has an offset");
@@ -178,7 +178,7 @@ async fn node_in_forbidden_jurisdiction_does_not_start() {
     }
 }
 
-fn verify(file: &Path, more: &[&str]) -> CommandOutput {
+fn verify_export(file: &Path, more: &[&str]) -> CommandOutput {
     let file = file.to_str().expect("the path is UTF-8");
     run(cupo(&[&["--lang", "en", "audit", "verify", file], more].concat()))
 }

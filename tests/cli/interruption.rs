@@ -11,9 +11,9 @@ use tempfile::TempDir;
 use tokio::signal::unix::{SignalKind, signal};
 
 /// How long a command may take to start or stop its servers on a slow machine.
-const TIMEOUT: Duration = Duration::from_secs(120);
+const START_STOP_TIMEOUT: Duration = Duration::from_secs(120);
 
-const DEMO: &str = "demo --facilities 32 --rate 1 --for 300s";
+const DEMO_COMMAND: &str = "demo --facilities 32 --rate 1 --for 300s";
 
 /// A running command with its own folder for temporary files. It is killed on drop.
 struct Run {
@@ -65,7 +65,7 @@ impl Drop for Run {
 }
 
 async fn wait_until(description: &str, mut condition: impl FnMut() -> bool) {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + START_STOP_TIMEOUT;
     while !condition() {
         assert!(Instant::now() < deadline, "timed out: {description}");
         tokio::time::sleep(Duration::from_millis(50)).await;
@@ -86,7 +86,7 @@ fn running_children(parent: u32) -> Vec<u32> {
     processes.filter(|process| parent_if_running(*process) == Some(parent)).collect()
 }
 
-/// Takes the port with which a demo claims the default ports, so that it uses others.
+/// Binds the lock port that reserves the default ports, so that the demo picks other ports.
 fn reserve_default_ports() -> Option<TcpListener> {
     TcpListener::bind("127.0.0.1:7409").ok()
 }
@@ -94,7 +94,8 @@ fn reserve_default_ports() -> Option<TcpListener> {
 #[tokio::test]
 async fn stop_signal_leaves_no_process_and_no_file() {
     let _guards = (lock_cluster_slot().await, reserve_default_ports());
-    // Under `nohup`, the commands would inherit an ignored SIGHUP. A handler is not inherited.
+    // Under `nohup`, the commands would inherit an ignored SIGHUP. Installing a handler prevents
+    // that, because children get the default action instead.
     let _handler = signal(SignalKind::hangup()).expect("a handler can be installed");
     for (arguments, child_count, signal) in [
         // Three servers and the echo server: the measurement is running.
@@ -104,9 +105,9 @@ async fn stop_signal_leaves_no_process_and_no_file() {
         ("bench bulk --facilities 32 --for 300s", 1, Signal::HUP),
         // The second of two clusters is starting.
         ("bench login --facilities 32 --for 300s", 7, Signal::TERM),
-        (DEMO, 3, Signal::TERM),
-        (DEMO, 3, Signal::INT),
-        (DEMO, 3, Signal::HUP),
+        (DEMO_COMMAND, 3, Signal::TERM),
+        (DEMO_COMMAND, 3, Signal::INT),
+        (DEMO_COMMAND, 3, Signal::HUP),
     ] {
         let mut run = Run::start(arguments, child_count).await;
         run.stop(signal).await;
@@ -117,7 +118,9 @@ async fn stop_signal_leaves_no_process_and_no_file() {
 #[tokio::test]
 async fn children_exit_when_the_command_is_killed() {
     let _guards = (lock_cluster_slot().await, reserve_default_ports());
-    for (arguments, child_count) in [("bench unary --facilities 32 --for 300s", 4), (DEMO, 3)] {
+    for (arguments, child_count) in
+        [("bench unary --facilities 32 --for 300s", 4), (DEMO_COMMAND, 3)]
+    {
         Run::start(arguments, child_count).await.stop(Signal::KILL).await;
     }
 }

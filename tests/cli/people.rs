@@ -12,16 +12,16 @@ use tempfile::TempDir;
 
 /// The example CURP (personal ID code) published by RENAPO, Mexico's population registry. It
 /// belongs to no real person.
-const CURP: &str = "HEGG560427MVZRRL04";
+const SAMPLE_CURP: &str = "HEGG560427MVZRRL04";
 
 /// Expiry of the consents in this test, far in the future.
 const CONSENT_EXPIRY: &str = "2090-01-01T00:00:00Z";
 
-const OPERATOR: [&str; 2] = ["--author", "operator:1"];
-const DESK: [&str; 4] = ["--author", "desk:7", "--on-behalf-of", "IMS"];
-const AUDITOR: [&str; 2] = ["--author", "auditor:3"];
-const FACILITY: [&str; 2] = ["--author", "facility:9"];
-const BY_COUNTER: [&str; 4] = ["--channel", "counter", "--witness", "7"];
+const OPERATOR_ARGS: [&str; 2] = ["--author", "operator:1"];
+const DESK_ARGS: [&str; 4] = ["--author", "desk:7", "--on-behalf-of", "IMS"];
+const AUDITOR_ARGS: [&str; 2] = ["--author", "auditor:3"];
+const FACILITY_ARGS: [&str; 2] = ["--author", "facility:9"];
+const COUNTER_CHANNEL_ARGS: [&str; 4] = ["--channel", "counter", "--witness", "7"];
 
 /// State shared by the steps of the scenario.
 struct Scenario {
@@ -67,17 +67,17 @@ impl Scenario {
         );
         let put = ["policy", "put", &file, "-o", "json"];
         self.assert_rejected(&put, 8, "ROLE_MISSING").await;
-        let put = self.json(&[&put[..], &OPERATOR].concat()).await;
+        let put = self.json(&[&put[..], &OPERATOR_ARGS].concat()).await;
         assert_eq!(put["version"], 2, "{put}");
         let late = ["policy", "put", &file, "--replaces", "7"];
-        self.assert_rejected(&[&late[..], &OPERATOR].concat(), 5, "POLICY_MOVED").await;
+        self.assert_rejected(&[&late[..], &OPERATOR_ARGS].concat(), 5, "POLICY_MOVED").await;
         let shown = self.run_ok(&["policy", "show"]).await;
         let again = self.write("shown.toml", shown);
         let put = ["policy", "put", &again, "-o", "json"];
-        assert_eq!(self.json(&[&put[..], &OPERATOR].concat()).await["version"], 3);
+        assert_eq!(self.json(&[&put[..], &OPERATOR_ARGS].concat()).await["version"], 3);
         let wrong = self.write("wrong.toml", "source = 7".to_owned());
         self.assert_rejected(
-            &[&["policy", "put", &wrong], &OPERATOR[..]].concat(),
+            &[&["policy", "put", &wrong], &OPERATOR_ARGS[..]].concat(),
             2,
             "POLICY_WRONG",
         )
@@ -87,22 +87,25 @@ impl Scenario {
     /// Registers a person with a CURP, affiliated with another institution, and a newborn without a
     /// CURP.
     async fn register_people(&self) -> (String, String) {
-        let curp = self.write("curp", format!("{CURP}\n"));
-        let register = [&["person", "register", "-o", "json", "--curp", &curp], &DESK[..]].concat();
+        let curp = self.write("curp", format!("{SAMPLE_CURP}\n"));
+        let register =
+            [&["person", "register", "-o", "json", "--curp", &curp], &DESK_ARGS[..]].concat();
         let ana = text(&self.json(&register).await["number"]);
         assert_eq!(text(&self.json(&register).await["number"]), ana, "one CURP, one person");
         let temporary = ["--temporary", "newborn:OCIMB900001:W-1"];
-        let register = [&["person", "register", "-o", "json"], &temporary[..], &DESK].concat();
+        let register = [&["person", "register", "-o", "json"], &temporary[..], &DESK_ARGS].concat();
         let newborn = text(&self.json(&register).await["number"]);
         assert_ne!(ana, newborn);
-        self.assert_rejected(&["person", "show", "--number", CURP], 2, "INVALID_VALUE").await;
-        let mistyped = self.write("mistyped", CURP.replace("04", "05"));
+        self.assert_rejected(&["person", "show", "--number", SAMPLE_CURP], 2, "INVALID_VALUE")
+            .await;
+        let mistyped = self.write("mistyped", SAMPLE_CURP.replace("04", "05"));
         self.assert_rejected(&["person", "show", "--curp", &mistyped], 2, "FILE_WRONG").await;
 
         let heading = "curp,number,coverage,from,until";
-        let feed = self.write("feed.csv", format!("{heading}\n{CURP},,active,2026-01-01,\n"));
+        let feed =
+            self.write("feed.csv", format!("{heading}\n{SAMPLE_CURP},,active,2026-01-01,\n"));
         let send = ["affiliation", "feed", &feed, "--institution", "IMS", "-o", "json"];
-        let send = [&send[..], &OPERATOR].concat();
+        let send = [&send[..], &OPERATOR_ARGS].concat();
         let sent = self.json(&send).await;
         assert_eq!((&sent["changed"], &sent["first_part"]), (&1.into(), &1.into()), "{sent}");
         let again = self.json(&[&send[..], &["--from-part", "1"]].concat()).await;
@@ -115,7 +118,7 @@ impl Scenario {
         );
         let show = ["person", "show", "--curp", &curp, "-o", "json"];
         self.assert_rejected(&show, 8, "ROLE_MISSING").await;
-        let shown = self.json(&[&show[..], &DESK].concat()).await;
+        let shown = self.json(&[&show[..], &DESK_ARGS].concat()).await;
         assert_eq!(shown["institution_codes"][0], "IMS", "{shown}");
 
         let verify = ["person", "verify", "--number", &ana, "--institution"];
@@ -135,19 +138,19 @@ impl Scenario {
     async fn book_with_consent(&self, ana: &str) -> (String, String) {
         let place = self.country.slots().next().expect("a nation has slots");
         let hold = ["hold", "create", place, "--person", ana, "-o", "json", "--seconds", "600"];
-        let hold = [&hold[..], &DESK].concat();
+        let hold = [&hold[..], &DESK_ARGS].concat();
         self.assert_rejected(&hold, 8, "NEEDS_PERMISSION").await;
         let held = self.json(&[&hold[..], &["--ask-person"]].concat()).await;
         let (id, fencing) = (text(&held["id"]), text(&held["fencing"]));
         let confirm = ["booking", "confirm", &id, "--fencing", &fencing];
-        let confirm = [&confirm[..], &DESK].concat();
+        let confirm = [&confirm[..], &DESK_ARGS].concat();
         self.assert_rejected(&confirm, 8, "AWAITING_ANSWER").await;
         let permissions = self.permissions(ana).await;
         let request = text(&permissions["requests"][0]["id"]);
         let answer = ["consent", "answer", &request, "--yes-until", CONSENT_EXPIRY, "-o", "json"];
-        let unwitnessed = [&answer[..], &["--channel", "counter"], &DESK].concat();
+        let unwitnessed = [&answer[..], &["--channel", "counter"], &DESK_ARGS].concat();
         self.assert_rejected(&unwitnessed, 2, "WITNESS_MISSING").await;
-        let answered = self.json(&[&answer[..], &BY_COUNTER, &DESK].concat()).await;
+        let answered = self.json(&[&answer[..], &COUNTER_CHANNEL_ARGS, &DESK_ARGS].concat()).await;
         self.run_ok(&confirm).await;
         (text(&answered["consent_id"]), id)
     }
@@ -171,17 +174,17 @@ impl Scenario {
         self.assert_rejected(&other, 8, "OTHER_PERSON").await;
         let publish = ["envelope", "key", "publish", &key];
         self.assert_rejected(&publish, 8, "ROLE_MISSING").await;
-        self.run_ok(&[&publish[..], &FACILITY].concat()).await;
+        self.run_ok(&[&publish[..], &FACILITY_ARGS].concat()).await;
         self.run_ok(&seal).await;
         let release = ["envelope", "release", booking, "--to", &released];
-        let release = [&release[..], &FACILITY].concat();
+        let release = [&release[..], &FACILITY_ARGS].concat();
         self.assert_rejected(&release, 3, "NO_ENVELOPE").await;
-        let attach = [&["envelope", "attach", booking, &sealed], &DESK[..]].concat();
+        let attach = [&["envelope", "attach", booking, &sealed], &DESK_ARGS[..]].concat();
         // Consent to booking does not cover sharing documents.
         self.assert_rejected(&attach, 8, "NEEDS_PERMISSION").await;
         let documents = ["--purpose", "referral-documents", "--institution", "IMB"];
         let grant = ["consent", "grant", "--number", ana, "--until", CONSENT_EXPIRY];
-        self.run_ok(&[&grant[..], &documents, &BY_COUNTER, &DESK].concat()).await;
+        self.run_ok(&[&grant[..], &documents, &COUNTER_CHANNEL_ARGS, &DESK_ARGS].concat()).await;
         // Seal with a key that the facility never published.
         let other = self.path("other.toml");
         self.run_ok(&["envelope", "key", "new", "--facility", clues, "--to", &other]).await;
@@ -197,7 +200,7 @@ impl Scenario {
         assert_eq!(self.run_ok(&[&open[..], &subject].concat()).await, "dolor torácico");
         let other = ["--booking", "999", "--person", ana];
         self.assert_rejected(&[&open[..], &other].concat(), 2, "FILE_WRONG").await;
-        self.run_ok(&[&["envelope", "shred", booking], &DESK[..]].concat()).await;
+        self.run_ok(&[&["envelope", "shred", booking], &DESK_ARGS[..]].concat()).await;
         self.assert_rejected(&release, 3, "NO_ENVELOPE").await;
     }
 
@@ -205,14 +208,14 @@ impl Scenario {
     /// cancel it, and the test keeps it.
     async fn revoke_consent(&self, ana: &str, consent: &str, booking: &str) {
         let revoke = ["consent", "revoke", consent, "-o", "json"];
-        let revoked = self.json(&[&revoke[..], &BY_COUNTER, &DESK].concat()).await;
+        let revoked = self.json(&[&revoke[..], &COUNTER_CHANNEL_ARGS, &DESK_ARGS].concat()).await;
         assert_eq!(revoked["undecided"], 1, "{revoked}");
         let waiting = &self.permissions(ana).await["undecided"];
         assert_eq!(waiting[0]["name"], format!("bookings/{booking}"), "{waiting}");
         let decide = ["consent", "decide", booking, "--disposal", "keep", "-o", "json"];
-        let decided = self.json(&[&decide[..], &BY_COUNTER, &DESK].concat()).await;
+        let decided = self.json(&[&decide[..], &COUNTER_CHANNEL_ARGS, &DESK_ARGS].concat()).await;
         assert_eq!(decided["kept"], 1, "{decided}");
-        let again = [&decide[..], &BY_COUNTER, &DESK].concat();
+        let again = [&decide[..], &COUNTER_CHANNEL_ARGS, &DESK_ARGS].concat();
         self.assert_rejected(&again, 5, "NOTHING_TO_DECIDE").await;
     }
 
@@ -226,12 +229,12 @@ impl Scenario {
         let published = self.run_ok(&[&publish[..], &days, &["2099-01-01"]].concat()).await;
         fs::write(&keys, published).expect("the file is writable");
         let issue = ["credential", "issue", "--number", ana, "-o", "json", "--birth-year"];
-        let young = [&issue[..], &["2179"], &DESK].concat();
+        let young = [&issue[..], &["2179"], &DESK_ARGS].concat();
         self.assert_rejected(&young, 8, "COHORT_CLOSED").await;
-        let issued = self.run_ok(&[&issue[..], &["1956"], &DESK].concat()).await;
+        let issued = self.run_ok(&[&issue[..], &["1956"], &DESK_ARGS].concat()).await;
         let issued = self.write("issued.json", issued);
         let temporary = ["credential", "issue", "--number", newborn, "--birth-year", "2026"];
-        self.assert_rejected(&[&temporary[..], &DESK].concat(), 5, "PERSON_TEMPORARY").await;
+        self.assert_rejected(&[&temporary[..], &DESK_ARGS].concat(), 5, "PERSON_TEMPORARY").await;
         let card = self.run_ok(&["credential", "sign", "--key", &key, &issued]).await;
         assert!(card.starts_with("CUPO1:"), "{card}");
         let card = self.write("card.txt", card);
@@ -242,12 +245,12 @@ impl Scenario {
         self.run_ok(&["credential", "picture", &card, "--svg", &picture]).await;
         assert!(fs::read_to_string(&picture).expect("the SVG file exists").starts_with("<svg"));
         let replace = ["credential", "replace", "--number", ana];
-        self.run_ok(&[&replace[..], &DESK].concat()).await;
+        self.run_ok(&[&replace[..], &DESK_ARGS].concat()).await;
         self.run_ok(&["credential", "list", "--key", &key, "--to", &revocation_list]).await;
         let listed = [&verify[..], &["--list", &revocation_list]].concat();
         self.assert_rejected(&listed, 8, "CREDENTIAL_NOT_GOOD").await;
         let sign = ["credential", "sign", "--key", &key, "--number", ana];
-        let next = self.run_ok(&[&sign[..], &DESK].concat()).await;
+        let next = self.run_ok(&[&sign[..], &DESK_ARGS].concat()).await;
         let next = self.write("next.txt", next);
         let verify = ["credential", "verify", &next, "--keys", &keys, "--list", &revocation_list];
         self.run_ok(&verify).await;
@@ -256,7 +259,7 @@ impl Scenario {
     /// Enters a judicial order, which two different officers must sign.
     async fn enter_judicial_order(&self, newborn: &str) {
         let verify = ["person", "verify", "--number", newborn, "--institution", "IMS"];
-        let verify = [&verify[..], &["--purpose", "booking"], &DESK].concat();
+        let verify = [&verify[..], &["--purpose", "booking"], &DESK_ARGS].concat();
         assert_eq!(
             self.run(&verify).await.code,
             Some(8),
@@ -265,18 +268,23 @@ impl Scenario {
         let enter = ["order", "enter", "--number", newborn, "--purpose", "booking", "-o", "json"];
         let court = ["--issuer", "Juzgado Primero", "--case", "17/2026", "--until", CONSENT_EXPIRY];
         let enter = [&enter[..], &court].concat();
-        self.assert_rejected(&[&enter[..], &DESK].concat(), 8, "ROLE_MISSING").await;
-        let order = text(&self.json(&[&enter[..], &OPERATOR].concat()).await["id"]);
+        self.assert_rejected(&[&enter[..], &DESK_ARGS].concat(), 8, "ROLE_MISSING").await;
+        let order = text(&self.json(&[&enter[..], &OPERATOR_ARGS].concat()).await["id"]);
         let countersign = ["order", "countersign", &order];
-        self.assert_rejected(&[&countersign[..], &OPERATOR].concat(), 8, "SAME_OFFICER").await;
-        self.run_ok(&[&countersign[..], &AUDITOR].concat()).await;
+        self.assert_rejected(&[&countersign[..], &OPERATOR_ARGS].concat(), 8, "SAME_OFFICER").await;
+        self.run_ok(&[&countersign[..], &AUDITOR_ARGS].concat()).await;
         let permitted = self.run_ok(&verify).await;
         assert!(permitted.contains("under judicial order"), "{permitted}");
-        let orders = self.json(&[&["order", "list", "-o", "json"], &AUDITOR[..]].concat()).await;
+        let orders =
+            self.json(&[&["order", "list", "-o", "json"], &AUDITOR_ARGS[..]].concat()).await;
         assert_eq!(orders[0]["countersigned_by"], "auditor:3", "{orders}");
-        self.run_ok(&[&["order", "end", &order], &AUDITOR[..]].concat()).await;
-        self.assert_rejected(&[&["order", "end", &order], &AUDITOR[..]].concat(), 5, "ORDER_OVER")
-            .await;
+        self.run_ok(&[&["order", "end", &order], &AUDITOR_ARGS[..]].concat()).await;
+        self.assert_rejected(
+            &[&["order", "end", &order], &AUDITOR_ARGS[..]].concat(),
+            5,
+            "ORDER_OVER",
+        )
+        .await;
         assert_eq!(self.run(&verify).await.code, Some(8), "the order has ended");
     }
 
@@ -287,20 +295,20 @@ impl Scenario {
         let heading = "number,coverage,from";
         let feed = self.write("more.csv", format!("{heading}\n{newborn},active,2026-01-01\n"));
         let send = ["affiliation", "feed", &feed, "--institution", "IMS"];
-        self.run_ok(&[&send[..], &OPERATOR].concat()).await;
+        self.run_ok(&[&send[..], &OPERATOR_ARGS].concat()).await;
         let book = ["booking", "create", self.country.ward(), "--person", newborn];
-        let book = [&book[..], &DESK].concat();
+        let book = [&book[..], &DESK_ARGS].concat();
         self.assert_rejected(&book, 8, "NEEDS_PERMISSION").await;
         self.run_ok(&[&book[..], &["--triage", "red"]].concat()).await;
         let pending =
-            self.json(&[&["justification", "list", "-o", "json"], &DESK[..]].concat()).await;
+            self.json(&[&["justification", "list", "-o", "json"], &DESK_ARGS[..]].concat()).await;
         assert_eq!(
             (&pending[0]["author"], &pending[0]["person"]),
             (&"desk:7".into(), &newborn.into())
         );
         let give =
             ["justification", "give", &text(&pending[0]["id"]), "--reason", "life-in-danger"];
-        let give = [&give[..], &DESK].concat();
+        let give = [&give[..], &DESK_ARGS].concat();
         self.run_ok(&give).await;
         self.assert_rejected(&give, 3, "UNKNOWN_JUSTIFICATION").await;
     }
@@ -309,50 +317,52 @@ impl Scenario {
     /// person.
     async fn link_merge_and_erase(&self, ana: &str, newborn: &str) {
         let another = ["--temporary", "unidentified:OCIMB900001:W-2"];
-        let link = [&["person", "link", "--to", ana], &another[..], &DESK].concat();
+        let link = [&["person", "link", "--to", ana], &another[..], &DESK_ARGS].concat();
         assert_eq!(self.run(&link).await.code, Some(0), "linking another identifier succeeds");
         // The identifier was linked by mistake. Unlinking it leaves her other identifiers intact.
         let unlink = ["person", "unlink", "--from", ana, "-o", "json"];
         let newborns = ["--temporary", "newborn:OCIMB900001:W-1"];
-        self.assert_rejected(&[&unlink[..], &newborns, &DESK].concat(), 5, "PERSON_TAKEN").await;
-        let unlinked = self.json(&[&unlink[..], &another, &DESK].concat()).await;
+        self.assert_rejected(&[&unlink[..], &newborns, &DESK_ARGS].concat(), 5, "PERSON_TAKEN")
+            .await;
+        let unlinked = self.json(&[&unlink[..], &another, &DESK_ARGS].concat()).await;
         assert_eq!(unlinked["number"], ana, "{unlinked}");
-        let show = [&["person", "show"], &another[..], &DESK].concat();
+        let show = [&["person", "show"], &another[..], &DESK_ARGS].concat();
         self.assert_rejected(&show, 3, "UNKNOWN_PERSON").await;
         let curp = self.path("curp");
         let show_by_curp = ["person", "show", "--curp", &curp, "-o", "json"];
-        assert_eq!(self.json(&[&show_by_curp[..], &DESK].concat()).await["number"], ana);
+        assert_eq!(self.json(&[&show_by_curp[..], &DESK_ARGS].concat()).await["number"], ana);
         let register = ["person", "register", "-o", "json"];
-        let registered = self.json(&[&register[..], &another, &DESK].concat()).await;
+        let registered = self.json(&[&register[..], &another, &DESK_ARGS].concat()).await;
         assert_ne!(registered["number"], ana, "the identifier belongs to a different person now");
         let merge = ["person", "merge", "--number", newborn, "--into", ana, "-o", "json"];
-        let merge = [&merge[..], &DESK].concat();
+        let merge = [&merge[..], &DESK_ARGS].concat();
         assert_eq!(self.json(&merge).await["number"], ana);
         let show = ["person", "show", "--number", newborn, "-o", "json"];
-        let shown = self.json(&[&show[..], &DESK].concat()).await;
+        let shown = self.json(&[&show[..], &DESK_ARGS].concat()).await;
         assert_eq!((&shown["number"], &shown["merged_from"][0]), (&ana.into(), &newborn.into()));
-        self.run_ok(&[&["person", "erase", "--number", ana], &OPERATOR[..]].concat()).await;
+        self.run_ok(&[&["person", "erase", "--number", ana], &OPERATOR_ARGS[..]].concat()).await;
         let show = ["person", "show", "--curp", &curp];
-        self.assert_rejected(&[&show[..], &DESK].concat(), 3, "UNKNOWN_PERSON").await;
+        self.assert_rejected(&[&show[..], &DESK_ARGS].concat(), 3, "UNKNOWN_PERSON").await;
     }
 
     /// Asserts that the CURP appears neither in the servers' files nor in any CLI output.
     fn assert_curp_not_leaked(&self) {
         let output = self.transcript.lock().expect("the mutex is not poisoned");
-        assert!(!output.contains(CURP), "the CURP appears in CLI output");
+        assert!(!output.contains(SAMPLE_CURP), "the CURP appears in CLI output");
         let mut files = Vec::new();
         collect_files(self.cluster.directory(), &mut files);
         assert!(files.len() > 10, "{files:?}");
         for file in files {
             let bytes = fs::read(&file).unwrap_or_default();
-            let found = bytes.windows(CURP.len()).any(|window| window == CURP.as_bytes());
+            let found =
+                bytes.windows(SAMPLE_CURP.len()).any(|window| window == SAMPLE_CURP.as_bytes());
             assert!(!found, "{}", file.display());
         }
     }
 
     async fn permissions(&self, person: &str) -> Value {
         let list = ["consent", "list", "--number", person, "-o", "json"];
-        self.json(&[&list[..], &DESK].concat()).await
+        self.json(&[&list[..], &DESK_ARGS].concat()).await
     }
 
     async fn run(&self, args: &[&str]) -> crate::support::program::CommandOutput {

@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-const DESK: [&str; 2] = ["--author", "desk:7"];
-const FACILITY: [&str; 2] = ["--author", "facility:9"];
+const DESK_ARGS: [&str; 2] = ["--author", "desk:7"];
+const FACILITY_ARGS: [&str; 2] = ["--author", "facility:9"];
 
 /// A phrase of the sample note that must not appear on any server.
 const NOTE_PHRASE: &str = "adquirida en la comunidad";
@@ -46,7 +46,7 @@ impl Scenario {
     /// Registers an unidentified patient and affiliates them with the facilities' institution.
     async fn register_patient(&self) -> String {
         let register = ["person", "register", "--temporary", "unidentified:OCIMB900001:U-1"];
-        let actual = self.json(&[&register[..], &["-o", "json"], &DESK].concat()).await;
+        let actual = self.json(&[&register[..], &["-o", "json"], &DESK_ARGS].concat()).await;
         let person =
             actual["number"].as_str().expect("the response has a person number").to_owned();
         let feed = format!("number,coverage,from\n{person},active,2026-01-01\n");
@@ -78,13 +78,13 @@ impl Scenario {
         let ward = ["--kind", "bed", "--area", "general", "--near", "17.0,-96.7"];
         let request = ["referral", "request", "--origin", clinic, "--person", &self.person];
         let level = ["--triage", "green", "--findings", &findings, "-o", "json"];
-        let created = self.json(&[&request[..], &ward, &level, &DESK].concat()).await;
+        let created = self.json(&[&request[..], &ward, &level, &DESK_ARGS].concat()).await;
         assert_eq!(created["suggestion"], "orange", "{created}");
         assert_eq!(created["reasons"].as_array().map(Vec::len), Some(3), "{created}");
         let id = created["name"].as_str().expect("the referral has a name")["referrals/".len()..]
             .to_owned();
         let lower = ["referral", "triage", &id, "--triage", "blue"];
-        self.run_ok(&[&lower[..], &DESK].concat()).await;
+        self.run_ok(&[&lower[..], &DESK_ARGS].concat()).await;
         let referral = self.show(&id).await;
         let levels = [&referral["triage"], &referral["suggestion"], &referral["urgency"]];
         assert_eq!(levels, ["blue", "orange", "orange"], "{referral}");
@@ -118,7 +118,7 @@ impl Scenario {
             (self.path("key.toml"), self.path("sealed"), self.path("out"));
         let clues = &self.country.ward()["facilities/".len()..][..11];
         self.run_ok(&["envelope", "key", "new", "--facility", clues, "--to", &key]).await;
-        self.run_ok(&[&["envelope", "key", "publish", &key], &FACILITY[..]].concat()).await;
+        self.run_ok(&[&["envelope", "key", "publish", &key], &FACILITY_ARGS[..]].concat()).await;
         let subject = ["--booking", booking, "--person", &self.person];
         let to = ["--note", "--to", &sealed];
         let incomplete = sample.replace("reason = \"", "reason = \"\" # ");
@@ -127,9 +127,9 @@ impl Scenario {
         let output = self.assert_rejected(&seal, 2, "FILE_WRONG").await;
         assert!(output.err.contains("reason is missing"), "{output:?}");
         self.run_ok(&[&["envelope", "seal", &note], &to[..], &subject].concat()).await;
-        self.run_ok(&[&["envelope", "attach", booking, &sealed], &DESK[..]].concat()).await;
+        self.run_ok(&[&["envelope", "attach", booking, &sealed], &DESK_ARGS[..]].concat()).await;
         let release = ["envelope", "release", booking, "--to", &released];
-        self.run_ok(&[&release[..], &FACILITY].concat()).await;
+        self.run_ok(&[&release[..], &FACILITY_ARGS].concat()).await;
         let open = ["envelope", "open", &released, "--key", &key];
         let opened = self.run_ok(&[&open[..], &subject].concat()).await;
         assert_eq!(opened, sample);
@@ -150,8 +150,11 @@ impl Scenario {
             assert!(full.contains(clues), "{clues}");
         }
         let note_line = format!("Neumonía grave {NOTE_PHRASE}.");
-        assert!(is_printed(&full, &note_line), "the note is printed");
-        assert!(!is_printed(&blank, &note_line) && is_printed(&blank, "Resumen clínico (6.3.3)"));
+        assert!(pdf_contains_line(&full, &note_line), "the note is printed");
+        assert!(
+            !pdf_contains_line(&blank, &note_line)
+                && pdf_contains_line(&blank, "Resumen clínico (6.3.3)")
+        );
         self.assert_rejected(&["referral", "sheet", "99", "--to", &file], 3, "UNKNOWN_REFERRAL")
             .await;
     }
@@ -211,7 +214,7 @@ fn decode_latin1(bytes: &[u8]) -> String {
 
 /// Returns whether a PDF contains a line of text, either literally or hex-encoded (as lines with
 /// accents are).
-fn is_printed(pdf: &str, line: &str) -> bool {
+fn pdf_contains_line(pdf: &str, line: &str) -> bool {
     let code = |letter: char| format!("{:02X}", u32::from(letter));
     pdf.contains(&format!("({line})")) || pdf.contains(&line.chars().map(code).collect::<String>())
 }

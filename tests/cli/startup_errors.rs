@@ -73,7 +73,7 @@ fn run_failing_server(copy: &NodeFiles, extra_args: &[&str]) -> CommandOutput {
 
 /// Removes the member list from a `cluster.toml`. The list is used only for bootstrap, so removing
 /// it does not change the configuration fingerprint that a node checks at startup.
-fn remove_members(cluster: &Path) {
+fn strip_member_list(cluster: &Path) {
     let text = fs::read_to_string(cluster).expect("the cluster file is readable");
     let (head, _) = text.split_once("[[members]]").expect("the file lists the initial members");
     fs::write(cluster, head).expect("the file is writable");
@@ -89,7 +89,7 @@ async fn startup_failures_report_reason_and_remedy() {
     cluster.nodes[1].stop().await;
 
     #[track_caller]
-    fn check(output: &CommandOutput, code: i32, reason: &str, remedy_part: &str) {
+    fn assert_startup_fails(output: &CommandOutput, code: i32, reason: &str, remedy_part: &str) {
         assert_eq!(output.stderr_field("reason"), Some(reason), "{}", output.err);
         assert_eq!(output.code, Some(code), "{}", output.err);
         assert!(
@@ -107,37 +107,47 @@ async fn startup_failures_report_reason_and_remedy() {
     let copy = |name: &str| NodeFiles::copy_from(&cluster, name);
 
     let files = copy("data-in-use");
-    check(&run_failing_server(&files, &["--data", &data_in_use]), 5, "LOCKED", "--data");
+    assert_startup_fails(
+        &run_failing_server(&files, &["--data", &data_in_use]),
+        5,
+        "LOCKED",
+        "--data",
+    );
     let files = copy("listens-elsewhere");
-    check(
+    assert_startup_fails(
         &run_failing_server(&files, &["--listen", &address_in_use]),
         2,
         "LISTEN_IS_NOT_MEMBER",
         "cluster.toml",
     );
     let files = copy("port-in-use");
-    remove_members(&files.cluster);
-    check(
+    strip_member_list(&files.cluster);
+    assert_startup_fails(
         &run_failing_server(&files, &["--listen", &address_in_use]),
         5,
         "ADDRESS_IN_USE",
         "--listen",
     );
     let files = copy("another-number");
-    remove_members(&files.cluster);
+    strip_member_list(&files.cluster);
     edit(&files.node, "node = 2", "node = 3");
-    check(&run_failing_server(&files, &[]), 5, "OTHER_NODE", "own ID");
+    assert_startup_fails(&run_failing_server(&files, &[]), 5, "OTHER_NODE", "own ID");
     let files = copy("another-cluster");
     edit(&files.cluster, "name = \"three\"", "name = \"four\"");
-    check(&run_failing_server(&files, &[]), 5, "OTHER_CLUSTER", "cluster.toml");
+    assert_startup_fails(&run_failing_server(&files, &[]), 5, "OTHER_CLUSTER", "cluster.toml");
     let files = copy("another-incarnation");
     edit(&files.cluster, "incarnation = 1", "incarnation = 2");
-    check(&run_failing_server(&files, &[]), 5, "OTHER_CLUSTER", "cluster.toml");
+    assert_startup_fails(&run_failing_server(&files, &[]), 5, "OTHER_CLUSTER", "cluster.toml");
     let files = copy("another-fingerprint");
     edit(&files.cluster, "heartbeat_milliseconds = 100", "heartbeat_milliseconds = 90");
-    check(&run_failing_server(&files, &[]), 5, "OTHER_FINGERPRINT", "cupo config adopt");
+    assert_startup_fails(
+        &run_failing_server(&files, &[]),
+        5,
+        "OTHER_FINGERPRINT",
+        "cupo config adopt",
+    );
     let files = copy("not-loopback");
-    check(
+    assert_startup_fails(
         &run_failing_server(&files, &["--listen", "0.0.0.0:18000"]),
         8,
         "NOT_LOOPBACK",
@@ -145,11 +155,21 @@ async fn startup_failures_report_reason_and_remedy() {
     );
     let files = copy("unknown-key");
     edit(&files.node, "node = 2", "node = 2\nworker_thread = 3");
-    check(&run_failing_server(&files, &[]), 2, "CONFIGURATION_KEY_UNKNOWN", "worker_threads");
+    assert_startup_fails(
+        &run_failing_server(&files, &[]),
+        2,
+        "CONFIGURATION_KEY_UNKNOWN",
+        "worker_threads",
+    );
     let files = copy("damaged-identity");
     fs::write(largest_file(&files.data.join("node")), b"something else")
         .expect("the file is writable");
-    check(&run_failing_server(&files, &[]), 1, "STORE_DAMAGED", "cupo cluster replace");
+    assert_startup_fails(
+        &run_failing_server(&files, &[]),
+        1,
+        "STORE_DAMAGED",
+        "cupo cluster replace",
+    );
     let files = copy("damaged-log");
     let log = largest_file(&files.data.join("log"));
     let mut bytes = fs::read(&log).expect("the log file is readable");
@@ -157,10 +177,20 @@ async fn startup_failures_report_reason_and_remedy() {
     let middle = bytes.iter().rposition(|byte| *byte != 0).expect("the log is not empty") / 2;
     bytes[middle] ^= 0x40;
     fs::write(&log, bytes).expect("the file is writable");
-    check(&run_failing_server(&files, &[]), 1, "STORE_DAMAGED", "cupo cluster replace");
+    assert_startup_fails(
+        &run_failing_server(&files, &[]),
+        1,
+        "STORE_DAMAGED",
+        "cupo cluster replace",
+    );
     let files = copy("no-directory");
     let file = files.node.display().to_string();
-    check(&run_failing_server(&files, &["--data", &file]), 1, "DATA_DIRECTORY", "--data");
+    assert_startup_fails(
+        &run_failing_server(&files, &["--data", &file]),
+        1,
+        "DATA_DIRECTORY",
+        "--data",
+    );
 
     // The test cases modified only copies, so the original node still starts.
     cluster.nodes[1].start();

@@ -11,13 +11,13 @@ use std::time::{Duration, Instant, SystemTime};
 use wire::v1::GetBackupStatusRequest;
 use wire::v1::backup_service_client::BackupServiceClient;
 
-const CONFIG: &str = "--config cluster/three/node-1.toml";
+const CONFIG_ARGS: &str = "--config cluster/three/node-1.toml";
 /// The sample CURP that RENAPO publishes. It belongs to no real person.
-const CURP: &str = "HEGG560427MVZRRL04";
+const SAMPLE_CURP: &str = "HEGG560427MVZRRL04";
 const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Starts a cluster with these lines under `[backup]`, after running the command `prepare`.
-async fn start(settings: &str, prepare: &str) -> Scenario {
+async fn start_cluster_with_backups(settings: &str, prepare: &str) -> Scenario {
     let mut terminal = Terminal::open().await;
     let cluster = terminal.folder().join("cluster/three/cluster.toml");
     let text = fs::read_to_string(&cluster).expect("the example exists");
@@ -26,7 +26,9 @@ async fn start(settings: &str, prepare: &str) -> Scenario {
     let secret: String = (0..32).map(|byte| format!("{:02x}", byte * 7)).collect();
     let keys = format!("current = 1\\n[[key]]\\nversion = 1\\nsecret = \"{secret}\"\\n");
     let files = format!("printf '{keys}' > keys.toml; echo {secret} | rev > backup.key");
-    terminal.run(&format!("umask 077; {files}; echo {CURP} > curp; {prepare}")).expect_success();
+    terminal
+        .run(&format!("umask 077; {files}; echo {SAMPLE_CURP} > curp; {prepare}"))
+        .expect_success();
     terminal.run("export CUPO_NODE_IDENTITY_KEYS=keys.toml");
     Scenario::start_in(terminal, 2).await
 }
@@ -47,7 +49,11 @@ async fn wait_until_backed_up(terminal: &Terminal) {
 }
 
 /// Runs a command until its JSON output satisfies `condition`. The history is indexed with a delay.
-async fn poll(terminal: &mut Terminal, command: &str, condition: impl Fn(&Value) -> bool) -> Value {
+async fn poll_json_until(
+    terminal: &mut Terminal,
+    command: &str,
+    condition: impl Fn(&Value) -> bool,
+) -> Value {
     let deadline = Instant::now() + TIMEOUT;
     loop {
         let output = terminal.run(&format!("{command} -o json"));
@@ -64,15 +70,16 @@ async fn poll(terminal: &mut Terminal, command: &str, condition: impl Fn(&Value)
 async fn who_saw(terminal: &mut Terminal, person: &str, count: usize) -> Vec<Value> {
     let command = format!("cupo audit who-saw {person} --author auditor:1");
     let has_all = |rows: &Value| rows.as_array().is_some_and(|rows| rows.len() >= count);
-    let rows = poll(terminal, &command, has_all).await;
+    let rows = poll_json_until(terminal, &command, has_all).await;
     rows.as_array().expect("a list").iter().map(|row| row["revision"].clone()).collect()
 }
 
-/// Loses a leader and then every disk under load, and restores. Returns the registered person.
+/// Under load, kills the leader and then destroys every disk. Restores the cluster from its backup.
+/// Returns the registered person.
 async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     let registered = scenario.terminal.run("cupo person register --curp curp -o json").json();
     let person = registered["number"].as_str().expect("a person has a number").to_owned();
-    // The load stays away from the first clinic, whose bookings are compared below.
+    // Exclude the first clinic from the background load, because its bookings are compared below.
     let mut country = scenario.country.clone();
     country.capacities.retain(|place, _| !place.starts_with(&scenario.country.facilities[0]));
     let load = Load::start(&Desk::new(client(&scenario.terminal), country, TIMEOUT), 2, 5);
@@ -87,13 +94,14 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     scenario.terminal.run("cupo person show --curp curp").expect_success();
     scenario.export_bookings();
     let trail = who_saw(&mut scenario.terminal, &person, 2).await;
-    let head = poll(&mut scenario.terminal, "cupo audit head", |_| true).await[0].clone();
+    let head =
+        poll_json_until(&mut scenario.terminal, "cupo audit head", |_| true).await[0].clone();
     wait_until_backed_up(&scenario.terminal).await;
 
     scenario.terminal.run("cupo snapshot status").expect_success();
     let listed = scenario.terminal.run("cupo snapshot list -o json").json();
     assert_eq!(listed[0]["incarnation"], 1, "{listed}");
-    let drill = scenario.terminal.run(&format!("cupo snapshot drill {CONFIG} -o json")).json();
+    let drill = scenario.terminal.run(&format!("cupo snapshot drill {CONFIG_ARGS} -o json")).json();
     assert!(drill["passed"] == true && drill["matches_cluster"] == true, "{drill}");
 
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
@@ -103,7 +111,10 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     scenario.assert_missing(&[]);
     assert!(who_saw(&mut scenario.terminal, &person, trail.len()).await.ends_with(&trail));
     let same_head = format!("cupo audit head --revision {}", head["revision"]);
-    assert_eq!(poll(&mut scenario.terminal, &same_head, |_| true).await[0]["root"], head["root"]);
+    assert_eq!(
+        poll_json_until(&mut scenario.terminal, &same_head, |_| true).await[0]["root"],
+        head["root"]
+    );
     let export = "cupo audit export journal.cupo --from 1 --author auditor:1";
     scenario.terminal.run(export).expect_success();
     let verified = scenario.terminal.run("cupo audit verify journal.cupo -o json").json();
@@ -111,7 +122,7 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     person
 }
 
-/// Books, reads and erases a person, and then restores the state from before that.
+/// Books, reads and erases a person, and then restores the cluster to a point before the erasure.
 async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     scenario.book(1);
     wait_until_backed_up(&scenario.terminal).await;
@@ -140,7 +151,7 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn folder_restores_after_losing_all_disks_and_to_a_time() {
-    let mut scenario = start("to = 'backups'", "mkdir backups").await;
+    let mut scenario = start_cluster_with_backups("to = 'backups'", "mkdir backups").await;
     let person = lose_every_disk_under_load(&mut scenario).await;
     restore_to_before_an_erasure(&mut scenario, &person).await;
 
@@ -148,7 +159,7 @@ async fn folder_restores_after_losing_all_disks_and_to_a_time() {
     wait_until_backed_up(terminal).await;
     let in_clear = terminal.run("grep -r -l -e OCIMB -e general-practice backups");
     assert_eq!((in_clear.code, in_clear.out.as_str()), (Some(1), ""));
-    let drill = format!("cupo snapshot drill {CONFIG}");
+    let drill = format!("cupo snapshot drill {CONFIG_ARGS}");
     terminal.run("truncate -s -1 $(ls backups/journal/* | tail -1)").expect_success();
     assert_eq!(terminal.run(&drill).stderr_field("reason"), Some("COPY_DAMAGED"));
     terminal.run("printf '%064d' 1 > backup.key").expect_success();
@@ -165,12 +176,14 @@ async fn s3_bucket_restores_after_losing_all_disks() {
         store.endpoint,
         garage::REGION
     );
-    let mut scenario = start(&settings, &format!("echo {} > s3.key", store.credentials)).await;
+    let mut scenario =
+        start_cluster_with_backups(&settings, &format!("echo {} > s3.key", store.credentials))
+            .await;
     lose_every_disk_under_load(&mut scenario).await;
 
     let terminal = &mut scenario.terminal;
     wait_until_backed_up(terminal).await;
-    let list = format!("cupo snapshot list {CONFIG} -o json");
+    let list = format!("cupo snapshot list {CONFIG_ARGS} -o json");
     assert_eq!(terminal.run(&list).json()[0]["incarnation"], 2);
     terminal.run("sed -i 's/$/0/' s3.key").expect_success();
     let rejected = terminal.run(&list);

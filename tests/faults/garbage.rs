@@ -20,7 +20,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 const RESPONSE_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The limit on a node's memory growth over the whole test, in bytes.
-const MEMORY_MAX: u64 = 96 << 20;
+const MEMORY_GROWTH_BYTES_MAX: u64 = 96 << 20;
 
 /// The gRPC code UNIMPLEMENTED.
 const UNIMPLEMENTED: &str = "12";
@@ -51,7 +51,7 @@ async fn node_survives_malformed_input_and_keeps_booking() {
         for address in [&client_address, &peer_address] {
             send_raw(address, &bytes).await;
         }
-        book(&desk, node_index, name).await;
+        assert_booking_succeeds(&desk, node_index, name).await;
     }
     for (name, body) in malformed_bodies(&mut rng) {
         let methods = [
@@ -59,7 +59,7 @@ async fn node_survives_malformed_input_and_keeps_booking() {
             (&peer_address, "/cupo.internal.v1.PeerService/Converse"),
         ];
         for (address, path) in methods {
-            let code = call(address, path, body.clone()).await;
+            let code = call_with_raw_body(address, path, body.clone()).await;
             eprintln!("{name}: {path} returns {code:?}");
             // UNIMPLEMENTED does not count as a rejection, since it means that the input was never
             // parsed. The peer port may return OK for the empty submessages, which it reads as an
@@ -73,14 +73,15 @@ async fn node_survives_malformed_input_and_keeps_booking() {
                 "{name}: {path} did not reject it, seed {seed}"
             );
         }
-        book(&desk, node_index, name).await;
+        assert_booking_succeeds(&desk, node_index, name).await;
     }
-    let unknown_method = call(&client_address, "/cupo.v1.BookingService/Steal", Bytes::new()).await;
+    let unknown_method =
+        call_with_raw_body(&client_address, "/cupo.v1.BookingService/Steal", Bytes::new()).await;
     assert_eq!(unknown_method.as_deref(), Some(UNIMPLEMENTED));
 
     let grown = cluster.nodes[node_index].resident_bytes().saturating_sub(before);
     eprintln!("memory grew by {} KiB in total", grown >> 10);
-    assert!(grown < MEMORY_MAX, "memory grew by {grown} bytes, seed {seed}");
+    assert!(grown < MEMORY_GROWTH_BYTES_MAX, "memory grew by {grown} bytes, seed {seed}");
     assert!(
         cluster.nodes[node_index].is_running() && cluster.nodes[node_index].pid() == process,
         "seed {seed}"
@@ -202,7 +203,7 @@ async fn send_raw(address: &str, bytes: &[u8]) {
 
 /// Calls a method with an arbitrary body. Returns the gRPC status code, or `None` if the connection
 /// was closed.
-async fn call(address: &str, path: &str, body: Bytes) -> Option<String> {
+async fn call_with_raw_body(address: &str, path: &str, body: Bytes) -> Option<String> {
     let stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let (sender, connection) = h2::client::handshake(stream).await.ok()?;
     let running = tokio::spawn(connection);
@@ -239,7 +240,7 @@ async fn send_request(
 }
 
 /// Checks that a booking at this node succeeds on the first attempt.
-async fn book(desk: &Desk, node_index: usize, after: &str) {
+async fn assert_booking_succeeds(desk: &Desk, node_index: usize, after: &str) {
     let taken = |place: &str| {
         let history = desk.history.records();
         history

@@ -1,5 +1,5 @@
 //! Disaster recovery without continuous backups: nodes are lost together with their disks, and the
-//! cluster is restored from a manual backup and what is left.
+//! cluster is restored from a manual backup and any surviving data.
 
 use crate::support::Client;
 use crate::support::country::{self, SyntheticCountry};

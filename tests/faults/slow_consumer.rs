@@ -27,7 +27,7 @@ const REPORTS_PER_MESSAGE: u64 = 8_000;
 
 /// The number of report messages. Together they produce more events than a node buffers for lagging
 /// watchers.
-const MESSAGES: u64 = 34;
+const REPORT_MESSAGE_COUNT: u64 = 34;
 
 /// The transient reasons for which a report can be rejected.
 const TRANSIENT_REASONS: [ErrorReason; 4] = [
@@ -38,13 +38,13 @@ const TRANSIENT_REASONS: [ErrorReason; 4] = [
 ];
 
 /// The number of watch streams that the test opens and never reads.
-const WATCHES: usize = 32;
+const UNREAD_WATCH_COUNT: usize = 32;
 
 /// The number of operations per message of a bulk stream.
 const OPERATIONS_PER_MESSAGE: usize = 4_000;
 
 /// The memory limit for all slow consumers together, in bytes.
-const MEMORY_MAX: u64 = 160 << 20;
+const CONSUMER_MEMORY_BYTES_MAX: u64 = 160 << 20;
 
 /// The idle timeout of a connection that sends nothing, plus a margin.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(13);
@@ -65,17 +65,17 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     // Send enough reports to fill the node's event buffer for lagging watchers first, so that the
     // buffer is part of the memory baseline.
     let mut reports = ReportingWard { client: cluster.client(), ward, sequence: 1 };
-    reports.send(MESSAGES).await;
+    reports.send(REPORT_MESSAGE_COUNT).await;
     let before = cluster.nodes[node_index].resident_bytes();
     let mut watches = Vec::new();
-    for _ in 0..WATCHES {
+    for _ in 0..UNREAD_WATCH_COUNT {
         watches.push(watch(&address).await);
     }
     let (bulk, accepted) = send_bulk_without_reading(&address).await;
     let (dead, hung) = (hung_watch(&address).await, Instant::now());
     let load = Load::start(&desk, 4, 13);
     let sent = Instant::now();
-    reports.send(MESSAGES).await;
+    reports.send(REPORT_MESSAGE_COUNT).await;
     let (sent, granted) = (sent.elapsed(), desk.history.granted_count());
     assert!(granted > 0, "nothing was booked while the slow consumers were connected");
     let grown = cluster.nodes[node_index].resident_bytes().saturating_sub(before);
@@ -86,12 +86,12 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     tokio::time::sleep(Duration::from_secs(1)).await;
     let accepted = accepted.load(Ordering::Relaxed);
     eprintln!(
-        "{} reports in {sent:?}, {granted} booked concurrently; {WATCHES} unread watches and \
+        "{} reports in {sent:?}, {granted} booked concurrently; {UNREAD_WATCH_COUNT} unread watches and \
          an unread bulk stream cost {} KiB; the bulk stream accepted {accepted} messages",
-        REPORTS_PER_MESSAGE * MESSAGES,
+        REPORTS_PER_MESSAGE * REPORT_MESSAGE_COUNT,
         grown >> 10
     );
-    assert!(grown < MEMORY_MAX, "slow consumers cost {grown} bytes");
+    assert!(grown < CONSUMER_MEMORY_BYTES_MAX, "slow consumers cost {grown} bytes");
     assert_eq!(accepted, full, "an unread stream keeps accepting input");
 
     for watch in watches {

@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The crates.io source ID that every external dependency must have. Cargo reports this ID even if
 /// a mirror is used.
-const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
+const CRATES_IO_SOURCE_ID: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 #[test]
 fn dependencies_are_allowed() {
@@ -25,10 +25,10 @@ fn dependencies_are_allowed() {
     let mut violations = Vec::new();
     for package in packages {
         let (name, license) = (string_field(package, "name"), string_field(package, "license"));
-        if !is_allowed(license, &licenses) {
+        if !is_license_allowed(license, &licenses) {
             violations.push(format!("{name}: its licence is {license:?}, which is not allowed"));
         }
-        if package["source"].as_str().is_some_and(|source| source != REGISTRY) {
+        if package["source"].as_str().is_some_and(|source| source != CRATES_IO_SOURCE_ID) {
             violations.push(format!("{name} comes from {}", package["source"]));
         }
         for dependency in package["dependencies"].as_array().into_iter().flatten() {
@@ -72,7 +72,7 @@ fn licence_expression_needs_one_allowed_choice() {
         ("(MIT OR ISC) AND GPL-3.0", false),
         ("MIT WITH LLVM-exception", false),
     ] {
-        assert_eq!(is_allowed(license, &allowed), expected, "{license}");
+        assert_eq!(is_license_allowed(license, &allowed), expected, "{license}");
     }
 }
 
@@ -109,12 +109,14 @@ fn string_field<'a>(value: &'a Value, key: &str) -> &'a str {
 /// Returns whether the `allowed` licences satisfy the SPDX expression `license`. Older crates write
 /// a slash for OR. Parentheses are understood only around a list of OR alternatives; an expression
 /// with other nesting is rejected.
-fn is_allowed(license: &str, allowed: &[&str]) -> bool {
+fn is_license_allowed(license: &str, allowed: &[&str]) -> bool {
     let license = license.replace('/', " OR ");
     let is_allowed_name =
         |is_allowed_name: &str| allowed.contains(&is_allowed_name.trim().trim_end_matches('+'));
     match license.split_once(" AND ") {
-        Some((first, others)) => is_allowed(first, allowed) && is_allowed(others, allowed),
+        Some((first, others)) => {
+            is_license_allowed(first, allowed) && is_license_allowed(others, allowed)
+        }
         None => license.trim_matches(['(', ')', ' ']).split(" OR ").any(is_allowed_name),
     }
 }

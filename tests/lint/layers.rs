@@ -4,7 +4,7 @@ use super::tidy::manifests;
 use std::collections::BTreeSet;
 
 /// Each crate, the project's crates that it may use, and the libraries that it must not use.
-const LAYERS: [(&str, &str, &str); 32] = [
+const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 32] = [
     ("i18n", "", "tokio tonic prost clap"),
     ("errors", "i18n", "tokio tonic prost clap"),
     ("audit", "", "tokio tonic openraft sled chrono rand prost"),
@@ -74,14 +74,15 @@ const LAYERS: [(&str, &str, &str); 32] = [
 
 #[test]
 fn crates_use_only_their_allowed_dependencies() {
-    let rule = |name: &str| LAYERS.iter().find(|(listed, ..)| *listed == name);
+    let rule = |name: &str| CRATE_DEPENDENCY_RULES.iter().find(|(listed, ..)| *listed == name);
     let lists = |names: &str, name: &str| names.split(' ').any(|listed| listed == name);
     let mut seen = BTreeSet::new();
     for path in manifests() {
         let text = std::fs::read_to_string(&path).expect("a manifest is text");
         let manifest: toml::Table = text.parse().expect("a manifest is TOML");
         let name = manifest["package"]["name"].as_str().expect("a crate has a name");
-        let (_, allowed, forbidden) = rule(name).unwrap_or_else(|| panic!("add {name} to LAYERS"));
+        let (_, allowed, forbidden) =
+            rule(name).unwrap_or_else(|| panic!("add {name} to CRATE_DEPENDENCY_RULES"));
         seen.insert(name.to_owned());
         let sections = ["dependencies", "build-dependencies"].into_iter();
         let tables = sections.filter_map(|section| manifest.get(section)?.as_table());
@@ -91,5 +92,9 @@ fn crates_use_only_their_allowed_dependencies() {
             assert!(!lists(forbidden, dependency), "{name} must not use {dependency}");
         }
     }
-    assert_eq!(seen.len(), LAYERS.len(), "LAYERS lists a crate that does not exist");
+    assert_eq!(
+        seen.len(),
+        CRATE_DEPENDENCY_RULES.len(),
+        "CRATE_DEPENDENCY_RULES lists a crate that does not exist"
+    );
 }

@@ -1,4 +1,5 @@
-//! An operator finds nine real faults, each from an alert and from `cupo cluster health`.
+//! Injects nine real faults, and tests that both an alert and `cupo cluster health` report each
+//! one.
 
 use super::monitored_cluster::{
     self, IN_FLIGHT, eventually, health, issue_certificate, spare_address,
@@ -25,7 +26,8 @@ struct Operator {
 
 impl Operator {
     /// Waits until the alert fires and `cupo cluster health` fails with the same condition. Both
-    /// must blame the node at `index`, or no node. Returns the cause and the exit code.
+    /// must name the node at `index`, or no node if `index` is `None`. Returns the cause and the
+    /// exit code.
     async fn find(&self, condition: &str, index: Option<usize>) -> (String, i32) {
         let instance = index.map(|index| spare_address(&self.cluster, index));
         let summary = self.prometheus.wait_for_alert(condition, instance.as_deref()).await;
@@ -124,8 +126,8 @@ fn configure_backups(cluster: &Cluster) -> PathBuf {
     folder
 }
 
-/// Creates a hospital that reports, and one whose last count is three hours old. Returns the CLUES
-/// of the second.
+/// Creates a hospital with a recent bed report, and one whose last bed count is three hours old.
+/// Returns the CLUES of the second.
 async fn add_stale_ward(cluster: &Cluster) -> String {
     cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     let (client, timeout) = (cluster.client(), Duration::from_secs(60));
@@ -172,7 +174,7 @@ async fn add_stale_ward(cluster: &Cluster) -> String {
     clues.to_owned()
 }
 
-/// Sends a node bursts of calls until it sheds some.
+/// Sends a node bursts of calls until it rejects some because of overload.
 async fn overload(cluster: &Cluster, index: usize) {
     let catalogue = CatalogueServiceClient::new(cluster.client().channel(index));
     let consistency =

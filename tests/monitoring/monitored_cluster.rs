@@ -1,4 +1,4 @@
-//! A test cluster with TLS, tokens and metrics listeners, and ways to look at it.
+//! A test cluster with TLS, tokens and metrics listeners, and helpers that query its health.
 
 use crate::support::Cluster;
 use crate::support::program::{cupo, run};
@@ -23,7 +23,8 @@ pub async fn start() -> Cluster {
     cluster
 }
 
-/// Configures a cluster. The ports after those of its three nodes serve their metrics.
+/// Configures a three-node cluster. The nodes serve metrics on the three ports that follow their
+/// client ports.
 pub async fn configure() -> Cluster {
     let cluster = Cluster::configure().await;
     let folder = cluster.directory().join("certificates");
@@ -55,7 +56,8 @@ fn write_callers_file(directory: &Path) -> PathBuf {
     callers
 }
 
-/// Returns a token for a login such as `operator:1`, which further options may follow.
+/// Returns a token for a login such as `operator:1`. `login` may also include further command-line
+/// options.
 pub fn token(cluster: &Cluster, login: &str) -> String {
     let arguments = format!("issue --keys issuer.toml --for {login}");
     token_command(cluster.directory(), &arguments).trim().to_owned()
@@ -79,8 +81,8 @@ fn certificate_command(folder: &Path, arguments: &str) {
     run(command).expect_success();
 }
 
-/// Returns one of the addresses that the cluster has reserved and no node listens on for calls.
-/// The first three are the nodes' metrics listeners.
+/// Returns an address that is reserved for this cluster but is not a node's client address. The
+/// first three are the nodes' metrics listeners.
 pub fn spare_address(cluster: &Cluster, index: usize) -> String {
     let mut address: SocketAddr = cluster.nodes[0].address.parse().expect("a socket address");
     address.set_port(address.port() + 3 + index as u16);

@@ -19,8 +19,8 @@ pub fn shipped_file(name: &str) -> String {
 }
 
 impl Prometheus {
-    /// Starts Prometheus. It scrapes more often than the example does, and alerts fire at once:
-    /// their waiting times are checked by `promtool test rules`.
+    /// Starts Prometheus. It scrapes more often than the example does, and alerts fire at once: the
+    /// rules' `for` delays are checked separately by `promtool test rules`.
     pub fn start(cluster: &Cluster) -> Self {
         let folder = cluster.directory().join("prometheus");
         fs::create_dir(&folder).expect("the directory is writable");

@@ -57,8 +57,8 @@ async fn dead_node_fires_its_alert_and_every_dashboard_query_has_data() {
     let queries = dashboard_queries();
     assert!(queries.len() > 30, "{queries:?}");
     for query in queries {
-        // A panel shows a period. It includes the time before the node died, when there were still
-        // three clocks to compare.
+        // Query a time range, as a dashboard panel does. The range includes the time before the
+        // node died, when there were still three clocks to compare.
         prometheus.wait_for_data(&format!("max_over_time(({query})[5m:1s])")).await;
     }
     load.stop().await;

@@ -4,7 +4,7 @@
 use crate::support::Cluster;
 
 const INIT_ARGS: [&str; 2] = ["cluster", "init"];
-const OPERATOR: [&str; 2] = ["--author", "operator:1"];
+const OPERATOR_ARGS: [&str; 2] = ["--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn interrupted_bootstrap_resumes_with_a_policy() {
@@ -31,7 +31,7 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
     // Bootstrap resumes even though one node is down.
     let other = (cluster.leader().await + 1) % cluster.nodes.len();
     cluster.nodes[other].kill();
-    let init = [&INIT_ARGS[..], &OPERATOR].concat();
+    let init = [&INIT_ARGS[..], &OPERATOR_ARGS].concat();
     let output = cluster.cli(&init).await;
     assert!(
         output.err.contains("version 1") && output.err.contains("cupo policy put"),

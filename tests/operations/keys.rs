@@ -19,7 +19,7 @@ use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, ErrorReason};
 
-const FIRST_FILE: &str = "current = 1\n[[key]]\nversion = 1\n\
+const INITIAL_KEY_FILE_TEXT: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f\"\n";
 
 /// The number of different CURPs that `TestPerson` has.
@@ -47,7 +47,7 @@ fn operator_file(cluster: &Cluster) -> PathBuf {
 
 fn give_first_keys(cluster: &Cluster, index: usize) {
     let file = node_file(cluster, index);
-    write_keys(&file, FIRST_FILE, 0o600);
+    write_keys(&file, INITIAL_KEY_FILE_TEXT, 0o600);
     append(
         &cluster.nodes[index],
         &format!("identity_keys = {file:?}\nlog = \"info,node=trace\"\n"),
@@ -55,10 +55,10 @@ fn give_first_keys(cluster: &Cluster, index: usize) {
 }
 
 /// Starts a cluster in which each node, and the operator, has its own copy of the key file.
-async fn start() -> Cluster {
+async fn start_cluster_with_key_files() -> Cluster {
     let mut cluster = Cluster::configure().await;
     (0..3).for_each(|index| give_first_keys(&cluster, index));
-    write_keys(&operator_file(&cluster), FIRST_FILE, 0o600);
+    write_keys(&operator_file(&cluster), INITIAL_KEY_FILE_TEXT, 0o600);
     cluster.bootstrap().await;
     cluster
 }
@@ -107,12 +107,13 @@ async fn register_everywhere(client: &Client, number: usize) -> Bytes {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn curp_keeps_its_person_through_rotations_under_load() {
-    let cluster = start().await;
+    let cluster = start_cluster_with_key_files().await;
     let (client, count, is_done) = (cluster.client(), AtomicUsize::new(0), AtomicBool::new(false));
     let load = async {
         let mut people = Vec::new();
         while !is_done.load(Ordering::Relaxed) {
-            // Alternate between a new CURP and a known one, which moves to the current key.
+            // Alternate between a new CURP and a known one, whose token is then replaced by one
+            // made with the current key.
             if people.len() < PEOPLE_MAX {
                 people.push(register_everywhere(&client, people.len()).await);
             }
@@ -167,19 +168,19 @@ fn assert_no_secret_is_stored(cluster: &Cluster, key_file: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rotation_copes_with_stopped_read_only_and_outdated_nodes() {
-    let mut cluster = start().await;
+    let mut cluster = start_cluster_with_key_files().await;
     let client = cluster.client();
     let person = register_everywhere(&client, 0).await;
     register_everywhere(&client, 1).await;
     cluster.nodes[2].stop().await;
     assert_rejected(&keys(&cluster, "rotate", &[]).await, "MEMBER_NEEDED", "node 3");
-    assert_eq!(read(&operator_file(&cluster)), FIRST_FILE);
+    assert_eq!(read(&operator_file(&cluster)), INITIAL_KEY_FILE_TEXT);
 
-    write_keys(&node_file(&cluster, 2), FIRST_FILE, 0o440);
+    write_keys(&node_file(&cluster, 2), INITIAL_KEY_FILE_TEXT, 0o440);
     cluster.nodes[2].start();
     cluster.wait_until_ready().await;
     assert_rejected(&keys(&cluster, "rotate", &[]).await, "KEY_FILE_READ_ONLY", "node 3");
-    assert_eq!(read(&node_file(&cluster, 0)), FIRST_FILE);
+    assert_eq!(read(&node_file(&cluster, 0)), INITIAL_KEY_FILE_TEXT);
     write_keys(&node_file(&cluster, 2), &read(&operator_file(&cluster)), 0o440);
     cluster.cli(&["settings", "reload"]).await.expect_success();
     let rows = status(&cluster).await;
@@ -187,8 +188,9 @@ async fn rotation_copes_with_stopped_read_only_and_outdated_nodes() {
     assert_eq!(keys(&cluster, "rotate", &[]).await.json()[1]["current_on"], json!([1, 2, 3]));
     assert_eq!(register_everywhere(&client, 0).await, person);
 
-    // The old file is rejected in a reload and in a join, and unusable after a restart.
-    write_keys(&node_file(&cluster, 1), FIRST_FILE, 0o600);
+    // The old key file is rejected when a node reloads or joins. A node that restarts with that
+    // file cannot use its keys.
+    write_keys(&node_file(&cluster, 1), INITIAL_KEY_FILE_TEXT, 0o600);
     assert_rejected(&cluster.cli(&["settings", "reload"]).await, "SETTINGS_REJECTED", "key 2");
     let newcomer = cluster.add_node(4).address.clone();
     give_first_keys(&cluster, 3);

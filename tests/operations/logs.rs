@@ -1,4 +1,4 @@
-//! What an operator finds in the logs and in a support bundle.
+//! Tests the contents of the logs and of a support bundle.
 
 use crate::support::Cluster;
 use crate::support::bundle::collect_bundle;

@@ -13,19 +13,19 @@ use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusRequest, WatchRequest};
 
 /// The pause between two patients at one desk.
-const PAUSE: Duration = Duration::from_millis(40);
+const PAUSE_BETWEEN_PATIENTS: Duration = Duration::from_millis(40);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn maintenance_under_load_loses_no_booking() {
     let mut cluster = Cluster::configure().await;
     cluster.slow_down_elections(3);
     cluster.bootstrap().await;
-    let too_early = run(&cluster, "drain --node 1").await;
+    let too_early = run_cluster_command(&cluster, "drain --node 1").await;
     assert_eq!(too_early.stderr_field("reason"), Some("UPGRADE_UNFINISHED"), "{}", too_early.err);
-    run(&cluster, "upgrade").await.expect_success();
+    run_cluster_command(&cluster, "upgrade").await.expect_success();
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), country, PATIENCE);
-    let load = Load::with_pause(&desk, 2, 3, PAUSE);
+    let load = Load::with_pause(&desk, 2, 3, PAUSE_BETWEEN_PATIENTS);
 
     transfer_leadership(&cluster).await;
     drain_the_leader(&cluster, &desk).await;
@@ -35,14 +35,20 @@ async fn maintenance_under_load_loses_no_booking() {
     check_final_state(&mut cluster, &desk, load, "maintenance").await;
 }
 
-/// Leaves node 1 as the leader.
+/// Tests leadership transfers. Node 1 is the leader afterwards.
 async fn transfer_leadership(cluster: &Cluster) {
     for _ in 0..2 {
-        assert_eq!(column(run(cluster, "transfer-leader --node 2").await, "node"), ["2"]);
+        assert_eq!(
+            column(run_cluster_command(cluster, "transfer-leader --node 2").await, "node"),
+            ["2"]
+        );
     }
-    assert_ne!(column(run(cluster, "transfer-leader").await, "node"), ["2"]);
-    assert_rejected(run(cluster, "transfer-leader --node 9").await, "not a member");
-    assert_eq!(column(run(cluster, "transfer-leader --node 1").await, "node"), ["1"]);
+    assert_ne!(column(run_cluster_command(cluster, "transfer-leader").await, "node"), ["2"]);
+    assert_rejected(run_cluster_command(cluster, "transfer-leader --node 9").await, "not a member");
+    assert_eq!(
+        column(run_cluster_command(cluster, "transfer-leader --node 1").await, "node"),
+        ["1"]
+    );
 }
 
 async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
@@ -53,7 +59,7 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     assert_eq!(status_line, "HTTP/1.1 200");
 
     for _ in 0..2 {
-        let states = column(run(cluster, "drain --node 1").await, "state");
+        let states = column(run_cluster_command(cluster, "drain --node 1").await, "state");
         assert_eq!(states, ["drained", "active", "active"]);
     }
     assert_ne!(cluster.leader().await, 0);
@@ -71,7 +77,7 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     assert_eq!(reason_of(&refused), Some(ErrorReason::Stopping));
     let served = service.get_status(with_deadline(Duration::from_secs(20), GetStatusRequest {}));
     assert!(served.await.expect("a call is served").metadata().contains_key(wire::DRAINED_HEADER));
-    // Well before the 30 seconds after which any idle HTTP/1 connection is closed.
+    // The connection must close well before the 30-second idle timeout of HTTP/1 connections.
     let mut rest = Vec::new();
     let closed = tokio::time::timeout(Duration::from_secs(20), connection.read_to_end(&mut rest));
     closed.await.expect("the node closes the connection").expect("it closes cleanly");
@@ -81,14 +87,26 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     // the next one. The retry succeeds, or it would be listed as timed out.
     errors.retain(|error| error != "(Cancelled)");
     assert_eq!(errors, [""; 0], "requests to the drained node failed");
-    assert_rejected(run(cluster, "drain --node 2").await, "1 of 3 voters would be available");
-    assert_rejected(run(cluster, "remove --node 2").await, "1 of 2 voters would be available");
-    assert_rejected(run(cluster, "transfer-leader --node 1").await, "undrain it first");
+    assert_rejected(
+        run_cluster_command(cluster, "drain --node 2").await,
+        "1 of 3 voters would be available",
+    );
+    assert_rejected(
+        run_cluster_command(cluster, "remove --node 2").await,
+        "1 of 2 voters would be available",
+    );
+    assert_rejected(
+        run_cluster_command(cluster, "transfer-leader --node 1").await,
+        "undrain it first",
+    );
 }
 
 async fn restart_the_drained_node(cluster: &mut Cluster) {
     cluster.nodes[0].stop().await;
-    assert_eq!(column(run(cluster, "status").await, "state"), ["drained", "active", "active"]);
+    assert_eq!(
+        column(run_cluster_command(cluster, "status").await, "state"),
+        ["drained", "active", "active"]
+    );
     cluster.nodes[0].start();
     let client = cluster.client();
     wait_until("node 1 follows a leader", async || {
@@ -98,7 +116,10 @@ async fn restart_the_drained_node(cluster: &mut Cluster) {
     .await;
     assert_eq!(get_readyz(&cluster.nodes[0].address).await.1, "HTTP/1.1 503");
     for _ in 0..2 {
-        assert_eq!(column(run(cluster, "undrain --node 1").await, "state"), ["active"; 3]);
+        assert_eq!(
+            column(run_cluster_command(cluster, "undrain --node 1").await, "state"),
+            ["active"; 3]
+        );
     }
     cluster.wait_until_ready().await;
 }
@@ -109,29 +130,35 @@ async fn add_and_promote_a_replica(cluster: &mut Cluster, desk: &Desk) {
     wait_until("node 4 responds", async || client.status(3).await.is_ok()).await;
     let add = format!("add-replica --node 4 --address {}", cluster.nodes[3].address);
     for _ in 0..2 {
-        assert_eq!(column(run(cluster, &add).await, "state")[3], "read_replica");
+        assert_eq!(column(run_cluster_command(cluster, &add).await, "state")[3], "read_replica");
     }
     cluster.wait_until_ready().await;
-    assert_eq!(column(run(cluster, "status").await, "role")[3], "learner");
+    assert_eq!(column(run_cluster_command(cluster, "status").await, "role")[3], "learner");
     let (pinned_desk, pinned_load) = start_pinned_load(cluster, desk, 3);
     finish_pinned_load(desk, &pinned_desk, pinned_load).await;
-    assert_rejected(run(cluster, "transfer-leader --node 4").await, "promote it first");
+    assert_rejected(
+        run_cluster_command(cluster, "transfer-leader --node 4").await,
+        "promote it first",
+    );
     for _ in 0..2 {
-        assert_eq!(column(run(cluster, "promote --node 4").await, "voter"), ["true"; 4]);
+        assert_eq!(
+            column(run_cluster_command(cluster, "promote --node 4").await, "voter"),
+            ["true"; 4]
+        );
     }
-    assert_rejected(run(cluster, &add).await, "node 4 is a voter");
+    assert_rejected(run_cluster_command(cluster, &add).await, "node 4 is a voter");
 }
 
 /// Starts desks that use only one node.
 fn start_pinned_load(cluster: &Cluster, desk: &Desk, index: usize) -> (Desk, Load) {
     let client = Client::new([cluster.nodes[index].address.as_str()].into_iter());
     let pinned_desk = Desk::new(client, SyntheticCountry::clone(&desk.country), PATIENCE);
-    let load = Load::with_pause(&pinned_desk, 2, 10 + index as u64, PAUSE);
+    let load = Load::with_pause(&pinned_desk, 2, 10 + index as u64, PAUSE_BETWEEN_PATIENTS);
     (pinned_desk, load)
 }
 
-/// Waits for more bookings through the pinned node, adds its history to the main desk's, and
-/// returns the errors that it saw.
+/// Waits for more bookings from the `pinned` desk, which uses only one node. Adds its history to
+/// that of `desk`, and returns the errors that `pinned` saw.
 async fn finish_pinned_load(desk: &Desk, pinned_desk: &Desk, load: Load) -> Vec<String> {
     let before = pinned_desk.history.granted_count();
     wait_until("the node books", async || pinned_desk.history.granted_count() > before + 5).await;
@@ -153,7 +180,7 @@ async fn get_readyz(address: &str) -> (TcpStream, String) {
 }
 
 /// Runs a `cupo cluster` command.
-async fn run(cluster: &Cluster, command: &str) -> CommandOutput {
+async fn run_cluster_command(cluster: &Cluster, command: &str) -> CommandOutput {
     let line = format!("cluster {command} --author operator:1 --timeout 30s -o json");
     cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
 }

@@ -1,4 +1,4 @@
-//! Tests reloads, by signal and by command.
+//! Tests reloading a node's configuration, by signal and by command.
 
 use super::settings::{edit, start_load, wait_until};
 use crate::support::node::Node;
@@ -45,7 +45,7 @@ async fn reload_under_load_applies_everything_or_nothing() {
     assert_eq!(again[0]["restart_needed"], json!(["stop_seconds"]));
     check_final_state(&mut cluster, &desk, load, "reload").await;
 
-    // Only a node whose filter was reloaded logs the steps of its shutdown.
+    // Only a node whose log filter was reloaded logs the steps of its shutdown.
     for (node, logs_debug) in cluster.nodes.iter_mut().zip([true, false]) {
         node.stop().await;
         assert_eq!(node.read_log().contains("client connections drained"), logs_debug);
@@ -57,7 +57,8 @@ async fn hangup_does_not_kill_a_starting_node() {
     let mut cluster = Cluster::configure().await;
     let node = &mut cluster.nodes[0];
     let text = fs::read(&node.config).expect("the node's file exists");
-    // A pipe in place of the node's file holds the node at the very start.
+    // Replace the node's configuration file with a named pipe, so that the node blocks early in
+    // startup while reading it.
     let (pipe, file) = (node.config.clone(), node.config.with_extension("new"));
     fs::rename(&pipe, &file).expect("the directory is writable");
     assert!(Command::new("mkfifo").arg(&pipe).status().is_ok_and(|status| status.success()));

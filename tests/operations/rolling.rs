@@ -4,13 +4,13 @@ use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_
 use std::time::Duration;
 
 /// Every request must complete within this time, even during a restart.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rolling_restart_under_load_rejects_no_request() {
     let mut cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, DEADLINE);
+    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE);
     let load = Load::start(&desk, 4, 7);
     // Restart the leader last, so that leadership changes as late and as rarely as possible.
     let leader = cluster.leader().await;
@@ -30,7 +30,11 @@ async fn rolling_restart_under_load_rejects_no_request() {
             records.transient_errors
         );
     }
-    assert!(records.max_latency < DEADLINE, "the slowest request took {:?}", records.max_latency);
+    assert!(
+        records.max_latency < REQUEST_DEADLINE,
+        "the slowest request took {:?}",
+        records.max_latency
+    );
 }
 
 /// Restarts one node and asserts that clients of the other two are unaffected: each request
@@ -42,7 +46,7 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, index: usize) {
     for other in [(index + 1) % 3, (index + 2) % 3] {
         let client = Client::new([cluster.nodes[other].address.as_str()].into_iter());
         let country = SyntheticCountry::clone(&desk.country);
-        let pinned_desk = Desk::new(client, country, DEADLINE);
+        let pinned_desk = Desk::new(client, country, REQUEST_DEADLINE);
         let load = Load::start(&pinned_desk, 4, other as u64);
         pinned_clients.push((other, pinned_desk, load));
     }
@@ -75,7 +79,7 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, index: usize) {
             records.transient_errors
         );
         assert!(
-            records.max_latency < DEADLINE,
+            records.max_latency < REQUEST_DEADLINE,
             "{label}: the slowest request took {:?}",
             records.max_latency
         );

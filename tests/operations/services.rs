@@ -5,7 +5,7 @@ use crate::support::program::CommandOutput;
 use crate::support::{Cluster, SyntheticCountry};
 use serde_json::Value;
 
-async fn run(cluster: &Cluster, line: &str) -> CommandOutput {
+async fn run_cli(cluster: &Cluster, line: &str) -> CommandOutput {
     let line = format!("{line} --author operator:1 --lang en");
     cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
 }
@@ -15,19 +15,19 @@ async fn run(cluster: &Cluster, line: &str) -> CommandOutput {
 async fn cluster_with_facility() -> (Cluster, String) {
     let cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
-    run(&cluster, "cluster upgrade").await.expect_success();
+    run_cli(&cluster, "cluster upgrade").await.expect_success();
     (cluster, country.facilities[0].replace("facilities/", ""))
 }
 
 /// Repeats a read until its output contains `text`, because a node may lag behind the leader.
 async fn read_until(cluster: &Cluster, line: &str, text: &str) -> CommandOutput {
     for _ in 0..100 {
-        let output = run(cluster, line).await;
+        let output = run_cli(cluster, line).await;
         if output.out.contains(text) || output.err.contains(text) {
             return output;
         }
     }
-    panic!("no {text:?} in {:?}", run(cluster, line).await)
+    panic!("no {text:?} in {:?}", run_cli(cluster, line).await)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -42,13 +42,13 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
         "--beds 4 --teleconsultation",
         "--specialty cardiology --ventilator",
     ] {
-        let output = run(&cluster, &format!("{add} {wrong}")).await;
+        let output = run_cli(&cluster, &format!("{add} {wrong}")).await;
         assert_eq!(output.code, Some(2), "{wrong}: {output:?}");
     }
-    run(&cluster, &format!("{add} --beds 4 --area intensive --age adult --ventilator"))
+    run_cli(&cluster, &format!("{add} --beds 4 --area intensive --age adult --ventilator"))
         .await
         .expect_success();
-    let again = run(&cluster, &format!("{add} --beds 9")).await;
+    let again = run_cli(&cluster, &format!("{add} --beds 9")).await;
     assert!(again.code == Some(5) && again.err.contains("facility confirm"), "{again:?}");
 
     let shown = read_until(&cluster, &format!("facility get {clues} -o json"), "uci").await.json();
@@ -61,10 +61,10 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
     // `facility add` confirmed them.
     let table = cluster.directory().join("count.csv");
     std::fs::write(&table, "service,free,occupied\nuci,1,3\n").expect("a new file");
-    run(&cluster, &format!("ward report {clues} --table {}", table.display()))
+    run_cli(&cluster, &format!("ward report {clues} --table {}", table.display()))
         .await
         .expect_success();
-    run(&cluster, &format!("booking create facilities/{clues}/services/uci"))
+    run_cli(&cluster, &format!("booking create facilities/{clues}/services/uci"))
         .await
         .expect_success();
 }
@@ -72,7 +72,7 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn empty_day_names_the_next_date_with_a_free_slot() {
     let (cluster, clues) = cluster_with_facility().await;
-    run(&cluster, &format!("facility add {clues} heart --specialty cardiology"))
+    run_cli(&cluster, &format!("facility add {clues} heart --specialty cardiology"))
         .await
         .expect_success();
     let slots = format!("place slots facilities/{clues}/services/heart");
@@ -85,7 +85,7 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
     let file = cluster.directory().join("hours.csv");
     std::fs::write(&file, "service,days,from,to,minutes\nheart,wed,8:00,9:00,30\n")
         .expect("a file");
-    run(&cluster, &format!("schedule publish {clues} --file {}", file.display()))
+    run_cli(&cluster, &format!("schedule publish {clues} --file {}", file.display()))
         .await
         .expect_success();
     let days = read_until(&cluster, &format!("{slots} -o json"), "wednesday").await.json();
@@ -99,7 +99,7 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
     let output = read_until(&cluster, &format!("{slots} --day {empty}"), &hint).await;
     assert_eq!(output.code, Some(4), "{output:?}");
 
-    let output = run(&cluster, &format!("{slots} --day {next}")).await;
+    let output = run_cli(&cluster, &format!("{slots} --day {next}")).await;
     assert!(output.code == Some(0) && !output.err.contains("free slot"), "{output:?}");
     let beyond = format!("{slots} --day {}", date_in(300));
     read_until(&cluster, &beyond, "no later date has a free slot").await;

@@ -8,7 +8,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-/// Replaces text that a file must contain.
+/// Replaces `old` with `new` in a file. Panics if the file does not contain `old`.
 pub(super) fn edit(file: &Path, old: &str, new: &str) {
     let text = fs::read_to_string(file).expect("the file exists");
     assert!(text.contains(old), "{} lacks {old}", file.display());
@@ -67,7 +67,7 @@ async fn apply_when_ready(
 }
 
 /// Returns one column of `cupo settings status`, sorted.
-async fn column(cluster: &Cluster, key: &str) -> Vec<String> {
+async fn settings_status_column(cluster: &Cluster, key: &str) -> Vec<String> {
     let out = cluster.cli(&["settings", "status", "-o", "json"]).await.out;
     let rows: Vec<serde_json::Value> = serde_json::from_str(&out).expect("a JSON list");
     let mut values: Vec<_> = rows.iter().map(|row| row[key].to_string().replace('"', "")).collect();
@@ -75,15 +75,16 @@ async fn column(cluster: &Cluster, key: &str) -> Vec<String> {
     values
 }
 
-const SLOWER: (&str, &str) = ("maximum_milliseconds = 400", "maximum_milliseconds = 500");
+const SLOWER_TIMING_EDIT: (&str, &str) =
+    ("maximum_milliseconds = 400", "maximum_milliseconds = 500");
 /// Moves the peer ports to free ones that the test cluster has reserved.
-const OTHER_PORTS: (&str, &str) = ("peer_port_offset = 100", "peer_port_offset = 104");
+const PEER_PORT_EDIT: (&str, &str) = ("peer_port_offset = 100", "peer_port_offset = 104");
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn shared_settings_change_node_by_node_under_load() {
     let mut cluster = Cluster::start().await;
     let (desk, load) = start_load(&cluster).await;
-    let change = [SLOWER, OTHER_PORTS, (r#"["MX"]"#, r#"["CL", "MX"]"#)];
+    let change = [SLOWER_TIMING_EDIT, PEER_PORT_EDIT, (r#"["MX"]"#, r#"["CL", "MX"]"#)];
 
     // Giving up after the first restart leaves the change unfinished.
     wait_until("the first restart", async || {
@@ -93,23 +94,29 @@ async fn shared_settings_change_node_by_node_under_load() {
     })
     .await;
     let half_way = ["changed", "unchanged", "unchanged"];
-    wait_until("the restart", async || column(&cluster, "state").await == half_way).await;
-    assert_rejected(&apply(&cluster, &[SLOWER], &[]).await, "SETTINGS_REJECTED", "another change");
+    wait_until("the restart", async || settings_status_column(&cluster, "state").await == half_way)
+        .await;
+    assert_rejected(
+        &apply(&cluster, &[SLOWER_TIMING_EDIT], &[]).await,
+        "SETTINGS_REJECTED",
+        "another change",
+    );
     cluster.cli(&["settings", "revert"]).await.expect_success();
-    assert_eq!(column(&cluster, "state").await, ["settled"; 3]);
-    assert_eq!(column(&cluster, "peer_port_offset").await, ["100"; 3]);
+    assert_eq!(settings_status_column(&cluster, "state").await, ["settled"; 3]);
+    assert_eq!(settings_status_column(&cluster, "peer_port_offset").await, ["100"; 3]);
 
     apply_when_ready(&cluster, &change, &[]).await.expect_success();
-    assert_eq!(column(&cluster, "election_maximum_milliseconds").await, ["500"; 3]);
-    assert_eq!(column(&cluster, "state").await, ["file_outdated"; 3]);
+    assert_eq!(settings_status_column(&cluster, "election_maximum_milliseconds").await, ["500"; 3]);
+    assert_eq!(settings_status_column(&cluster, "state").await, ["file_outdated"; 3]);
     let repeated = apply(&cluster, &change, &[]).await;
     assert!(repeated.code == Some(0) && !repeated.err.contains("restarting"), "{}", repeated.err);
     let old_port = ("127.0.0.1", cluster.peer_port(0));
     wait_until("the old port to close", async || TcpListener::bind(old_port).is_ok()).await;
 
-    // A node starts with its outdated file, but not with one that the cluster never accepted.
+    // A node starts with an outdated `cluster.toml`, but not with a version that the cluster never
+    // accepted.
     cluster.nodes[0].kill();
-    cluster.nodes[0].cluster_config = Some(edited_copy(&cluster, &[SLOWER]));
+    cluster.nodes[0].cluster_config = Some(edited_copy(&cluster, &[SLOWER_TIMING_EDIT]));
     cluster.nodes[0].start();
     assert!(!cluster.nodes[0].wait_for_exit().await.success());
     assert!(cluster.nodes[0].log_tail().contains("OTHER_FINGERPRINT"));
@@ -118,7 +125,7 @@ async fn shared_settings_change_node_by_node_under_load() {
     check_final_state(&mut cluster, &desk, load, "change of the shared settings").await;
     fs::rename(edited_copy(&cluster, &change), cluster.config_file()).expect("a writable folder");
     cluster.cli(&["settings", "reload"]).await.expect_success();
-    assert_eq!(column(&cluster, "state").await, ["settled"; 3]);
+    assert_eq!(settings_status_column(&cluster, "state").await, ["settled"; 3]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -131,17 +138,21 @@ async fn unsafe_change_is_rejected_before_any_node_changes() {
         (&[("\"three\"", "\"four\"")], "cannot change"),
         (&[("\"MX\"", "\"CL\"")], "it is in MX"),
         (&far, "two steps"),
-        (&[OTHER_PORTS], "node 3"),
+        (&[PEER_PORT_EDIT], "node 3"),
     ];
     for (edits, cause) in rows {
         assert_rejected(&apply(&cluster, edits, &[]).await, "SETTINGS_REJECTED", cause);
     }
-    assert_eq!(column(&cluster, "state").await, ["settled"; 3]);
+    assert_eq!(settings_status_column(&cluster, "state").await, ["settled"; 3]);
     cluster.nodes[2].stop().await;
-    assert_rejected(&apply(&cluster, &[SLOWER], &[]).await, "MEMBER_NEEDED", "node 3");
-    assert_eq!(column(&cluster, "state").await, ["settled", "settled", "unknown"]);
+    assert_rejected(&apply(&cluster, &[SLOWER_TIMING_EDIT], &[]).await, "MEMBER_NEEDED", "node 3");
+    assert_eq!(settings_status_column(&cluster, "state").await, ["settled", "settled", "unknown"]);
     cluster.cli(&["cluster", "remove", "--node", "3"]).await.expect_success();
-    assert_rejected(&apply(&cluster, &[SLOWER], &[]).await, "SETTINGS_REJECTED", "quorum");
+    assert_rejected(
+        &apply(&cluster, &[SLOWER_TIMING_EDIT], &[]).await,
+        "SETTINGS_REJECTED",
+        "quorum",
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

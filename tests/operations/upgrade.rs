@@ -10,7 +10,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 /// Every request must complete within this time, even while a node is replaced.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 
 const UPGRADE_ARGS: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
@@ -44,7 +44,7 @@ async fn upgrade(packed: &Path) {
         assert!(cluster.wait_until_converged().await.iter().all(|status| status.level == old));
     }
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, DEADLINE);
+    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE);
     let load = Load::start(&desk, 4, 11);
 
     let last = cluster.leader().await;
@@ -97,7 +97,11 @@ async fn upgrade(packed: &Path) {
             records.transient_errors
         );
     }
-    assert!(records.max_latency < DEADLINE, "the slowest request took {:?}", records.max_latency);
+    assert!(
+        records.max_latency < REQUEST_DEADLINE,
+        "the slowest request took {:?}",
+        records.max_latency
+    );
 }
 
 /// Restarts a node with another binary. `None` selects the current one.

@@ -29,14 +29,15 @@ const OPERATOR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator
 
 /// Number of test people. All are registered and affiliated; some are also verified, erased, or
 /// sent with a mistyped CURP.
-const PEOPLE: usize = 300;
+const PEOPLE_COUNT: usize = 300;
 
 /// Number of people who get a sealed note. Small, because each takes six CLI runs.
 const PEOPLE_WITH_NOTES: usize = 4;
 
 /// Patient details that must not leak: a phone number, an e-mail address, a birth date, and the
 /// medical reason in a case summary.
-const DETAILS: [&str; 4] = ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
+const PRIVATE_DETAILS: [&str; 4] =
+    ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
 
 /// Enables the trace level, and the debug level of the libraries that are otherwise quiet.
 const LOG_FILTER: &str = "trace,openraft=debug,h2=debug,hyper=debug,tonic=debug,tower=debug";
@@ -59,7 +60,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     cluster.bootstrap().await;
     let client = cluster.client();
     let country = SyntheticCountry::create(&client, 0, 1).await;
-    let subjects: Vec<TestPerson> = (0..PEOPLE).map(TestPerson::new).collect();
+    let subjects: Vec<TestPerson> = (0..PEOPLE_COUNT).map(TestPerson::new).collect();
     let channel = client.channel(0);
     let mut transcript = String::new();
     for (number, subject) in subjects.iter().enumerate() {
@@ -86,7 +87,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     assert!(scanned_bytes > 100_000, "only {scanned_bytes} bytes were scanned");
     assert!(transcript.len() > 10_000, "too little response text was collected");
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked an identifier");
-    let details = Secrets::for_strings("a detail", &DETAILS.map(str::to_owned));
+    let details = Secrets::for_strings("a detail", &PRIVATE_DETAILS.map(str::to_owned));
     details.assert_absent_under(cluster.directory());
     assert_eq!(details.find(transcript.as_bytes()), None, "a response leaked a detail");
 }
@@ -396,7 +397,7 @@ async fn exchange_details(
     country: &SyntheticCountry,
     subject: &TestPerson,
 ) -> String {
-    let [phone, email, birth_date, reason] = DETAILS;
+    let [phone, email, birth_date, reason] = PRIVATE_DETAILS;
     let files = TempDir::new().expect("a temporary directory");
     let file = |name: &str, text: &str| {
         fs::write(files.path().join(name), text).expect("the file is writable");
@@ -456,14 +457,14 @@ async fn erase_people(channel: &Channel, subjects: &[TestPerson]) -> String {
 
 #[test]
 fn secret_scanner_finds_each_kind_of_identifier() {
-    let subjects: Vec<TestPerson> = (0..PEOPLE).map(TestPerson::new).collect();
+    let subjects: Vec<TestPerson> = (0..PEOPLE_COUNT).map(TestPerson::new).collect();
     for output in
         [|person: &TestPerson| person.curp.clone(), |person: &TestPerson| person.nss.clone()]
     {
         let mut distinct: Vec<String> = subjects.iter().map(output).collect();
         distinct.sort();
         distinct.dedup();
-        assert_eq!(distinct.len(), PEOPLE, "identifiers are unique");
+        assert_eq!(distinct.len(), PEOPLE_COUNT, "identifiers are unique");
     }
     let secrets = Secrets::for_people(&subjects);
     let TestPerson { curp, nss, name, fingerprint } = &subjects[7];

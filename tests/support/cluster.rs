@@ -21,7 +21,7 @@ pub const READY_TIMEOUT: Duration = Duration::from_secs(30);
 const PEER_PORT_OFFSET: u16 = 100;
 
 /// Range of server ports, below the ephemeral range.
-const PORTS: std::ops::Range<u16> = 18_000..31_000;
+const SERVER_PORT_RANGE: std::ops::Range<u16> = 18_000..31_000;
 
 /// Maximum number of nodes per cluster: the initial three, plus replacements.
 const NODES_MAX: u16 = 8;
@@ -105,8 +105,8 @@ impl Cluster {
         cluster
     }
 
-    /// Lengthens the election timeouts in `cluster.toml`, so that a busy machine causes no
-    /// elections of its own. Call it before the servers start.
+    /// Lengthens the election timeouts in `cluster.toml`, so that a busy machine does not trigger
+    /// elections. Call it before the servers start.
     pub fn slow_down_elections(&self, factor: u32) {
         let text = fs::read_to_string(self.config_file()).expect("the cluster file exists");
         let lines = text.lines().map(|line| match line.split_once("_milliseconds = ") {
@@ -307,10 +307,10 @@ impl Drop for Cluster {
 /// collide.
 pub fn first_free_port() -> u16 {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let steps = (PORTS.end - PORTS.start) / 10;
+    let steps = (SERVER_PORT_RANGE.end - SERVER_PORT_RANGE.start) / 10;
     let first = (std::process::id() % u32::from(steps)) as u16;
     (0..steps)
-        .map(|step| PORTS.start + (first + step) % steps * 10)
+        .map(|step| SERVER_PORT_RANGE.start + (first + step) % steps * 10)
         .find(|port| {
             (0..NODES_MAX).all(|nth| free(port + nth) && free(port + PEER_PORT_OFFSET + nth))
         })

@@ -130,7 +130,7 @@ impl Node {
     }
 
     /// Returns the resident memory in bytes, without the pages of the binary and of other files,
-    /// which the kernel loads and evicts as it likes.
+    /// which the kernel may load and evict at any time.
     pub fn anonymous_resident_bytes(&self) -> u64 {
         self.memory_bytes("RssAnon:")
     }

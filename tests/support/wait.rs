@@ -2,7 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-/// How long a condition may take. It only has to tell a slow cluster from a stuck one.
+/// How long to wait for a condition. The limit is generous because it only has to distinguish a
+/// slow cluster from a stuck one.
 pub const PATIENCE: Duration = Duration::from_secs(180);
 
 /// Polls the condition until it holds. Panics with `expectation` after [`PATIENCE`].

@@ -20,7 +20,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 
 /// Number of concurrent calls.
-const IN_FLIGHT: usize = 64;
+const CONCURRENT_CALLS: usize = 64;
 
 /// The kind of operation measured.
 #[derive(Clone, Copy, PartialEq)]
@@ -50,7 +50,7 @@ impl TestBed {
             )
             .await?;
             let parameters =
-                json!({ "in_flight": IN_FLIGHT, "to_booking": other.ratio_to(&plain) });
+                json!({ "in_flight": CONCURRENT_CALLS, "to_booking": other.ratio_to(&plain) });
             print_line(&other.to_json(name, &parameters));
         }
         self.publish_schedules(args, loaded_at).await?;
@@ -92,7 +92,7 @@ impl TestBed {
         let mut slots: u64 =
             self.country.agendas.iter().map(|a| u64::from(a.shape.slot_count())).sum();
         let (mut responses, mut measurement) =
-            (calls.buffer_unordered(IN_FLIGHT), Measurement::new());
+            (calls.buffer_unordered(CONCURRENT_CALLS), Measurement::new());
         let started = Instant::now();
         while let Some((sent_at, response)) = responses.next().await {
             let response = measurement.record_call(sent_at, response).unwrap_or_default();
@@ -112,8 +112,8 @@ impl TestBed {
         seconds: Duration,
     ) -> Result<Measurement, DemoError> {
         let connections = self.leader_connections().await?;
-        let workers =
-            (0..IN_FLIGHT).map(|worker| self.run_worker(&connections, worker, change, seconds));
+        let workers = (0..CONCURRENT_CALLS)
+            .map(|worker| self.run_worker(&connections, worker, change, seconds));
         let (mut total, mut booked) = (Measurement::new(), Vec::new());
         for (measurement, live) in future::join_all(workers).await {
             total.merge(&measurement);

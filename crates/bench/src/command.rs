@@ -44,9 +44,9 @@ const RESTART_PAUSE: Duration = Duration::from_secs(3);
 /// systems, and this is the largest batch size that those systems use.
 const LARGE_MESSAGE_OPERATIONS: u32 = 8_189;
 
-/// What all test beds of one run share.
+/// The resources shared by all benchmark clusters (`TestBed`s) of one run.
 struct Workspace {
-    /// The folder that contains their files.
+    /// The folder that contains the servers' files.
     directory: PathBuf,
     server_events: mpsc::UnboundedSender<ServerEvent>,
     now: Moment,
@@ -68,7 +68,7 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
     let workspace = Workspace { directory: directory.path().to_owned(), server_events, now };
     let exit = tokio::select! {
         exit = run_benchmark(args, &workspace) => exit,
-        // This drops the test beds, which kills their servers.
+        // A signal cancels the benchmark, which drops its test beds and so kills their servers.
         () = signals.wait() => Ok(Exit::Other),
     };
     // The channel closes once every server has exited, and so can no longer create files.

@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Number of clients that book continuously.
-const CALLERS: u64 = 32;
+const CONCURRENT_CLIENTS: u64 = 32;
 
 /// Pause between two bookings of one client. This gives about a thousand bookings per second, which
 /// leaves CPU for the election.
@@ -74,7 +74,7 @@ pub async fn measure_failover(
     let last_kill: LastKill = Arc::default();
     let stop = CancellationToken::new();
     let mut callers = JoinSet::new();
-    for caller in 0..CALLERS {
+    for caller in 0..CONCURRENT_CLIENTS {
         let caller = Caller {
             connections: connections.clone(),
             pool: Arc::clone(&pool),

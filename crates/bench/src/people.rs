@@ -13,7 +13,7 @@ use wire::v1::person_reference::Person;
 pub const INSTITUTION: &str = "IMS";
 
 /// Number of affiliation lines (one per person) sent in each `FeedAffiliations` request.
-const LINES_PER_PART: usize = 256;
+const LINES_PER_FEED_REQUEST: usize = 256;
 
 /// Registers `people` people through an affiliation feed, and returns their CURPs.
 pub async fn register_people(
@@ -22,7 +22,7 @@ pub async fn register_people(
 ) -> Result<Arc<[String]>, tonic::Status> {
     let curps: Arc<[String]> = (0..people).map(fictitious_curp).collect();
     let mut client = PeopleServiceClient::new(connections.channel(0));
-    for (sequence, part) in (1..).zip(curps.chunks(LINES_PER_PART)) {
+    for (sequence, part) in (1..).zip(curps.chunks(LINES_PER_FEED_REQUEST)) {
         let line = |curp: &String| v1::AffiliationLine {
             person: Some(by_curp(curp)),
             coverage: v1::Coverage::Active.into(),

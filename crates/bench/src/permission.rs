@@ -21,10 +21,10 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Number of people verified per call.
-const VERIFY_BATCH: usize = 256;
+const PEOPLE_PER_VERIFY_CALL: usize = 256;
 
 /// Number of concurrent consent requests.
-const CALLERS: usize = 64;
+const CONCURRENT_CONSENT_REQUESTS: usize = 64;
 
 /// Measures bookings for registered people who have given consent, alternately on a cluster without
 /// a policy and on one with a policy. Most facilities belong to an institution other than the
@@ -90,7 +90,7 @@ async fn fetch_person_numbers(
 ) -> Result<Vec<Bytes>, Status> {
     let mut client = PeopleServiceClient::new(connections.channel(0));
     let mut numbers = Vec::with_capacity(curps.len());
-    for batch in curps.chunks(VERIFY_BATCH) {
+    for batch in curps.chunks(PEOPLE_PER_VERIFY_CALL) {
         let requests = batch.iter().map(|curp| v1::VerifyRequest {
             person: Some(by_curp(curp)),
             institution_code: INSTITUTION.to_owned(),
@@ -109,11 +109,11 @@ async fn grant_consents(
     persons: &Arc<[Bytes]>,
 ) -> Result<(), DemoError> {
     let mut callers = JoinSet::new();
-    for caller in 0..CALLERS {
+    for caller in 0..CONCURRENT_CONSENT_REQUESTS {
         let mut client = ConsentServiceClient::new(connections.channel(caller));
         let persons = Arc::clone(persons);
         callers.spawn(async move {
-            for person in persons.iter().skip(caller).step_by(CALLERS) {
+            for person in persons.iter().skip(caller).step_by(CONCURRENT_CONSENT_REQUESTS) {
                 client.grant_consent(consent_request(person.clone())).await?;
             }
             Ok::<_, Status>(())

@@ -103,7 +103,7 @@ async fn refer(
         total.merge(&measurement);
         referred.push(names);
     }
-    withdraw(connections, referred).await;
+    withdraw_referrals(connections, referred).await;
     total
 }
 
@@ -135,7 +135,7 @@ async fn run_worker(
 }
 
 /// Withdraws all referrals concurrently. Any that fail to close expire on their own.
-async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
+async fn withdraw_referrals(connections: &Connections, referred: Vec<Vec<String>>) {
     let mut workers = JoinSet::new();
     for (worker, names) in referred.into_iter().enumerate() {
         let mut client = ReferralServiceClient::new(connections.channel(worker));

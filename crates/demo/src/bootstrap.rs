@@ -29,7 +29,7 @@ pub const AGENDA_DAYS: u16 = 14;
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Pause between status polls.
-const READY_PAUSE: Duration = Duration::from_millis(100);
+const STATUS_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The synthetic country as loaded into a cluster.
 #[derive(Debug, Default)]
@@ -86,7 +86,7 @@ pub async fn wait_for_server(
             Ok(status) if !with_leader || (status.leader_id.is_some() && status.ready) => {
                 return Ok(status);
             }
-            _ if Instant::now() < deadline => tokio::time::sleep(READY_PAUSE).await,
+            _ if Instant::now() < deadline => tokio::time::sleep(STATUS_POLL_INTERVAL).await,
             Ok(_) => return Err(DemoError::NoLeader { timeout: READY_TIMEOUT }),
             Err(status) => return Err(DemoError::Unreachable(Box::new(status))),
         }

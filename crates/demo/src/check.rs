@@ -17,7 +17,7 @@ const PAGE_SIZE: i32 = 1_000;
 const CONCURRENT_LISTS: usize = 16;
 
 /// Timeout of one list request.
-const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(15);
+const LIST_REQUEST_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(15);
 
 /// A violated guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -154,7 +154,7 @@ async fn list_commitments(
             page_token,
             consistency: Some(consistency),
         });
-        request.set_timeout(TIMEOUT);
+        request.set_timeout(LIST_REQUEST_TIMEOUT);
         let page = client.list_bookings(request).await?.into_inner();
         commitments.extend(page.commitments.into_iter().map(to_observed));
         page_token = page.next_page_token;
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[track_caller]
-    fn check(
+    fn assert_violations(
         history: &[(u8, Outcome)],
         commitments: &[ObservedCommitment],
         expected: &[Violation],
@@ -307,77 +307,89 @@ mod tests {
 
     #[test]
     fn consistent_histories_have_no_violations() {
-        check(
+        assert_violations(
             &[(1, booked_outcome(10, 0)), (2, booked_outcome(11, 1))],
             &[slot_booking(10, 1, 0), slot_booking(11, 2, 1)],
             &[],
         );
         // A request without a response may or may not have created a booking.
-        check(&[(1, Outcome::Unknown), (2, Outcome::Unknown)], &[slot_booking(10, 1, 0)], &[]);
-        check(
+        assert_violations(
+            &[(1, Outcome::Unknown), (2, Outcome::Unknown)],
+            &[slot_booking(10, 1, 0)],
+            &[],
+        );
+        assert_violations(
             &[(1, Outcome::Cancelled { id: 10, confirmed: true }), (2, Outcome::Rejected)],
             &[],
             &[],
         );
-        check(
+        assert_violations(
             &[(1, Outcome::Cancelled { id: 10, confirmed: false })],
             &[slot_booking(10, 1, 0)],
             &[],
         );
         // An unconfirmed hold is not a booking, and other clients' bookings are ignored.
-        check(
+        assert_violations(
             &[(1, Outcome::Rejected)],
             &[ObservedCommitment { held: true, ..slot_booking(10, 1, 0) }],
             &[],
         );
-        check(&[], &[slot_booking(10, 9, 0), bed_booking(11, 8), bed_booking(12, 7)], &[]);
+        assert_violations(
+            &[],
+            &[slot_booking(10, 9, 0), bed_booking(11, 8), bed_booking(12, 7)],
+            &[],
+        );
     }
 
     #[test]
     fn each_kind_of_violation_is_detected() {
-        check(&[(1, booked_outcome(10, 0))], &[], &[Violation::Lost { id: 10 }]);
-        check(
+        assert_violations(&[(1, booked_outcome(10, 0))], &[], &[Violation::Lost { id: 10 }]);
+        assert_violations(
             &[(1, booked_outcome(10, 0))],
             &[slot_booking(10, 2, 0)],
             &[Violation::Lost { id: 10 }],
         );
-        check(
+        assert_violations(
             &[(1, booked_outcome(10, 0))],
             &[slot_booking(10, 1, 1)],
             &[Violation::Moved { id: 10 }],
         );
         let twice = [slot_booking(10, 1, 0), slot_booking(11, 1, 1)];
-        check(
+        assert_violations(
             &[(1, booked_outcome(10, 0))],
             &twice,
             &[Violation::Duplicated { ids: vec![10, 11] }],
         );
-        check(&[(1, Outcome::Unknown)], &twice, &[Violation::Duplicated { ids: vec![10, 11] }]);
-        check(
+        assert_violations(
+            &[(1, Outcome::Unknown)],
+            &twice,
+            &[Violation::Duplicated { ids: vec![10, 11] }],
+        );
+        assert_violations(
             &[(1, Outcome::Rejected)],
             &[slot_booking(10, 1, 0)],
             &[Violation::CreatedDespiteRejection { id: 10 }],
         );
         let cancelled = Outcome::Cancelled { id: 10, confirmed: true };
-        check(
+        assert_violations(
             &[(1, cancelled)],
             &[slot_booking(10, 1, 0)],
             &[Violation::CancelledButLive { id: 10 }],
         );
         let shared = [Violation::Lost { id: 10 }, Violation::ReturnedTwice { id: 10 }];
-        check(
+        assert_violations(
             &[(1, booked_outcome(10, 0)), (2, booked_outcome(10, 0))],
             &[slot_booking(10, 1, 0)],
             &shared,
         );
         let slot = slot_number(AGENDA, 0).to_string();
         let full = Violation::Overbooked { place: slot, live: 2, capacity: 1 };
-        check(
+        assert_violations(
             &[],
             &[slot_booking(10, 1, 0), ObservedCommitment { held: true, ..slot_booking(11, 2, 0) }],
             &[full],
         );
         let ward = Violation::Overbooked { place: "ward".to_owned(), live: 3, capacity: 2 };
-        check(&[], &[bed_booking(1, 1), bed_booking(2, 2), bed_booking(3, 3)], &[ward]);
+        assert_violations(&[], &[bed_booking(1, 1), bed_booking(2, 2), bed_booking(3, 3)], &[ward]);
     }
 }

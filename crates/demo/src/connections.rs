@@ -12,12 +12,12 @@ use tonic::transport::{Channel, Endpoint, Error};
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Interval and timeout of HTTP/2 keep-alive pings.
-const KEEP_ALIVE: Duration = Duration::from_secs(2);
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// HTTP/2 flow-control window in bytes. It is fixed because an adaptive window starts at 64 KiB:
 /// hundreds of responses then arrive in tiny frames, and the HTTP/2 client treats that as an attack
 /// and disconnects.
-const WINDOW_BYTES: u32 = 4 << 20;
+const HTTP2_WINDOW_BYTES: u32 = 4 << 20;
 
 /// Connections to a set of servers, opened on first use and reopened after a failure.
 #[derive(Clone, Debug)]
@@ -86,10 +86,10 @@ fn channels(
     let channel = |address: &String| {
         let endpoint = Endpoint::from_shared(format!("{scheme}://{address}"))?
             .tcp_nodelay(true)
-            .initial_connection_window_size(WINDOW_BYTES)
-            .initial_stream_window_size(WINDOW_BYTES)
-            .http2_keep_alive_interval(KEEP_ALIVE)
-            .keep_alive_timeout(KEEP_ALIVE);
+            .initial_connection_window_size(HTTP2_WINDOW_BYTES)
+            .initial_stream_window_size(HTTP2_WINDOW_BYTES)
+            .http2_keep_alive_interval(KEEP_ALIVE_INTERVAL)
+            .keep_alive_timeout(KEEP_ALIVE_INTERVAL);
         Ok(connect(endpoint, address))
     };
     targets.map(channel).collect()

@@ -23,7 +23,7 @@ use wire::v1::{
 pub const ITEMS_PER_MESSAGE: usize = 1_024;
 
 /// Maximum number of messages queued for sending.
-const QUEUE_MESSAGES: usize = 4;
+const QUEUED_MESSAGES_MAX: usize = 4;
 
 /// The pause before the next server is tried.
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
@@ -110,7 +110,7 @@ impl CapacityReporter {
         let open = self.ensure_open().await?;
         let mut sent = 0;
         while !pending.is_empty() {
-            while sent < pending.len().min(ITEMS_PER_MESSAGE * QUEUE_MESSAGES) {
+            while sent < pending.len().min(ITEMS_PER_MESSAGE * QUEUED_MESSAGES_MAX) {
                 let batch = pending.iter().skip(sent).take(ITEMS_PER_MESSAGE).cloned();
                 let message =
                     StreamCapacityRequest { items: batch.collect(), ..Default::default() };
@@ -167,7 +167,7 @@ async fn open(
     server_index: usize,
     stream_id: Uuid,
 ) -> Result<OpenStream, Status> {
-    let (requests, queue) = mpsc::channel(QUEUE_MESSAGES);
+    let (requests, queue) = mpsc::channel(QUEUED_MESSAGES_MAX);
     let first = StreamCapacityRequest { stream_id: stream_id.to_string(), ..Default::default() };
     requests.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
     let mut client = CapacityServiceClient::new(connections.channel(server_index));

@@ -19,16 +19,16 @@ const EXAMPLE_NODE_FILES: [&str; 3] = [
 ];
 
 /// The first node's port in the example files. The other nodes use the following ports.
-const PORT_FIRST: u16 = 7_401;
+const FIRST_DEFAULT_PORT: u16 = 7_401;
 
 /// Offset from a node's client port to its peer port in the example files.
 const PEER_PORT_OFFSET: u16 = 100;
 
 /// The first node's port to try if the default ports are taken. Further candidates follow in steps
 /// of ten.
-const PORT_FALLBACK: u16 = 17_401;
+const FIRST_FALLBACK_PORT: u16 = 17_401;
 
-/// Offset from the first of a block of ten ports to the one that a demo binds to claim the block.
+/// A demo reserves a block of ten ports by binding the port at this offset within the block.
 const LOCK_PORT_OFFSET: u16 = 8;
 
 /// Number of fallback ports to try.
@@ -154,7 +154,7 @@ fn node_as_u16(node: u64) -> u16 {
 /// Replaces the example ports in `text` with ports starting at `first`.
 fn with_ports(text: &str, first: u16) -> String {
     (0..3).fold(text.to_owned(), |text, nth| {
-        let (old, new) = (PORT_FIRST + nth, first + nth);
+        let (old, new) = (FIRST_DEFAULT_PORT + nth, first + nth);
         text.replace(&format!("127.0.0.1:{old}"), &format!("127.0.0.1:{new}"))
     })
 }
@@ -168,14 +168,14 @@ fn claim_ports() -> io::Result<(u16, [TcpListener; 2])> {
         (0..3).all(|nth| bind(first + nth).is_some()).then_some(claim)
     };
     let claim_both = |first: u16| Some((first, [claim(first)?, claim(first + PEER_PORT_OFFSET)?]));
-    let others = (0..FALLBACK_PORTS_MAX).map(|step| PORT_FALLBACK + step * 10);
-    std::iter::once(PORT_FIRST).chain(others).find_map(claim_both).ok_or_else(|| {
+    let others = (0..FALLBACK_PORTS_MAX).map(|step| FIRST_FALLBACK_PORT + step * 10);
+    std::iter::once(FIRST_DEFAULT_PORT).chain(others).find_map(claim_both).ok_or_else(|| {
         io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")
     })
 }
 
 const _: () =
-    assert!(PORT_FALLBACK as u32 + FALLBACK_PORTS_MAX as u32 * 10 + 110 < u16::MAX as u32);
+    assert!(FIRST_FALLBACK_PORT as u32 + FALLBACK_PORTS_MAX as u32 * 10 + 110 < u16::MAX as u32);
 
 #[cfg(test)]
 mod tests {
@@ -184,7 +184,7 @@ mod tests {
     #[test]
     fn layout_copies_examples_with_free_ports_and_own_paths() {
         let directory = tempfile::tempdir().expect("a directory");
-        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, PORT_FIRST + 1));
+        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, FIRST_DEFAULT_PORT + 1));
         let layout = Layout::create(&directory.path().join("demo")).expect("writable");
         drop(taken);
         let cluster = fs::read_to_string(layout.cluster_file()).expect("written");
@@ -198,7 +198,7 @@ mod tests {
             );
             assert!(config_text.contains(&format!("node = {}", node.number)), "{config_text}");
             assert!(!config_text.contains("data/three"), "{config_text}");
-            assert_ne!(node.address, format!("127.0.0.1:{}", PORT_FIRST + 1));
+            assert_ne!(node.address, format!("127.0.0.1:{}", FIRST_DEFAULT_PORT + 1));
             addresses.push(node.address.clone());
         }
         addresses.dedup();
@@ -230,7 +230,7 @@ mod tests {
         let directory = tempfile::tempdir().expect("a directory");
         let layout = Layout::create(directory.path()).expect("writable");
         let before = fs::read(layout.cluster_file()).expect("written");
-        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, PORT_FIRST));
+        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, FIRST_DEFAULT_PORT));
         let error = Layout::create(directory.path()).expect_err("the directory is in use");
         let config_text = std::process::id();
         assert!(

@@ -20,10 +20,10 @@ const TOKEN_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Validity of the servers' certificates, in days. New certificates are issued every time the demo
 /// starts, even on existing data.
-const VALIDITY_DAYS: u16 = 365;
+const CERTIFICATE_VALIDITY_DAYS: u16 = 365;
 
 /// The directory of certificates, keys and tokens, next to the cluster file.
-const DIRECTORY: &str = "logins";
+const LOGINS_DIRECTORY_NAME: &str = "logins";
 
 /// The file that lists the trusted token issuers.
 const TOKEN_ISSUERS_FILE: &str = "callers.toml";
@@ -59,14 +59,16 @@ impl Logins {
         let account_keys = directory.join("accounts.toml");
         let keys = BuiltInIssuer::generate(&cluster).map_err(io::Error::other)?;
         write_private(&account_keys, &keys.to_text())?;
-        // The demo is often an unoptimised build, in which the default hashing takes seconds.
+        // The demo is often an unoptimised build, in which the default password hashing takes
+        // seconds.
         let accounts = format!("[accounts]\nkeys = {account_keys:?}\npassword_iterations = 10000");
         write_private(&callers, &format!("trust_loopback = true\n\n{issuers}\n{accounts}\n"))?;
         let web_settings = write_web_settings(&directory)?;
         for node in layout.nodes() {
             let certified = Subject::Node { cluster: cluster.clone(), node: node.number };
-            let issued =
-                authority.issue(certified, &[], VALIDITY_DAYS).map_err(ClientError::from)?;
+            let issued = authority
+                .issue(certified, &[], CERTIFICATE_VALIDITY_DAYS)
+                .map_err(ClientError::from)?;
             let text = fs::read_to_string(&node.config)?;
             let config_text = format!(
                 "callers = {callers:?}\npages = {web_settings:?}\n{text}\n\
@@ -140,7 +142,7 @@ impl Logins {
 impl Layout {
     /// Returns the directory of certificates and tokens.
     pub(crate) fn logins_directory(&self) -> PathBuf {
-        self.cluster_file().with_file_name(DIRECTORY)
+        self.cluster_file().with_file_name(LOGINS_DIRECTORY_NAME)
     }
 }
 
@@ -151,7 +153,7 @@ fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
     let signer =
         identity::Issuer::generate(&RandomBytes::new(*b"the key of a demo proves nothing"));
     let Day(today) = ledger::model::Day::of(output::tables::now()).into();
-    let until = Day(today + i32::from(VALIDITY_DAYS));
+    let until = Day(today + i32::from(CERTIFICATE_VALIDITY_DAYS));
     let published = PublishedKey::from_issuer(&signer, Day(today - 1), until, until)
         .and_then(|key| PublishedKeys::new(vec![key]));
     write_private(

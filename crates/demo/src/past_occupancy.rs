@@ -1,5 +1,6 @@
-//! A made-up history of occupancy, so that a new demo already has curves and an outlook. It ends at
-//! the wards' first reports, and the shortage builds up over its last three weeks.
+//! A made-up history of occupancy, so that a new demo already has charts and a forecast. The
+//! history ends at the wards' first reports. Over its last three weeks, a bed shortage builds up in
+//! the north-west.
 
 use super::layout::Layout;
 use ledger::model::{Clues, Moment, ServiceKind};
@@ -16,10 +17,10 @@ const SHORTAGE_DAYS: f64 = 21.0;
 /// How much the shortage has raised occupancy, as a share of the beds.
 const SHORTAGE_RISE: f64 = 0.24;
 
-/// The period in days and the amplitude of each wave that occupancy follows.
+/// The period in days and the amplitude of each periodic variation in occupancy.
 const OCCUPANCY_CYCLES: [(f64, f64); 4] = [(1.0, 0.025), (4.3, 0.015), (7.0, 0.02), (31.0, 0.03)];
 
-/// Writes the history of every node that has none.
+/// Writes a made-up occupancy history for every node that does not have one yet.
 pub fn write(layout: &Layout, country: SyntheticCountry, now: Moment) -> io::Result<()> {
     let mut nodes = layout.nodes().iter().filter(|node| !node.data.join(file::NAME).exists());
     let Some(first) = nodes.next() else { return Ok(()) };
@@ -88,7 +89,7 @@ fn build_series(region: &Region, samples: &[Sample], now: u64) -> Series {
     series
 }
 
-/// Returns the beds `age` seconds ago. `phases` are in degrees.
+/// Returns the bed counts of `age` seconds ago. `phases` shift the `OCCUPANCY_CYCLES`, in degrees.
 fn beds_at_age(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds {
     let days = age as f64 / DAY_SECONDS as f64;
     let mut freer = if is_short { SHORTAGE_RISE * (days / SHORTAGE_DAYS).min(1.0) } else { 0.0 };

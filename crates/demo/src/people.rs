@@ -34,8 +34,8 @@ pub async fn install_default_policy(connections: &Connections) -> Result<(), ton
     put_policy(connections, policy::default_policy()).await
 }
 
-/// Installs the default policy with all its rules in force immediately. Unlike the default, it
-/// never requires a request to name a person, because the demo's searches are anonymous.
+/// Installs the default policy with all its rules in force immediately. Unlike the default, this
+/// policy never requires a request to name a person, because the demo's searches are anonymous.
 ///
 /// # Errors
 /// Fails if the cluster rejects the request or is unreachable.

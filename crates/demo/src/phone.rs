@@ -36,13 +36,13 @@ struct Sms {
 struct Inbox {
     /// The messages, newest first.
     messages: Mutex<VecDeque<Sms>>,
-    /// The start of the cluster's links. No other text becomes a link.
+    /// The prefix of the cluster's URLs. Only text with this prefix is shown as a hyperlink.
     link_prefix: String,
     language: Language,
 }
 
-/// Starts the server for the rest of the process, and makes it the cluster's gateway. Returns its
-/// address.
+/// Starts the server for the rest of the process, and configures it as the cluster's SMS gateway.
+/// Returns its address.
 ///
 /// # Errors
 /// Returns any I/O error.
@@ -75,7 +75,7 @@ pub async fn start(layout: &Layout, language: Language) -> io::Result<SocketAddr
 }
 
 async fn receive(State(inbox): State<Arc<Inbox>>, headers: HeaderMap, body: Bytes) -> StatusCode {
-    // A page of another site cannot send this header.
+    // Require this header, because browsers do not let another site's page send it.
     if headers.contains_key("webhook-signature") && inbox.add(&body).is_some() {
         StatusCode::NO_CONTENT
     } else {
@@ -96,7 +96,7 @@ impl Inbox {
         self.messages.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Stores a message, unless it is a repetition. Returns `None` if the body is invalid.
+    /// Stores a message, unless it was already received. Returns `None` if the body is invalid.
     fn add(&self, body: &[u8]) -> Option<()> {
         let body: serde_json::Value = serde_json::from_slice(body).ok()?;
         let field = |name: &str| body.get(name)?.as_str().map(str::to_owned);

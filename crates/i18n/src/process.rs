@@ -56,17 +56,17 @@ mod tests {
     #[test]
     fn first_setting_with_a_language_wins() {
         #[track_caller]
-        fn check(settings: &[Option<&str>], expected: Language) {
+        fn assert_chosen_language(settings: &[Option<&str>], expected: Language) {
             assert_eq!(choose_language(settings.iter().copied()), expected, "{settings:?}");
         }
-        check(&[], Language::Es);
-        check(&[None, None], Language::Es);
-        check(&[Some("C"), Some("POSIX")], Language::Es);
-        check(&[Some("en")], Language::En);
-        check(&[None, Some("en_US.UTF-8"), Some("es_MX.UTF-8")], Language::En);
-        check(&[Some("es"), Some("en_US.UTF-8")], Language::Es);
-        check(&[Some("C.UTF-8"), Some("en_GB")], Language::En);
-        check(&[Some("fr_FR.UTF-8")], Language::Es);
-        check(&[Some("ñ"), Some("e")], Language::Es);
+        assert_chosen_language(&[], Language::Es);
+        assert_chosen_language(&[None, None], Language::Es);
+        assert_chosen_language(&[Some("C"), Some("POSIX")], Language::Es);
+        assert_chosen_language(&[Some("en")], Language::En);
+        assert_chosen_language(&[None, Some("en_US.UTF-8"), Some("es_MX.UTF-8")], Language::En);
+        assert_chosen_language(&[Some("es"), Some("en_US.UTF-8")], Language::Es);
+        assert_chosen_language(&[Some("C.UTF-8"), Some("en_GB")], Language::En);
+        assert_chosen_language(&[Some("fr_FR.UTF-8")], Language::Es);
+        assert_chosen_language(&[Some("ñ"), Some("e")], Language::Es);
     }
 }

@@ -37,7 +37,7 @@ struct Call {
 
 #[test]
 fn every_language_has_the_same_messages_and_variables() {
-    let Texts { es, en } = Texts::from_fn(catalogue);
+    let Texts { es, en } = Texts::from_fn(variables_by_message);
     let mut problems = Vec::new();
     for id in es.keys().chain(en.keys()).collect::<BTreeSet<_>>() {
         match (es.get(id), en.get(id)) {
@@ -54,7 +54,7 @@ fn every_language_has_the_same_messages_and_variables() {
 #[test]
 fn every_message_is_embedded_and_has_text() {
     for language in [Language::Es, Language::En] {
-        for (id, variables) in catalogue(language) {
+        for (id, variables) in variables_by_message(language) {
             let message = Message::find(&id);
             let message = message.unwrap_or_else(|| panic!("{id}: wrong file, or unlisted area"));
             let arguments: Vec<_> = variables.iter().map(|name| (&**name, &"x" as _)).collect();
@@ -67,7 +67,7 @@ fn every_message_is_embedded_and_has_text() {
 
 #[test]
 fn every_message_is_used_and_every_call_matches_its_message() {
-    let Texts { es: mut messages, en } = Texts::from_fn(catalogue);
+    let Texts { es: mut messages, en } = Texts::from_fn(variables_by_message);
     for (id, variables) in en {
         messages.entry(id).or_default().extend(variables);
     }
@@ -81,7 +81,7 @@ fn every_message_is_used_and_every_call_matches_its_message() {
             continue;
         }
         let source = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-        for Call { id, arguments } in calls(source) {
+        for Call { id, arguments } in find_macro_calls(source) {
             unused.remove(&id);
             let is_deferred = DYNAMIC_ARGUMENT_PREFIXES.iter().any(|prefix| id.starts_with(prefix));
             match messages.get(&id) {
@@ -110,7 +110,7 @@ fn calls_are_found_in_every_form() {
     };
     let expected =
         [call("a", &[]), call("b", &["x", "y"]), call("c", &["outer"]), call("d", &["inner"])];
-    assert_eq!(calls(source), expected);
+    assert_eq!(find_macro_calls(source), expected);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn arguments_are_inserted_verbatim_in_each_language() {
 }
 
 /// The variables of each message in a language's folder.
-fn catalogue(language: Language) -> BTreeMap<String, Variables> {
+fn variables_by_message(language: Language) -> BTreeMap<String, Variables> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("locales").join(language.code());
     let mut messages = BTreeMap::new();
     for path in files(&folder, "ftl") {
@@ -137,7 +137,7 @@ fn catalogue(language: Language) -> BTreeMap<String, Variables> {
 }
 
 /// The uses of `t!` in Rust source, outside comment lines.
-fn calls(source: &str) -> Vec<Call> {
+fn find_macro_calls(source: &str) -> Vec<Call> {
     let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
     let code = lines.collect::<Vec<_>>().join("\n");
     let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';

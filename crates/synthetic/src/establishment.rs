@@ -135,14 +135,15 @@ mod tests {
             hash.update(canonical_text(&establishment));
         }
         let digest: String = hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect();
-        assert_eq!(digest, DIGEST, "the country of seed 1 changed");
+        assert_eq!(digest, EXPECTED_COUNTRY_DIGEST, "the country of seed 1 changed");
         let larger = SyntheticCountry { facilities: 30_000, ..COUNTRY };
         assert_eq!(larger.establishment(2_999), COUNTRY.establishment(2_999));
         let other = SyntheticCountry { seed: 2, ..COUNTRY };
         assert_ne!(other.establishment(2_999), COUNTRY.establishment(2_999));
     }
 
-    const DIGEST: &str = "f5f1dcc0270432644f2cbbfc4fd63272f4d7a6f862823be1ee7bcbf75d3d5d3d";
+    const EXPECTED_COUNTRY_DIGEST: &str =
+        "f5f1dcc0270432644f2cbbfc4fd63272f4d7a6f862823be1ee7bcbf75d3d5d3d";
 
     /// Serialises all generated values in a format that depends on no library.
     fn canonical_text(establishment: &Establishment) -> String {

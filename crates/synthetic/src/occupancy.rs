@@ -1,4 +1,4 @@
-//! The usual bed occupancy of each state. The north-west has a shortage.
+//! The usual bed occupancy of each state. The north-western states are short of beds.
 
 /// The CLUES codes of Baja California, Sonora and Sinaloa.
 pub const SHORTAGE_STATES: [&str; 3] = ["BC", "SR", "SL"];

@@ -33,7 +33,7 @@ const fn ventilator_bed(area: BedArea, age: AgeGroup) -> BedType {
 /// beds are not censable (not counted as inpatient beds in the hospital census).
 type WardTemplate = (&'static str, BedType, u32, u32);
 
-const WARDS: [WardTemplate; 12] = [
+const WARD_TEMPLATES: [WardTemplate; 12] = [
     ("bed-general-adult", bed(BedArea::General, AgeGroup::Adult), 560, 0),
     ("bed-general-paediatric", bed(BedArea::General, AgeGroup::Paediatric), 120, 15),
     ("bed-emergency", non_census_bed(BedArea::Emergency, AgeGroup::Any), 110, 0),
@@ -78,7 +78,7 @@ const SPECIALTIES: [(&str, u16); 14] = [
 ];
 
 /// The start and end hours of the usual shifts: morning, afternoon and short morning.
-const SHIFTS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
+const SHIFT_HOURS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
 
 /// Generates the services of a facility of this kind.
 pub fn service_set(facility_kind: FacilityKind, urban: bool, rng: &mut SeededRng) -> ServiceSet {
@@ -107,18 +107,34 @@ fn add_first_level(service_set: &mut ServiceSet, urban: bool, rng: &mut SeededRn
     let (code, number) = if urban { ("family-medicine", 2) } else { ("general-practice", 1) };
     let rooms = if urban { rng.between(1, 6) } else { 1 };
     let kind = ServiceKind::Outpatient(Specialty(number));
-    add_scheduled_service(service_set, code, kind, Weekdays::WORKING, SHIFTS[0], 20, rooms);
+    add_scheduled_service(service_set, code, kind, Weekdays::WORKING, SHIFT_HOURS[0], 20, rooms);
     if urban && rng.percent_chance(60) {
-        add_schedule(service_set, code, Weekdays::WORKING, SHIFTS[1], 20, rooms);
+        add_schedule(service_set, code, Weekdays::WORKING, SHIFT_HOURS[1], 20, rooms);
     }
     if rng.percent_chance(25) {
         let kind = ServiceKind::Outpatient(Specialty(36));
-        add_scheduled_service(service_set, "dentistry", kind, Weekdays::WORKING, SHIFTS[0], 30, 1);
+        add_scheduled_service(
+            service_set,
+            "dentistry",
+            kind,
+            Weekdays::WORKING,
+            SHIFT_HOURS[0],
+            30,
+            1,
+        );
     }
     if rng.percent_chance(30) {
         let kind = ServiceKind::Teleconsultation(Specialty(number));
         let days = Weekdays::NONE.with(Weekday::Tuesday).with(Weekday::Thursday);
-        add_scheduled_service(service_set, &format!("tele-{code}"), kind, days, SHIFTS[2], 20, 1);
+        add_scheduled_service(
+            service_set,
+            &format!("tele-{code}"),
+            kind,
+            days,
+            SHIFT_HOURS[2],
+            20,
+            1,
+        );
     }
 }
 
@@ -126,7 +142,7 @@ fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng
     let first = rng.below(14);
     for nth in 0..count {
         let (code, number) = SPECIALTIES[((first + nth) % 14) as usize];
-        let shift = SHIFTS[rng.weighted_index([6, 3, 1].into_iter())];
+        let shift = SHIFT_HOURS[rng.weighted_index([6, 3, 1].into_iter())];
         let kind = ServiceKind::Outpatient(Specialty(number));
         add_scheduled_service(
             service_set,
@@ -145,7 +161,7 @@ fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng
                 &format!("tele-{code}"),
                 kind,
                 days,
-                SHIFTS[2],
+                SHIFT_HOURS[2],
                 20,
                 1,
             );
@@ -154,7 +170,7 @@ fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng
 }
 
 fn add_wards(service_set: &mut ServiceSet, beds: u32) {
-    for (code, kind, share, min_beds) in WARDS {
+    for (code, kind, share, min_beds) in WARD_TEMPLATES {
         if beds >= min_beds {
             let beds = (beds * share / 1_000).max(1);
             service_set

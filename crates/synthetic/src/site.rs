@@ -24,11 +24,11 @@ pub struct Site {
 const HUNDREDTH_DEGREE_E6: i32 = 10_000;
 
 /// A town's radius, in micro-degrees: about 5 km.
-const TOWN_RADIUS: u32 = 45_000;
+const TOWN_RADIUS_MICRODEGREES: u32 = 45_000;
 
 /// Maximum distance of a village from the line between two towns, in micro-degrees: about 4 km. A
 /// larger distance would put some villages in the sea.
-const VILLAGE_RADIUS: u32 = 35_000;
+const VILLAGE_OFFSET_MAX_MICRODEGREES: u32 = 35_000;
 
 /// Returns the number of towns in all states.
 #[must_use]
@@ -62,7 +62,7 @@ fn nth_town(index: usize) -> Option<(usize, usize)> {
 fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
     let state_data = &STATES[state];
     let own_town = &state_data.towns[town];
-    let radius = if urban { TOWN_RADIUS } else { VILLAGE_RADIUS };
+    let radius = if urban { TOWN_RADIUS_MICRODEGREES } else { VILLAGE_OFFSET_MAX_MICRODEGREES };
     let (mut north, mut west) = (
         own_town.north_centidegrees * HUNDREDTH_DEGREE_E6,
         own_town.west_centidegrees * HUNDREDTH_DEGREE_E6,

@@ -130,7 +130,7 @@ impl SimulatedWard {
         Self::with_occupancy(beds, 65, rng)
     }
 
-    /// Creates a ward whose usual occupancy is within ten points of `percent`.
+    /// Creates a ward whose usual occupancy is within ten percentage points of `percent`.
     #[must_use]
     pub fn with_occupancy(beds: u32, percent: u32, rng: &mut SeededRng) -> Self {
         let percent = percent.saturating_add_signed(rng.around_zero(10));

@@ -21,7 +21,7 @@ pub enum Activity {
     Cut,
     /// One request was sent to two nodes at once.
     SentTwice,
-    /// A node was first seen to lead in a term.
+    /// A leader was observed for the first time in a raft term.
     LeaderElected,
     /// A leadership transfer was requested.
     LeadershipTransfer(CallResult),

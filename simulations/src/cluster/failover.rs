@@ -43,7 +43,7 @@ pub struct FailoverResult {
 }
 
 /// Number of desks that book and cancel.
-const DESKS: u32 = 8;
+const DESK_COUNT: u32 = 8;
 /// Maximum time to wait for the next booking.
 pub const FAILOVER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Timeout of one attempt, the same as in the CLI.
@@ -108,7 +108,7 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
         .values()
         .for_each(|machine| machine.latency().set_stalls(config.stall_permille, micros));
     let tracker = GapTracker::default();
-    for number in 0..DESKS {
+    for number in 0..DESK_COUNT {
         let (mesh, tracker) = (world.mesh.clone(), tracker.clone());
         tokio::spawn(run_desk(number, mesh, tracker, seed.stream(&format!("desk {number}"))));
     }

@@ -16,14 +16,14 @@ const CURP_CANARY: &str = "PEGJ800101";
 /// string to detect leaks.
 const NAME_CANARY: &str = "Plantada";
 /// The identity keys of the simulation.
-const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
+const IDENTITY_KEYS_TOML: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"8f3a1c5e7b9d02f4a6c8e0b1d3f5a7c9e1b3d5f7091b2d3f4a5c6e7f80917263\"\n";
 
 /// Returns the link for person `number`: the keyed token that stands for their CURP in the ledger.
 pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
-        let keys = Keys::parse(KEYS).expect("the key file is valid");
+        let keys = Keys::parse(IDENTITY_KEYS_TOML).expect("the key file is valid");
         (0..PEOPLE).map(|number| curp_link(&keys, number)).collect()
     });
     links[number as usize]

@@ -1,9 +1,9 @@
 //! Cluster simulation: real replicas in one thread, with simulated disk, network, clock and power,
 //! all determined by one seed.
 //!
-//! Start at [`run`]. A run has two phases. First the `nemesis` injects faults while desks and wards
-//! send requests. Then all faults are healed, the cluster must converge within a time limit, and
-//! the [`checkers`] compare the responses with the final state.
+//! Start at [`run`]. A run has two phases. First the `nemesis` module injects faults while desks
+//! and wards send requests. Then all faults are healed, the cluster must converge within a time
+//! limit, and the [`checkers`] compare the responses with the final state.
 //!
 //! Invariants: the same seed gives the same trace, bit for bit; no task of a node runs after it
 //! loses power; a client retries with the same request ID, at any node.

@@ -38,7 +38,7 @@ pub enum Mutant {
 /// The period of a run, in microseconds, during which the `AppendsAcknowledgedUnread` bug makes
 /// followers discard log entries. It starts only after three seconds, so that followers first store
 /// some entries and can still be elected leader.
-const DISCARD_WINDOW: Range<u64> = 3_000_000..12_000_000;
+const APPEND_DISCARD_PERIOD_MICROS: Range<u64> = 3_000_000..12_000_000;
 
 impl Mutant {
     /// All mutants, each with the number of seeds within which it must be caught and the checkers
@@ -77,7 +77,7 @@ impl Mutant {
             // An `AppendResponseMessage` with kind 1 (all entries accepted) and a roughly correct
             // clock.
             (Self::AppendsAcknowledgedUnread, PeerCall::Append)
-                if DISCARD_WINDOW.contains(&micros) =>
+                if APPEND_DISCARD_PERIOD_MICROS.contains(&micros) =>
             {
                 let mut message = vec![0x08, 0x01, 0x20];
                 let mut clock = START_SECONDS * 1_000_000 + micros;

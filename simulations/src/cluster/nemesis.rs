@@ -186,7 +186,7 @@ impl Nemesis {
         }
         while Instant::now() < until {
             let pause = Duration::from_millis(self.rng.random_range(100..=1_200));
-            wait(world, pause).await;
+            sleep_and_supervise(world, pause).await;
             let chosen = FAULT_WEIGHTS.choose_weighted(&mut self.rng, |(_, weight)| *weight);
             let (fault, _) = *chosen.expect("weights are above zero");
             self.counts.entry(fault).or_default().planned += 1;
@@ -358,17 +358,17 @@ impl Nemesis {
     async fn roll_back_disk(&mut self, world: &mut World, id: u64) -> bool {
         world.mesh.heal();
         world.mesh.set_conditions(HEALTHY_NETWORK);
-        wait(world, GOSSIP_SETTLE_TIME).await;
+        sleep_and_supervise(world, GOSSIP_SETTLE_TIME).await;
         let seed = self.rng.random();
         let Some(machine) = world.machines.get(&id) else { return false };
         let copy = machine.copy_disk(seed);
-        wait(world, Duration::from_millis(self.rng.random_range(300..=2_000))).await;
+        sleep_and_supervise(world, Duration::from_millis(self.rng.random_range(300..=2_000))).await;
         if !world.roll_back_disk(id, copy) {
             return false;
         }
         let until = Instant::now() + DETECTION_TIMEOUT;
         while world.rolled_back_machine == Some(id) && Instant::now() < until {
-            wait(world, Duration::from_millis(100)).await;
+            sleep_and_supervise(world, Duration::from_millis(100)).await;
         }
         // Return `false` if the rollback is still undetected. That happens if the node cannot start
         // yet, and the rollback is then detected later.
@@ -407,7 +407,8 @@ impl Nemesis {
                 rolled += 1;
             }
             world.start(*id).await;
-            wait(world, Duration::from_millis(self.rng.random_range(200..=800))).await;
+            sleep_and_supervise(world, Duration::from_millis(self.rng.random_range(200..=800)))
+                .await;
         }
         self.raise_level(world).await;
         rolled > 0
@@ -423,7 +424,7 @@ impl Nemesis {
             tokio::time::timeout_at(until, raised).await
         });
         while !raising.is_finished() {
-            wait(world, Duration::from_millis(50)).await;
+            sleep_and_supervise(world, Duration::from_millis(50)).await;
         }
         let result = match raising.await {
             Ok(Ok(Ok(_))) => CallResult::Done,
@@ -455,7 +456,7 @@ impl Nemesis {
 
 /// Sleeps for `pause`, calling `World::supervise` every 50 ms to restart machines and handle their
 /// fatal errors.
-async fn wait(world: &mut World, pause: Duration) {
+async fn sleep_and_supervise(world: &mut World, pause: Duration) {
     let until = Instant::now() + pause;
     while Instant::now() < until {
         let left = until.saturating_duration_since(Instant::now());

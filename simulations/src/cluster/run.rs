@@ -68,9 +68,9 @@ pub struct RunResult {
 type Tasks = Vec<tokio::task::JoinHandle<()>>;
 
 /// Number of desks.
-const DESKS: u32 = 5;
+const DESK_COUNT: u32 = 5;
 /// Number of watchers.
-const WATCHERS: u32 = 2;
+const WATCHER_COUNT: u32 = 2;
 /// Time limit after healing for all requests to finish and all nodes to converge.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(40);
 
@@ -127,7 +127,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     let context = ClientContext { mesh, recorder: record.clone(), trace: trace.clone(), mutant };
     let until = Instant::now() + Duration::from_secs(config.seconds);
     let (desks, wards) = spawn_clients(&context, seed, until);
-    let watch_logs: Vec<_> = (0..WATCHERS).map(|_| WatchLog::default()).collect();
+    let watch_logs: Vec<_> = (0..WATCHER_COUNT).map(|_| WatchLog::default()).collect();
     for (number, watch_log) in watch_logs.iter().enumerate() {
         let rng = seed.stream(&format!("watcher {number}"));
         tokio::spawn(watch(context.clone(), rng, watch_log.clone()));
@@ -185,7 +185,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
 /// on their own, and the wards, which run until aborted.
 fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     let mut desks = Tasks::new();
-    for number in 0..DESKS {
+    for number in 0..DESK_COUNT {
         let desk = Desk::new(number, context.clone(), seed.stream(&format!("desk {number}")));
         desks.push(tokio::spawn(desk.run(until)));
     }

@@ -9,13 +9,13 @@ use ledger::operations::{
     AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount, SignIn,
 };
 
-/// The IDs of accounts. Generated authors have the numbers 0 to 2, so one account also sends
-/// commands.
-const IDS: [u64; 3] = [2, 3, 4];
+/// The IDs of accounts. Generated commands have the authors 0 to 2, so account 2 is also the author
+/// of some commands.
+const ACCOUNT_IDS: [u64; 3] = [2, 3, 4];
 
 impl CommandDraft<'_> {
     pub fn account_operation(&mut self) -> Operation {
-        let account = AccountId(self.rng.one_of(IDS));
+        let account = AccountId(self.rng.one_of(ACCOUNT_IDS));
         let current = self.model.accounts.get(&account).map(|found| found.invitation);
         let invitation = current.filter(|_| !self.rng.once_in(8)).unwrap_or(Revision::ZERO);
         let step = self.now.seconds() / 30 + u64::from(self.rng.below(2));

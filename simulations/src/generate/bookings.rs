@@ -162,7 +162,7 @@ impl CommandDraft<'_> {
         Operation::Correct(Correct { commitment, ended, reason: self.reason() })
     }
 
-    /// Generates an exchange, usually of two patients in beds.
+    /// Generates an operation that swaps two patients' places, usually their beds.
     pub fn exchange(&mut self) -> Operation {
         let is_in_bed = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
         Operation::Exchange(Exchange {

@@ -147,7 +147,7 @@ impl CommandDraft<'_> {
         Operation::ReopenFacility(ReopenFacility { facility: self.pick_facility() })
     }
 
-    /// Generates a reopening, usually of a closed service.
+    /// Generates an operation that reopens a service, usually one that is closed.
     pub fn reopen_service(&mut self) -> Operation {
         let services = self.model.services.iter().filter(|(_, service)| !service.open);
         let closed: Vec<_> = services.map(|(id, _)| *id).collect();

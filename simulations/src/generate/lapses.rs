@@ -20,9 +20,9 @@ use ledger::{Command, Operation};
 
 /// Number of booked visits. The patient decides to keep the first, and makes no decision about the
 /// others.
-const VISITS: u64 = 3;
+const BOOKED_VISIT_COUNT: u64 = 3;
 /// The patient's time to decide, in seconds.
-const DECIDE_SECONDS: u32 = 60;
+const PATIENT_DECISION_SECONDS: u32 = 60;
 
 impl CommandDraft<'_> {
     /// Returns the log entries of a scripted sequence in which a patient's coverage ends before
@@ -48,7 +48,7 @@ impl CommandDraft<'_> {
             self.consent_only_policy(),
         ];
         let first = CommitmentId(model.next_commitment);
-        for visit in 0..VISITS {
+        for visit in 0..BOOKED_VISIT_COUNT {
             let shape = one_slot(self.now.plus_seconds((2 + visit) * 86_400));
             operations.push(Operation::PublishAgenda(PublishAgenda { service: tele, shape }));
             let agenda = AgendaId(model.next_agenda + visit as u32);
@@ -61,7 +61,7 @@ impl CommandDraft<'_> {
         };
         // Review each booking twice, because a second review must not change a booking that already
         // awaits a decision.
-        operations.extend((0..VISITS).chain(0..VISITS).map(review));
+        operations.extend((0..BOOKED_VISIT_COUNT).chain(0..BOOKED_VISIT_COUNT).map(review));
         let decide = DecideBooking {
             commitment: first,
             disposition: Disposition::Keep,
@@ -72,7 +72,7 @@ impl CommandDraft<'_> {
         if renewed {
             operations.push(affiliation_feed(2, Day::MAX));
         }
-        let due = self.now.plus_seconds(DECIDE_SECONDS.into());
+        let due = self.now.plus_seconds(PATIENT_DECISION_SECONDS.into());
         let after = vec![
             Command::without_request_id(Operation::Tick),
             Command::without_request_id(review(1)),
@@ -90,7 +90,7 @@ impl CommandDraft<'_> {
             rules: vec![permissive_rule(BasisKind::Consent)],
             unaffiliated: None,
             person_required: Moment::MAX,
-            decide_seconds: DECIDE_SECONDS,
+            decide_seconds: PATIENT_DECISION_SECONDS,
             ..self.policy()
         };
         let replaces = (version > 0).then_some(PolicyVersion(version));

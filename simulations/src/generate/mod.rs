@@ -46,13 +46,13 @@ pub const START_SECONDS: u64 = 1_800_000_000;
 pub const INCARNATION: u64 = 7;
 /// Mean number of entries between two scenes. A scene is a short scripted sequence that random
 /// commands would rarely produce.
-const SCENE_EVERY: u32 = 16;
+const MEAN_ENTRIES_PER_SCENE: u32 = 16;
 /// Mean number of entries between two commands that advance a referral by a valid step.
-const REFERRAL_STEP_EVERY: u32 = 4;
+const MEAN_ENTRIES_PER_REFERRAL_STEP: u32 = 4;
 
 /// Mean number of entries between two commands at a clinic with practitioners (see
 /// `CommandDraft::practitioner_entry`).
-const PRACTITIONER_STEP_EVERY: u32 = 5;
+const MEAN_ENTRIES_PER_PRACTITIONER_STEP: u32 = 5;
 
 /// One entry of the log.
 #[derive(Clone, Debug)]
@@ -220,7 +220,11 @@ impl Generator {
         // Start scripted scenes more often while there is no policy, so that a scene soon installs
         // a policy.
         let no_policy = model.policies.is_empty();
-        if draft.rng.once_in(if no_policy { SCENE_EVERY / 4 } else { SCENE_EVERY }) {
+        if draft.rng.once_in(if no_policy {
+            MEAN_ENTRIES_PER_SCENE / 4
+        } else {
+            MEAN_ENTRIES_PER_SCENE
+        }) {
             self.queue = draft.scene().into();
             if let Some(entry) = self.queue.pop_front() {
                 return entry;
@@ -228,11 +232,11 @@ impl Generator {
         }
         let mut draft = CommandDraft { rng: &mut self.rng, model, now: moment };
         if model.level.supports(Feature::PractitionerResources)
-            && draft.rng.once_in(PRACTITIONER_STEP_EVERY)
+            && draft.rng.once_in(MEAN_ENTRIES_PER_PRACTITIONER_STEP)
         {
             return draft.practitioner_entry();
         }
-        if draft.rng.once_in(REFERRAL_STEP_EVERY) {
+        if draft.rng.once_in(MEAN_ENTRIES_PER_REFERRAL_STEP) {
             return draft.referral_step();
         }
         let batch_size = if self.rng.once_in(8) { self.rng.between(2, 6) } else { 1 };

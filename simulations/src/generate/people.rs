@@ -20,7 +20,7 @@ use std::num::{NonZeroU8, NonZeroU128};
 const RECENT_PEOPLE: usize = 6;
 /// Number of distinct personal identifiers (such as CURPs, stored as tokens) that can be linked to
 /// people.
-const IDENTIFIERS: u32 = 40;
+const DISTINCT_IDENTIFIER_COUNT: u32 = 40;
 
 impl CommandDraft<'_> {
     /// Picks a person, usually one of the newest, and occasionally a merged, erased or unknown one.
@@ -50,7 +50,7 @@ impl CommandDraft<'_> {
     }
 
     fn link(&mut self) -> Link {
-        link(self.rng.below(IDENTIFIERS).into())
+        link(self.rng.below(DISTINCT_IDENTIFIER_COUNT).into())
     }
 
     pub fn register_person(&mut self) -> Operation {

@@ -1,5 +1,5 @@
-//! Generates commands for the rules on practitioners, series, groups and waiting lists, which
-//! independent random commands rarely reach.
+//! Generates commands that exercise the rules on practitioners, series, groups and waiting lists,
+//! which independent random commands rarely reach.
 
 use super::Entry;
 use super::draft::CommandDraft;

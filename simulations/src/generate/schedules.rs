@@ -119,7 +119,7 @@ impl CommandDraft<'_> {
         Operation::SetModality(SetModality { commitment, modality: self.rng.one_of(Modality::ALL) })
     }
 
-    /// Generates an exchange, usually of two appointments of one service.
+    /// Generates an operation that swaps two bookings, usually two appointments of one service.
     pub fn exchange_appointments(&mut self) -> Operation {
         let service = self.pick_clinic_service();
         let mut slots = self.model.slots_of(service);
@@ -131,7 +131,7 @@ impl CommandDraft<'_> {
         Operation::Exchange(Exchange { one: item, other })
     }
 
-    /// Generates a booking of one slot, which may have started.
+    /// Generates a booking of one slot, possibly a slot that has already started.
     pub fn book_in_session(&mut self) -> Operation {
         let service = self.pick_clinic_service();
         let slot = self.rng.pick(&self.model.slots_of(service));

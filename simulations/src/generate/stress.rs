@@ -1,6 +1,6 @@
 //! Stress sequences for cases that random commands never reach: limits in the hundreds, a thousand
-//! simultaneous deadlines, and a hold extended to its maximum. Each seed gets one kind, at a
-//! separate facility.
+//! simultaneous deadlines, and a hold extended to its maximum. Each seed runs one kind of sequence,
+//! at a facility registered for that purpose.
 
 use super::Entry;
 use super::catalogue::{clues, facility_profile, put_institution};

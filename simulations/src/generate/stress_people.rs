@@ -28,7 +28,7 @@ const FIRST_PERSON: u64 = 1_000_000;
 /// The first identifier token used by this sequence.
 const FIRST_LINK: u64 = 1_000_000;
 /// Number of beds in the ward that everyone books.
-const BEDS: u32 = 1_000;
+const WARD_BED_COUNT: u32 = 1_000;
 /// Number of affiliations of each of the two people merged in `many_institutions`.
 const AFFILIATION_COUNTS: (usize, usize) = (9, 8);
 
@@ -85,14 +85,14 @@ impl CommandDraft<'_> {
     }
 
     pub fn set_up_ward(&self, service: ServiceId) -> [Operation; 2] {
-        let beds = BedCount { free: BEDS, open: BEDS, ..BedCount::default() };
-        let put = self.big_ward(BEDS);
+        let beds = BedCount { free: WARD_BED_COUNT, open: WARD_BED_COUNT, ..BedCount::default() };
+        let put = self.big_ward(WARD_BED_COUNT);
         let report = Report {
             service,
             sequence: 1,
             incarnation: self.model.incarnation,
             beds,
-            available: BEDS,
+            available: WARD_BED_COUNT,
             accounted_through: 0,
             exceptions: Vec::new(),
             counted: AddedField(None),
@@ -165,7 +165,7 @@ impl CommandDraft<'_> {
             let kind = ServiceKind::Bed(BedType::standard(area));
             PutService::new(&format!("q{service}"), kind).with_beds(1)
         });
-        let put = PutFacility { services: services.collect(), ..self.big_ward(BEDS) };
+        let put = PutFacility { services: services.collect(), ..self.big_ward(WARD_BED_COUNT) };
         let reports = extra_bed_services(ward).map(|service| {
             let [_, report] = self.set_up_ward(service);
             Command::without_request_id(report)

@@ -122,7 +122,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Whether the holder of `signer` could also have acted as `recorder`.
+    /// Returns whether the authors `signer` and `recorder` could be the same person.
     pub(super) fn may_be_same_person(&self, recorder: Author, signer: Author) -> bool {
         let inviters = |login| self.account_of(login).map_or(&[][..], |account| &account.inviters);
         let (earlier, latest) = (inviters(recorder), inviters(signer).last());

@@ -39,16 +39,16 @@ pub enum ModelMutant {
     WindowTooShort,
     /// Two items of one command can both take the last free place.
     EarlierItemsIgnored,
-    /// A blocked slot is granted.
+    /// A blocked slot can still be held or booked.
     BlockIgnored,
     /// A slot can be taken at the instant it starts.
     BookableAtStart,
-    /// A bed becomes free when its patient is overdue.
+    /// A booked bed becomes free when its patient misses the arrival deadline.
     OverdueFreesBed,
     /// A booking that was already overdue when the policy introduced a time limit for overdue
     /// bookings never ends.
     OverdueForEver,
-    /// A cancellation does not cancel the rest of its group.
+    /// Cancelling a booking does not cancel the bookings that were made together with it.
     CancelledAlone,
     /// The CLUES codes of a merged facility still resolve to it instead of to the facility that it
     /// was merged into.
@@ -61,7 +61,7 @@ pub enum ModelMutant {
     RevokedConsentCounts,
     /// An expired consent still authorises an arrival.
     ExpiredCountsAtArrival,
-    /// An order takes effect without a countersignature.
+    /// A judicial order takes effect without a countersignature.
     UncountersignedCounts,
     /// A policy rule applies before its start date.
     PolicyDateIgnored,

@@ -69,7 +69,7 @@ pub struct Ward {
     /// The number of the ward's newest commitment (`last_number`) at the last time that the ward
     /// had free beds.
     pub eased_through: u64,
-    /// Number of patients whose arrival status contradicts the last report.
+    /// Number of patients whose recorded status (arrived or not) contradicts the last report.
     pub contradiction_count: u32,
     /// The numbers of the commitments that the last report accounts for and that have ended since
     /// that report.
@@ -131,13 +131,13 @@ pub struct Commitment {
     pub number: u64,
     /// Its status.
     pub status: Status,
-    /// Its position in the group that was granted together.
+    /// Its position among the commitments that one request granted together.
     pub group_position: GroupPosition,
     /// Whether the patient is overdue.
     pub overdue: bool,
     /// Its fencing token: the revision at which it was granted or last extended.
     pub fencing: Revision,
-    /// Its deadline or, once it has ended, the time it ended.
+    /// The commitment's deadline or, once the commitment has ended, its end time.
     pub deadline: Moment,
     /// When it was granted.
     pub granted_at: Moment,

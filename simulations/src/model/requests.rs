@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// twice the entry's number of commands if that is more.
 const EVICTION_BUDGET_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
-const WINDOW_MIN: u64 = 1_024;
+const CACHED_RESPONSES_PER_STREAM_MIN: u64 = 1_024;
 /// Resolution of a stream's last-use time, in seconds.
 const LAST_USE_STEP_SECONDS: u64 = 60;
 
@@ -150,7 +150,8 @@ impl Model {
     fn cache_in_stream(&mut self, stream: u128, sequence: u64, entry: CachedRequest) {
         let now = self.moment;
         let streams = self.requests.streams.len() as u64 + 1;
-        let window = (STREAM_OUTCOMES_MAX / streams).clamp(WINDOW_MIN, STREAM_WINDOW);
+        let window =
+            (STREAM_OUTCOMES_MAX / streams).clamp(CACHED_RESPONSES_PER_STREAM_MIN, STREAM_WINDOW);
         if self.requests.is_full() && !self.requests.streams.contains_key(&stream) {
             self.requests.evict_stream();
         }

@@ -10,10 +10,10 @@ use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// Number of entries between two comparisons of all records.
-const FULL_COMPARISON_EVERY: u64 = 64;
+const ENTRIES_PER_FULL_COMPARISON: u64 = 64;
 /// Number of log entries between two rebuilds of the ledger from its own records, as a restore from
 /// a checkpoint would do. The scenario continues with the rebuilt ledger.
-const CHECKPOINT_EVERY: u64 = 256;
+const ENTRIES_PER_LEDGER_REBUILD: u64 = 256;
 
 /// A difference between the ledger and the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,7 +85,7 @@ impl ModelChecker {
         self.entries += 1;
         let result = self.apply_entry(entry).and_then(|()| {
             compare::compare_free_places(&self.ledger, &self.model)?;
-            if self.entries.is_multiple_of(FULL_COMPARISON_EVERY) {
+            if self.entries.is_multiple_of(ENTRIES_PER_FULL_COMPARISON) {
                 self.compare_all()
             } else {
                 Ok(())
@@ -153,7 +153,11 @@ impl ModelChecker {
             return Err(format!("a ledger invariant is violated: {violation}"));
         }
         compare::compare_full_state(&self.ledger, &self.model)?;
-        if self.entries.is_multiple_of(CHECKPOINT_EVERY) { self.restore() } else { Ok(()) }
+        if self.entries.is_multiple_of(ENTRIES_PER_LEDGER_REBUILD) {
+            self.restore()
+        } else {
+            Ok(())
+        }
     }
 
     fn restore(&mut self) -> Result<(), String> {

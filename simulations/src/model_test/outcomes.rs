@@ -10,7 +10,7 @@ const COMMON_OUTCOMES: &str =
 /// The rejection of a command that opens a new request stream when the ledger already remembers the
 /// maximum number of streams. Any command can get it, but the limit is reached for only a few
 /// minutes of a scenario, so the coverage check requires it only for `Tick`.
-const STREAM_LIMIT: &str = "TooManyStreams";
+const STREAM_LIMIT_REJECTION: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
 const HOLD_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch \
     Expired AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
@@ -68,8 +68,8 @@ const SCOPE_ERRORS: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions \
 
 /// Each operation with its possible outcomes, as space-separated names. A rejection that names a
 /// limit has the limit after a colon, as in `OutOfBounds:Beds`.
-const OPERATIONS: &[(&str, &[&str])] = &[
-    ("Tick", &["Plain", STREAM_LIMIT]),
+const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
+    ("Tick", &["Plain", STREAM_LIMIT_REJECTION]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
         "PutFacility",
@@ -473,10 +473,12 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
 /// Returns the pairs of operation and outcome that may be reached but are not required.
 #[must_use]
 pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
-    let others = OPERATIONS.iter().filter(|(_, lists)| !lists.contains(&STREAM_LIMIT));
-    let others = others.map(|(operation, _)| (*operation, STREAM_LIMIT));
-    let by_representative =
-        OPERATIONS.iter().map(|(operation, _)| (*operation, "NotRepresented OnlyThePerson"));
+    let others =
+        OUTCOMES_BY_OPERATION.iter().filter(|(_, lists)| !lists.contains(&STREAM_LIMIT_REJECTION));
+    let others = others.map(|(operation, _)| (*operation, STREAM_LIMIT_REJECTION));
+    let by_representative = OUTCOMES_BY_OPERATION
+        .iter()
+        .map(|(operation, _)| (*operation, "NotRepresented OnlyThePerson"));
     RARE_OUTCOMES
         .iter()
         .copied()
@@ -489,7 +491,7 @@ pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
 /// Returns the pairs of operation and outcome that must be reached.
 #[must_use]
 pub fn required_outcomes() -> BTreeSet<OutcomePair> {
-    let all = OPERATIONS.iter().flat_map(|(operation, lists)| {
+    let all = OUTCOMES_BY_OPERATION.iter().flat_map(|(operation, lists)| {
         lists.iter().chain([&COMMON_OUTCOMES]).flat_map(|list| parse_outcome_pairs(operation, list))
     });
     let rare = rare_outcomes();

@@ -110,11 +110,14 @@ impl Fault {
             Self::LinkDown { node } => set_link(node, "down"),
             Self::Throttled { node, kilobits } => {
                 let limit = format!("rate {kilobits}kbit burst 8kb latency 400ms");
-                run(&format!("tc qdisc add dev to{} root tbf {limit}", node + 1));
+                run_command_line(&format!("tc qdisc add dev to{} root tbf {limit}", node + 1));
             }
             lossy => lossy.dropped_directions().into_iter().for_each(|(from, to)| {
                 let address = format!("127.77.0.{} lladdr {BLACKHOLE_MAC} nud permanent", to + 1);
-                run(&format!("ip -n node{} neighbour replace {address} dev wire", from + 1));
+                run_command_line(&format!(
+                    "ip -n node{} neighbour replace {address} dev wire",
+                    from + 1
+                ));
             }),
         }
     }
@@ -122,10 +125,15 @@ impl Fault {
     fn revert(self) {
         match self {
             Self::LinkDown { node } => set_link(node, "up"),
-            Self::Throttled { node, .. } => run(&format!("tc qdisc del dev to{} root", node + 1)),
+            Self::Throttled { node, .. } => {
+                run_command_line(&format!("tc qdisc del dev to{} root", node + 1))
+            }
             lossy => lossy.dropped_directions().into_iter().for_each(|(from, to)| {
                 let address = format!("127.77.0.{}", to + 1);
-                run(&format!("ip -n node{} neighbour del {address} dev wire", from + 1));
+                run_command_line(&format!(
+                    "ip -n node{} neighbour del {address} dev wire",
+                    from + 1
+                ));
             }),
         }
     }
@@ -143,11 +151,11 @@ impl Fault {
 
 /// Sets a node's link up or down.
 fn set_link(node: usize, state: &str) {
-    run(&format!("ip link set to{} {state}", node + 1));
+    run_command_line(&format!("ip link set to{} {state}", node + 1));
 }
 
 /// Runs a command whose arguments contain no spaces.
-fn run(command: &str) {
+fn run_command_line(command: &str) {
     let words: Vec<&str> = command.split(' ').collect();
     let output = Command::new(words[0]).args(&words[1..]).output().expect("iproute2 is installed");
     assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stderr));

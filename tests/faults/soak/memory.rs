@@ -1,9 +1,10 @@
-//! Samples the nodes' memory, and checks that of the one process that lives through the whole soak.
+//! Samples the nodes' memory, and checks for leaks in the survivor: the one node that is never
+//! restarted during the soak test.
 //!
 //! Within an hour, a node retains something for every command by design: the booking, the cached
 //! response (for a day), the ended booking (for two hours), and entries in the caches of the log,
-//! the events and the history index, which fill only much later. Memory is flat if nothing else
-//! grows: time, searches, connections and faults get no allowance.
+//! the events and the history index, which fill only much later. The test allows only for that
+//! growth, and none for elapsed time, searches, connections or faults.
 
 use super::nemesis::SURVIVOR;
 use crate::support::{Cluster, wait_until};
@@ -11,10 +12,11 @@ use crate::support::{Cluster, wait_until};
 /// The memory that one command may retain.
 const RETAINED_BYTES_PER_COMMAND: u64 = 2_048;
 
-/// The allowance for the allocator, which takes and returns memory in large blocks.
-const NOISE_BYTES: u64 = 12 << 20;
+/// Extra memory growth tolerated because of the allocator, which takes and returns memory in large
+/// blocks.
+const ALLOCATOR_SLACK_BYTES: u64 = 12 << 20;
 
-/// The survivor's memory over time.
+/// The memory use over time of the survivor, the node that is never restarted.
 #[derive(Default)]
 pub struct MemoryLog {
     samples: Vec<Sample>,
@@ -28,7 +30,8 @@ struct Sample {
 }
 
 impl MemoryLog {
-    /// Records the survivor's memory, and returns a line with that of every node.
+    /// Records the memory use of the node that is never restarted. Returns a line of text with
+    /// every node's memory use.
     pub async fn sample(&mut self, cluster: &Cluster) -> String {
         let (client, mut revision) = (cluster.client(), 0);
         wait_until("the survivor reports its revision", async || {
@@ -43,14 +46,15 @@ impl MemoryLog {
         format!("revision {revision:>6}  resident MiB  {}", nodes.collect::<Vec<_>>().join("  "))
     }
 
-    /// Compares the second quarter of the run with the last. The first quarter is the warm-up.
+    /// Asserts that memory grew no more than allowed between the second and the last quarter of the
+    /// run. The first quarter is the warm-up.
     pub fn assert_flat(&self) {
         let quarter = self.samples.len() / 4;
         let early = median(&self.samples[quarter..quarter * 2]);
         let late = median(&self.samples[self.samples.len() - quarter..]);
         let commands = late.revision - early.revision;
         let growth = late.bytes.saturating_sub(early.bytes);
-        let allowed = commands * RETAINED_BYTES_PER_COMMAND + NOISE_BYTES;
+        let allowed = commands * RETAINED_BYTES_PER_COMMAND + ALLOCATOR_SLACK_BYTES;
         let summary = format!(
             "the node that never restarted went from {:.1} to {:.1} MiB in {commands} commands; it \
              may grow by {:.1} MiB",

@@ -19,13 +19,13 @@ use traffic::Traffic;
 
 /// The number of desks. Several are needed so that one that waits for a paused node does not stop
 /// the load.
-const DESKS: u32 = 4;
+const DESK_COUNT: u32 = 4;
 
-/// The patients per clinic. A clinic has 896 places, so some are still free at the end.
+/// The number of patients per clinic. A clinic has 896 places, so some are still free at the end.
 const PATIENTS_PER_CLINIC: u32 = 1_000;
 
-/// From this fault interval on, nodes use long election timeouts, so that a busy machine causes no
-/// elections of its own. Shorter runs cannot wait for them.
+/// If faults are at least this many seconds apart, nodes use long election timeouts, so that a busy
+/// machine does not trigger elections. Shorter intervals leave no time for such timeouts.
 const SLOW_ELECTIONS_INTERVAL_SECONDS: u32 = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -49,7 +49,7 @@ async fn soak_loses_no_booking_and_keeps_memory_flat() {
     let country = SyntheticCountry::create(&nemesis.cluster.client(), clinics, 4).await;
     let desk = Desk::new(nemesis.cluster.client(), country, PATIENCE);
     let pause = Duration::from_secs(1) / rate;
-    let load = Load::with_pause(&desk, DESKS.into(), seed, pause * DESKS);
+    let load = Load::with_pause(&desk, DESK_COUNT.into(), seed, pause * DESK_COUNT);
     let traffic = Traffic::start(&desk, pause);
 
     let (started, mut memory) = (Instant::now(), MemoryLog::default());

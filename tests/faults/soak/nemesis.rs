@@ -1,4 +1,4 @@
-//! The soak's cluster, and the faults and maintenance that it undergoes.
+//! The soak test's cluster, and the faults and maintenance that it undergoes.
 
 use super::traffic::Traffic;
 use crate::support::proxy::Proxy;
@@ -9,8 +9,8 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
-/// The index of the node whose process is never restarted, so that it can show a leak. It suffers
-/// every other fault.
+/// The index of the node whose process is never restarted, so that a memory leak would accumulate
+/// there. All faults that need no restart still apply to this node.
 pub const SURVIVOR: usize = 0;
 
 /// Three voters and one read replica.
@@ -23,19 +23,19 @@ pub enum Fault {
     KillLeader,
     /// `kill -9` of a follower or of the read replica.
     KillFollower,
-    /// `SIGSTOP` until the others notice.
+    /// A node is paused with `SIGSTOP` until the other nodes notice that it is silent.
     Pause,
     /// The leader's links to its peers are cut until they notice.
     CutLinks,
     /// A graceful restart.
     Restart,
-    /// A leadership transfer to the survivor, or away from it.
+    /// A leadership transfer to or from the `SURVIVOR` node.
     Transfer,
-    /// A drain, which is then undone.
+    /// A node is drained and then put back into service.
     Drain,
     /// A voter loses its disk. The read replica replaces it, and a new read replica joins.
     Replace,
-    /// `SIGHUP`, on which the survivor reloads its configuration.
+    /// The `SURVIVOR` node gets `SIGHUP` and reloads its configuration.
     Reload,
 }
 
@@ -53,7 +53,7 @@ impl Fault {
     ];
 }
 
-/// A cluster, and the means to disturb it.
+/// A test cluster and its fault injector.
 pub struct Nemesis {
     pub cluster: Cluster,
     client: Client,
@@ -133,8 +133,8 @@ impl Nemesis {
         id
     }
 
-    /// Returns the index of the node for a fault. To kill the leader, first moves the leadership
-    /// off the survivor.
+    /// Returns the index of the node to inject a fault into. If the fault kills the leader, first
+    /// transfers leadership away from `SURVIVOR`, which must not be killed.
     async fn choose_node(&self, fault: Fault, rng: &mut StdRng) -> usize {
         let mut leader = self.leader().await;
         while matches!(fault, Fault::KillLeader) && leader == SURVIVOR {
@@ -183,7 +183,7 @@ impl Nemesis {
         self.proxy.set_pid(index, self.cluster.nodes[index].pid());
     }
 
-    /// Runs an operator's command until it succeeds. All of them are safe to repeat.
+    /// Runs an operator's command until it succeeds. Every command used here is safe to repeat.
     async fn run(&self, command: &str) {
         let line = format!("{command} --author operator:1 --timeout 30s");
         let arguments: Vec<&str> = line.split(' ').collect();
@@ -200,7 +200,7 @@ impl Nemesis {
         .await;
     }
 
-    /// Returns the index of the node that the survivor follows.
+    /// Returns the index of the leader, as reported by the `SURVIVOR` node.
     async fn leader(&self) -> usize {
         let mut leader = None;
         wait_until("there is a leader", async || {
@@ -246,7 +246,8 @@ impl Nemesis {
     }
 }
 
-/// Creates a folder and a key for continuous backups, and returns their table of `cluster.toml`.
+/// Creates a folder and a key for continuous backups, and returns the backup settings for
+/// `cluster.toml`.
 fn configure_backups(directory: &Path) -> String {
     let (to, key) = (directory.join("backups"), directory.join("backup.key"));
     fs::create_dir(&to).expect("the directory is writable");

@@ -1,4 +1,4 @@
-//! The soak's bed reports and searches, and the check that every kind of load makes progress.
+//! The soak test's bed reports and searches, and the check that every kind of load makes progress.
 
 use crate::support::client::request_id;
 use crate::support::country::BEDS;

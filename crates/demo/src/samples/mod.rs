@@ -1,5 +1,5 @@
-//! Sample people and cases, so that a visitor sees a country at work. They centre on one hospital,
-//! the one that the demo's staff tokens belong to.
+//! Sample people and cases, so that the demo's pages are not empty. Most involve the hospital that
+//! the demo's staff tokens belong to.
 
 mod clinic;
 mod patients;
@@ -12,8 +12,8 @@ use client::Session;
 use std::sync::Arc;
 use synthetic::Establishment;
 
-/// Makes the hospital the citizen's own, books its clinic, and keeps referring patients between it
-/// and the other hospitals.
+/// Affiliates the demo's citizen with the hospital's institution, books appointments at the
+/// hospital's clinic, and keeps referring patients between hospitals.
 pub(crate) async fn run_sample_cases(
     session: Arc<Session>,
     hospital: Establishment,

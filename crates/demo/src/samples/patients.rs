@@ -15,7 +15,7 @@ use wire::v1::staff_service_client::StaffServiceClient;
 use wire::v1::{self, Sex};
 
 /// The display names of the demo's staff tokens.
-const STAFF: [(&str, &str); 4] = [
+const STAFF_DISPLAY_NAMES: [(&str, &str); 4] = [
     ("staff/desk:1", "Dra. Elena Muestra"),
     ("staff/facility:2", "Enf. Tomás Ejemplo"),
     ("staff/operator:4", "Ing. Lucía Prueba"),
@@ -31,12 +31,13 @@ fn sample_phone(number: u32) -> String {
     format!("550{number:07}")
 }
 
-/// Names the staff who sign in with the demo's tokens, the citizen and the citizen's child.
+/// Sets the display names of the staff who sign in with the demo's tokens, the citizen and the
+/// citizen's child.
 pub(crate) async fn set_login_names(
     session: &Session,
     home_facility: &str,
 ) -> Result<(), ClientError> {
-    for (login, text) in STAFF {
+    for (login, text) in STAFF_DISPLAY_NAMES {
         put_display_name(session, login.to_owned(), text, String::new()).await?;
     }
     let family = [

@@ -19,12 +19,12 @@ const REFERRAL_INTERVAL: Duration = Duration::from_secs(4);
 const ROUNDS_PER_OFFER: u32 = 60;
 
 /// The desk that refers patients from other hospitals.
-const OTHER_DESK: v1::Author = v1::Author { principal: 101, role: v1::Role::Desk as i32 };
+const OTHER_HOSPITALS_DESK: v1::Author = v1::Author { principal: 101, role: v1::Role::Desk as i32 };
 
 /// A sample reason for a referral, with the bed and the triage level that it needs.
 type Condition = (&'static str, BedArea, Triage);
 
-const CONDITIONS: [Condition; 6] = [
+const SAMPLE_CONDITIONS: [Condition; 6] = [
     ("Neumonía con insuficiencia respiratoria", BedArea::Intensive, Triage::Yellow),
     ("Fractura de cadera", BedArea::General, Triage::Yellow),
     ("Diabetes descompensada", BedArea::General, Triage::Yellow),
@@ -45,12 +45,12 @@ struct Case<'a> {
     near: &'a Establishment,
     author: v1::Author,
     condition: Condition,
-    /// The stage to advance it to.
+    /// The stage to which the demo advances the referral.
     stage: Stage,
 }
 
 /// Creates referrals to and from the demo's `hospital` and in the shortage region, and then a
-/// steady flow between the `others`. Never returns, unless there are no others.
+/// steady flow between the `others`. Returns only if `others` is empty.
 pub(super) async fn refer_patients(
     session: &Session,
     hospital: &Establishment,
@@ -63,14 +63,14 @@ pub(super) async fn refer_patients(
     };
     let Some(neighbour) = others.iter().min_by_key(distance) else { return };
     let case = |origin, near, condition, stage| Case {
-        author: if origin == hospital { DESK_AUTHOR } else { OTHER_DESK },
+        author: if origin == hospital { DESK_AUTHOR } else { OTHER_HOSPITALS_DESK },
         origin,
         near,
         condition,
         stage,
     };
-    let incoming = |nth: usize, stage| case(neighbour, hospital, CONDITIONS[nth], stage);
-    let outgoing = |nth: usize, stage| case(hospital, neighbour, CONDITIONS[nth], stage);
+    let incoming = |nth: usize, stage| case(neighbour, hospital, SAMPLE_CONDITIONS[nth], stage);
+    let outgoing = |nth: usize, stage| case(hospital, neighbour, SAMPLE_CONDITIONS[nth], stage);
     let mut first = vec![
         incoming(2, Stage::Arrived),
         incoming(4, Stage::Departed),
@@ -90,7 +90,7 @@ pub(super) async fn refer_patients(
         let origin = rng.pick(others);
         let next = match round % ROUNDS_PER_OFFER {
             0 => incoming(rng.below(3) as usize, Stage::Offered),
-            _ => case(origin, origin, *rng.pick(&CONDITIONS), Stage::Departed),
+            _ => case(origin, origin, *rng.pick(&SAMPLE_CONDITIONS), Stage::Departed),
         };
         drop(refer(session, next).await);
         tokio::time::sleep(REFERRAL_INTERVAL).await;

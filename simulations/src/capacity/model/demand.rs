@@ -16,7 +16,7 @@ use synthetic::{Establishment, SeededRng};
 const ADMISSIONS_A_DAY: u64 = 16_000;
 
 /// Number of beds nationwide, to which `ADMISSIONS_A_DAY` and `VISITS_A_DAY` refer. Assumed.
-const BEDS: u64 = 120_000;
+const NATIONWIDE_BEDS: u64 = 120_000;
 
 /// Nationwide specialist visits per day, from 29.2 million a year at IMSS plus 6 million at
 /// IMSS-Bienestar.
@@ -87,12 +87,12 @@ impl DemandModel {
 
     /// Returns the mean number of admissions per day.
     pub fn admissions_a_day(&self) -> u64 {
-        ADMISSIONS_A_DAY * self.beds * self.scale_permille / (BEDS * 1_000)
+        ADMISSIONS_A_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
     }
 
     /// Returns the mean number of visit requests per day.
     pub fn visits_a_day(&self) -> u64 {
-        VISITS_A_DAY * self.beds * self.scale_permille / (BEDS * 1_000)
+        VISITS_A_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
     }
 
     /// Returns each facility's relative share of the demand on `day`: `weight` × 100, scaled by the

@@ -16,17 +16,17 @@ use synthetic::{Establishment, SeededRng};
 pub const BEDS_MIN: u32 = 2;
 
 /// Mean number of beds of an IMSS hospital: 56,753 in 276 hospitals (2022).
-const IMSS_BEDS: u32 = 205;
+const IMSS_MEAN_BEDS: u32 = 205;
 
 /// Mean number of beds of an ISSSTE hospital. Assumed.
 pub const ISSSTE_BEDS: u32 = 100;
 
 /// Fallback number of beds of a state or IMSS-Bienestar hospital, used only if no hospital in the
 /// data has a published size range. Otherwise the mean of the published ranges is used.
-const OTHER_BEDS: u32 = 60;
+const FALLBACK_HOSPITAL_BEDS: u32 = 60;
 
 /// Maximum distance of a hospital from its town centre, in micro-degrees: about 5 km.
-const TOWN_RADIUS: u32 = 45_000;
+const TOWN_RADIUS_MICRODEGREES: u32 = 45_000;
 
 /// A real hospital whose reported occupancy is replayed in the simulation.
 pub struct Hospital {
@@ -53,14 +53,14 @@ impl Hospital {
 pub fn from_data(data: &OccupancyData, options: &Options) -> Vec<Hospital> {
     let bands = data.hospitals.iter().filter_map(|reported| reported.bed_range.map(midpoint));
     let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
-    let mean = sum.checked_div(count).unwrap_or(OTHER_BEDS);
+    let mean = sum.checked_div(count).unwrap_or(FALLBACK_HOSPITAL_BEDS);
     data.hospitals.iter().filter_map(|reported| build_hospital(reported, mean, options)).collect()
 }
 
 fn build_hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option<Hospital> {
     let all = match (reported.bed_range, reported.institution.as_str()) {
         (Some(band), _) => midpoint(band),
-        (None, "IMS") => IMSS_BEDS,
+        (None, "IMS") => IMSS_MEAN_BEDS,
         (None, "IST") => ISSSTE_BEDS,
         (None, _) => mean,
     };
@@ -117,8 +117,10 @@ fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, 
     let town =
         &state.towns[rng.weighted_index(state.towns.iter().map(|town| town.population_thousands))];
     let position = Position {
-        latitude_e6: town.north_centidegrees * CENTIDEGREE_E6 + rng.around_zero(TOWN_RADIUS),
-        longitude_e6: -town.west_centidegrees * CENTIDEGREE_E6 + rng.around_zero(TOWN_RADIUS),
+        latitude_e6: town.north_centidegrees * CENTIDEGREE_E6
+            + rng.around_zero(TOWN_RADIUS_MICRODEGREES),
+        longitude_e6: -town.west_centidegrees * CENTIDEGREE_E6
+            + rng.around_zero(TOWN_RADIUS_MICRODEGREES),
     };
     Some((position, u16::from(reported.state) * 1_000 + town.municipality))
 }

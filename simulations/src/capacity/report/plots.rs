@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const WIDTH: u32 = 960;
 const HEIGHT: u32 = 480;
 /// The height, in pixels, of each state's row in the bar chart.
-const STATE_HEIGHT: u32 = 30;
+const STATE_ROW_HEIGHT_PIXELS: u32 = 30;
 const FONT: &str = "sans-serif";
 const TEXT_COLOUR: RGBColor = RGBColor(40, 40, 40);
 const GRID_COLOUR: RGBColor = RGBColor(225, 225, 225);
@@ -137,7 +137,7 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
         of(*other).total_cmp(&of(*result))
     });
     let count = u32::try_from(states.len()).unwrap_or(u32::MAX);
-    render_svg(110 + STATE_HEIGHT * count, |area| {
+    render_svg(110 + STATE_ROW_HEIGHT_PIXELS * count, |area| {
         let title =
             format!("Without a timely, nearby place, by state: {}", category_label(category));
         let area = area
@@ -158,7 +158,7 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
                 .map_err(plot_error_message)?;
         }
         for (row, state) in states.iter().enumerate() {
-            let y = 4 + row as i32 * STATE_HEIGHT as i32;
+            let y = 4 + row as i32 * STATE_ROW_HEIGHT_PIXELS as i32;
             area.draw(&Text::new(state_name(*state), (14, y + 5), text.clone()))
                 .map_err(plot_error_message)?;
             for (index, result) in shown.iter().enumerate() {

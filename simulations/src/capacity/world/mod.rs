@@ -26,7 +26,7 @@ use ward::Ward;
 
 /// How long the simulation continues after the last day, in seconds, so that every patient gets a
 /// place or gives up.
-const DRAIN_SECONDS: u64 = 4 * 86_400;
+const SECONDS_AFTER_LAST_DAY: u64 = 4 * 86_400;
 
 /// The ledger's state at the end of a simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,7 +82,8 @@ pub fn simulate<'a>(
     listener: &'a mut Listener<'a>,
 ) -> FinalState {
     let mut world = World::new(scenario, exchange, listener);
-    let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + DRAIN_SECONDS);
+    let end =
+        scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + SECONDS_AFTER_LAST_DAY);
     while let Some(now) = world.next_event_time().filter(|now| *now <= end) {
         // Fire the ledger's due timers before any simulated event of the same time.
         if world.ledger.next_due().is_some_and(|due| due <= now) {

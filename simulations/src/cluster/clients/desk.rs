@@ -102,7 +102,7 @@ const MAX_STALENESS: Duration = Duration::from_millis(1_000);
 /// Timeout of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Maximum number of entries in a desk's `given_up` list of commitments that it no longer tracks.
-const ABANDONED_MAX: usize = 8;
+const GIVEN_UP_COMMITMENTS_MAX: usize = 8;
 
 impl Desk {
     /// Creates a desk without any requests.
@@ -195,7 +195,7 @@ impl Desk {
             // the outcome is unknown.
             _ => {
                 let removed = self.owned.swap_remove(index);
-                self.given_up.truncate(ABANDONED_MAX - 1);
+                self.given_up.truncate(GIVEN_UP_COMMITMENTS_MAX - 1);
                 self.given_up.insert(0, removed);
             }
         }
@@ -221,8 +221,8 @@ impl Desk {
 
     async fn book(&mut self) {
         if self.rng.random_ratio(1, 10) {
-            // Request a referral instead of a place. The desk does not follow it up; the
-            // `REFERRERS` clients do.
+            // Request a referral instead of a place. The `REFERRERS` clients handle its later
+            // steps.
             let principal = self.next_principal();
             let mut referral = random_request(&mut self.rng);
             // Half of the referrals come with initial offers planned in advance. The others leave

@@ -48,7 +48,7 @@ mod tests {
     use ledger::operations::{Cancel, Report};
 
     /// Encodes a forwarding message as a node does.
-    fn call(commands: &[Command]) -> Vec<u8> {
+    fn encode_forwarded_commands(commands: &[Command]) -> Vec<u8> {
         let mut body = vec![2; HEADER_BYTES];
         for command in codec::encode_commands(commands) {
             let length = u8::try_from(command.len()).expect("the command is short");
@@ -83,9 +83,13 @@ mod tests {
             (&[cancel], false),
         ];
         for (commands, expected) in rows {
-            assert_eq!(may_be_duplicated(&call(commands)), expected, "{commands:?}");
+            assert_eq!(
+                may_be_duplicated(&encode_forwarded_commands(commands)),
+                expected,
+                "{commands:?}"
+            );
         }
-        let whole = call(&[unique]);
+        let whole = encode_forwarded_commands(&[unique]);
         assert!(
             (0..whole.len() - 3).all(|end| !may_be_duplicated(&whole[..end])),
             "a truncated message may not be duplicated"

@@ -74,7 +74,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         return Some((referrer, Operation::CloseReferral(CloseReferral { referral: id, exit })));
     }
     next_operation(view, rng, id, referral).map(|operation| {
-        // The referrer reports triage and transport. The receiving facility does the rest.
+        // The referring facility records triage and transport. The receiving facility does the
+        // rest.
         let by_referrer = matches!(
             operation,
             Operation::TriageReferral(_)

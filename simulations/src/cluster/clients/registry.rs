@@ -40,7 +40,7 @@ pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: I
 /// Number of beds added to every ward at the end.
 const EXTRA_BEDS: u32 = 3;
 /// Sequence number of the final report: higher than any that the ward sent itself.
-const FINAL_SEQUENCE: u64 = 1 << 32;
+const FINAL_REPORT_SEQUENCE: u64 = 1 << 32;
 
 /// Adds beds to every ward and reports all beds without a commitment as free. Every referral that
 /// is still searching must then get an offer.
@@ -58,7 +58,7 @@ pub async fn add_capacity(replica: &Replica) {
         let confirm = Operation::ConfirmCapacity(ConfirmCapacity { service, beds });
         let report = Operation::Report(Report {
             service,
-            sequence: FINAL_SEQUENCE,
+            sequence: FINAL_REPORT_SEQUENCE,
             incarnation: 1,
             beds: counted,
             available: free,

@@ -1,4 +1,4 @@
-//! Ends a patient's searches and holds when they are admitted or die.
+//! Ends a patient's searches for a place, and their holds, when the patient is admitted or dies.
 
 use crate::model::{Model, ModelMutant};
 use ledger::model::{CloseReason, CommitmentId, Ending, PersonId, Place, Role, Stage, Status};
@@ -82,7 +82,8 @@ impl Model {
     }
 
     /// Closes the person's open referrals, and releases their holds, for which `is_needless`
-    /// returns true. It is called with the place for a hold, and with the ID for a referral.
+    /// returns true. `is_needless` is called with the place for a hold, and with the ID for a
+    /// referral.
     fn end_searches(
         &mut self,
         person: PersonId,

@@ -10,7 +10,7 @@ use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail
 use ledger::{Done, Limit, Rejection};
 use std::collections::BTreeMap;
 
-const STAFF: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
+const STAFF_ROLES: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
 const STAFF_AND_PATIENTS: &[Role] = &[Role::Desk, Role::Facility, Role::Operator, Role::Citizen];
 
 type DetailFields = BTreeMap<DetailField, Encrypted>;
@@ -83,7 +83,7 @@ impl Model {
     }
 
     pub(crate) fn put_summary(&mut self, operation: &PutSummary) -> Result<Done, Rejection> {
-        self.check_role(STAFF)?;
+        self.check_role(STAFF_ROLES)?;
         self.retention_days()?;
         let patient = match operation.case {
             Case::OfCommitment { commitment } => find_commitment(self, commitment)?.person,

@@ -106,7 +106,7 @@ impl Model {
             return Err(Rejection::PersonErased);
         }
         if let Some(existing) = operation.link.and_then(|link| self.person_by_link(&link)) {
-            // If the link already belongs to a temporary record (newborn, foreigner or
+            // If the identifier token already belongs to a temporary record (newborn, foreigner or
             // unidentified), that record becomes fully registered.
             if operation.status == PersonStatus::Registered
                 && is_temporary(self.people[&existing].status)

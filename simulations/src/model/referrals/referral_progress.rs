@@ -124,7 +124,7 @@ impl Model {
                 return Err(Rejection::NotTheOrigin);
             }
         }
-        // The return visit is not an emergency.
+        // The visit back at the referring facility never counts as an emergency.
         let request = self.hold_request_for(id, candidates, Terms::Book, 0, None);
         let booking = self.grant_as_referrer(id, &Hold { triage: None, ..request })?.first;
         let (now, expected) = (self.moment, self.expected_arrival(booking));

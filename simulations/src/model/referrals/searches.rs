@@ -103,7 +103,7 @@ impl Model {
         }
     }
 
-    /// Creates the offers of a validated proposal, and returns their numbers.
+    /// Creates the offers for a validated search result, and returns their numbers.
     fn create_offers(
         &mut self,
         id: ReferralId,
