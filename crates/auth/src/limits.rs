@@ -81,7 +81,8 @@ pub const DPOP_PROOFS_MAX: usize = 1 << 20;
 /// The maximum stored DPoP proofs per caller; enough for 1,000 calls per second.
 pub const DPOP_PROOFS_PER_CALLER_MAX: usize = 1 << 16;
 
-/// The minimum length of an account's password. NIST SP 800-63B requires 8 beside a second factor.
+/// The minimum length of an account's password. NIST SP 800-63B requires 8 characters when a second
+/// factor is also used.
 pub const PASSWORD_CHARS_MIN: usize = 12;
 
 /// The maximum length of a password. NIST SP 800-63B asks for at least 64.
@@ -90,12 +91,14 @@ pub const PASSWORD_CHARS_MAX: usize = 128;
 /// The default number of PBKDF2-HMAC-SHA-256 iterations, as OWASP recommends.
 pub const PASSWORD_ITERATIONS_DEFAULT: u32 = 600_000;
 
-/// The allowed numbers of iterations. Fewer make guessing cheap, and more make sign-ins time out.
+/// The allowed range of PBKDF2 iterations for a password hash. Fewer make guessing cheap, and more
+/// make sign-ins time out.
 pub const PASSWORD_ITERATIONS: std::ops::RangeInclusive<u32> = 10_000..=5_000_000;
 
 /// The maximum number of passwords that a node hashes at once, so that a flood of sign-ins leaves
 /// cores for bookings.
 pub const CONCURRENT_HASHES_MAX: usize = 2;
 
-/// The maximum number of sign-ins that hash or wait to hash: a few seconds of work.
+/// The maximum number of sign-ins whose password is being hashed or is queued for hashing. A full
+/// queue takes a few seconds to clear.
 pub const PENDING_HASHES_MAX: usize = 64;

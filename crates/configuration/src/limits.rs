@@ -40,6 +40,6 @@ pub const REMINDERS_MAX: u64 = 8;
 /// since the last one.
 pub const SNAPSHOT_MINUTES_MAX: u64 = 1_440;
 
-/// The longest time that snapshots are retained, in days. They still hold data that was erased
-/// afterwards.
+/// The longest time that snapshots are retained, in days. It is limited because old snapshots still
+/// contain data that has since been erased.
 pub const RETENTION_DAYS_MAX: u64 = 366;

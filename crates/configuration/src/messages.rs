@@ -56,10 +56,10 @@ impl Messages {
     }
 
     pub(super) fn check(&self) -> Result<(), ConfigurationError> {
-        const KEY: &str = "messages.reminder_hours";
-        check_range(KEY, self.reminder_hours.len() as u64, 0, REMINDERS_MAX, "")?;
+        const REMINDER_HOURS_KEY: &str = "messages.reminder_hours";
+        check_range(REMINDER_HOURS_KEY, self.reminder_hours.len() as u64, 0, REMINDERS_MAX, "")?;
         for hours in &self.reminder_hours {
-            check_range(KEY, (*hours).into(), 1, REMINDER_HOURS_MAX.into(), "h")?;
+            check_range(REMINDER_HOURS_KEY, (*hours).into(), 1, REMINDER_HOURS_MAX.into(), "h")?;
         }
         if self.is_enabled() && !is_secure_origin(&self.public_url) {
             return Err(ConfigurationError::OutOfRange {
@@ -72,7 +72,8 @@ impl Messages {
     }
 }
 
-/// Returns whether the text is an origin that protects a link in transit: HTTPS, or this machine.
+/// Returns whether the text is a URL origin that is safe for patients' links: it uses HTTPS or
+/// points to localhost.
 fn is_secure_origin(url: &str) -> bool {
     let Some((scheme, authority)) = url.split_once("://") else { return false };
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || ".-:[]".contains(letter);

@@ -123,7 +123,7 @@ impl Default for Occupancy {
 }
 
 impl Occupancy {
-    /// Returns the settings as the early warning takes them.
+    /// Converts these settings to the thresholds of the bed occupancy warning.
     #[must_use]
     pub const fn thresholds(&self) -> Thresholds {
         let limits = [self.high_percent, self.critical_percent];

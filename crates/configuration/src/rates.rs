@@ -5,7 +5,7 @@ use crate::origin::{Origin, SourcedValue};
 use crate::{Admission, ConfigurationError};
 
 /// A rate, in commands per second, so high that no node reaches it. It stands for "no limit".
-const UNLIMITED: u64 = 1_000_000;
+const UNLIMITED_RATE: u64 = 1_000_000;
 
 const TOTAL_RATE_KEY: &str = "admission.commands_per_second";
 const INSTITUTION_RATE_KEY: &str = "admission.institution_commands_per_second";
@@ -32,7 +32,7 @@ pub struct LoopbackRates {
 
 impl Default for LoopbackRates {
     fn default() -> Self {
-        Self { total: UNLIMITED, caller: UNLIMITED }
+        Self { total: UNLIMITED_RATE, caller: UNLIMITED_RATE }
     }
 }
 
@@ -54,10 +54,10 @@ impl Admission {
     pub(crate) fn resolve_rates(&mut self, authenticates: bool, values: &mut [SourcedValue]) {
         let is_set =
             |key| values.iter().any(|value| value.key == key && value.origin != Origin::Default);
-        let default = |rate| if authenticates { rate } else { UNLIMITED };
+        let default = |rate| if authenticates { rate } else { UNLIMITED_RATE };
         let total = is_set(TOTAL_RATE_KEY).then_some(self.commands_per_second);
         let caller = is_set(CALLER_RATE_KEY).then_some(self.caller_commands_per_second);
-        let ceiling = total.unwrap_or(UNLIMITED);
+        let ceiling = total.unwrap_or(UNLIMITED_RATE);
         self.loopback = LoopbackRates { total: ceiling, caller: caller.unwrap_or(ceiling) };
 
         let mut resolved = Vec::new();

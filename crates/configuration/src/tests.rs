@@ -5,8 +5,8 @@ use super::{ConfigurationError, NodeFlags, node, read};
 use crate::limits;
 use std::path::{Path, PathBuf};
 
-const CLUSTER: &str = "name = \"three\"\n";
-const NODE: &str = "node = 1\ndata = \"here\"\n";
+const CLUSTER_TOML: &str = "name = \"three\"\n";
+const NODE_TOML: &str = "node = 1\ndata = \"here\"\n";
 
 struct Files(tempfile::TempDir);
 
@@ -30,37 +30,45 @@ fn example(file: &str) -> PathBuf {
 #[test]
 fn invalid_configuration_error_names_the_problem() {
     #[track_caller]
-    fn check(cluster: &str, node: &str, expected: &str) {
+    fn assert_rejected(cluster: &str, node: &str, expected: &str) {
         let files = Files::new(cluster, node);
         let error = read(&files.node(), None, &NodeFlags::default()).expect_err(expected);
         let message = error.to_string().replace(&files.0.path().display().to_string(), "");
         assert!(message.contains(expected), "{message:?} does not contain {expected:?}");
     }
-    check("nome = \"three\"", NODE, "unknown key nome (/cluster.toml); did you mean name?");
-    check("", NODE, "name: \"\" is not within");
-    check("name = \"Three\"", NODE, "name: \"Three\" is not within");
-    check("name = ", NODE, "/cluster.toml: ");
-    check("name = \"a\"\nincarnation = \"first\"", NODE, "incarnation (/cluster.toml): ");
-    check("name = \"a\"\nincarnation = 0", NODE, "incarnation: 0 is not within 1");
-    check(
+    assert_rejected(
+        "nome = \"three\"",
+        NODE_TOML,
+        "unknown key nome (/cluster.toml); did you mean name?",
+    );
+    assert_rejected("", NODE_TOML, "name: \"\" is not within");
+    assert_rejected("name = \"Three\"", NODE_TOML, "name: \"Three\" is not within");
+    assert_rejected("name = ", NODE_TOML, "/cluster.toml: ");
+    assert_rejected(
+        "name = \"a\"\nincarnation = \"first\"",
+        NODE_TOML,
+        "incarnation (/cluster.toml): ",
+    );
+    assert_rejected("name = \"a\"\nincarnation = 0", NODE_TOML, "incarnation: 0 is not within 1");
+    assert_rejected(
         "name = \"a\"\n[consensus]\nelection_minimum_milliseconds = 200",
-        NODE,
+        NODE_TOML,
         "consensus.election_minimum_milliseconds: 200 is not within 300..=60000 ms",
     );
-    check(
+    assert_rejected(
         "name = \"a\"\n[consensus]\nelection_maximum_milliseconds = 300",
-        NODE,
+        NODE_TOML,
         "consensus.election_maximum_milliseconds: 300 is not within 301..=120000 ms",
     );
-    check(
+    assert_rejected(
         "name = \"a\"\n[[members]]\nnode = 1\naddress = \"127.0.0.1:1\"\nport = 3",
-        NODE,
+        NODE_TOML,
         "unknown field `port`",
     );
-    check(
+    assert_rejected(
         "name = \"a\"\n[[members]]\nnode = 1\naddress = \"127.0.0.1:1\"\n\
          [[members]]\nnode = 1\naddress = \"127.0.0.1:2\"",
-        NODE,
+        NODE_TOML,
         "members: [1] is not within node ≥ 1, each once",
     );
     let members = |one: &str, other: &str| {
@@ -70,40 +78,76 @@ fn invalid_configuration_error_names_the_problem() {
         )
     };
     let not_loopback = "is not a loopback address, and tls.certificate is not set";
-    check(&members("127.0.0.1:1", "10.0.0.1:2"), NODE, not_loopback);
-    check(&members("127.0.0.1:1", "0.0.0.0:2"), NODE, "members: 0.0.0.0:2 is not within the addr");
-    check(&members("127.0.0.1:1", "127.0.0.1:1"), NODE, "nodes 1 and 2 both need 127.0.0.1:1");
-    check(&members("127.0.0.1:1", "127.0.0.1:101"), NODE, "1 and 2 both need 127.0.0.1:101");
-    check(
+    assert_rejected(&members("127.0.0.1:1", "10.0.0.1:2"), NODE_TOML, not_loopback);
+    assert_rejected(
+        &members("127.0.0.1:1", "0.0.0.0:2"),
+        NODE_TOML,
+        "members: 0.0.0.0:2 is not within the addr",
+    );
+    assert_rejected(
+        &members("127.0.0.1:1", "127.0.0.1:1"),
+        NODE_TOML,
+        "nodes 1 and 2 both need 127.0.0.1:1",
+    );
+    assert_rejected(
+        &members("127.0.0.1:1", "127.0.0.1:101"),
+        NODE_TOML,
+        "1 and 2 both need 127.0.0.1:101",
+    );
+    assert_rejected(
         &members("127.0.0.1:7411", "127.0.0.1:7412"),
         "node = 2\ndata = \"x\"\nlisten = \"127.0.0.1:7411\"",
         "127.0.0.1:7411 differs from 127.0.0.1:7412, the address of node 2 in cluster.toml",
     );
     for invalid in ["[]", "[\"mx\"]", "[\"US\", \"MX\"]", "[\"MX\", \"MX\"]"] {
         let cluster = format!("name = \"a\"\njurisdictions = {invalid}");
-        check(&cluster, NODE, "is not within [\"MX\", …]: ISO 3166-1");
+        assert_rejected(&cluster, NODE_TOML, "is not within [\"MX\", …]: ISO 3166-1");
     }
     let abroad = |country: &str| format!("node = 1\ndata = \"x\"\njurisdiction = {country:?}");
-    check(CLUSTER, &abroad("Mexico"), "jurisdiction: \"Mexico\" is not within MX …: ISO 3166-1");
+    assert_rejected(
+        CLUSTER_TOML,
+        &abroad("Mexico"),
+        "jurisdiction: \"Mexico\" is not within MX …: ISO 3166-1",
+    );
     let page = "node = 1\ndata = \"x\"\norigins = \"https://a.mx, https://b.mx/app\"";
-    check(CLUSTER, page, "origins: \"https://b.mx/app\" is not within https://citas.example.mx");
-    check(
-        CLUSTER,
+    assert_rejected(
+        CLUSTER_TOML,
+        page,
+        "origins: \"https://b.mx/app\" is not within https://citas.example.mx",
+    );
+    assert_rejected(
+        CLUSTER_TOML,
         &abroad("US"),
         "US is not among the jurisdictions that cluster.toml allows (MX)",
     );
-    check(CLUSTER, "data = \"here\"", "node: 0 is not within 1");
-    check(CLUSTER, "node = 1", "data: \"\" is not within a directory");
-    check(CLUSTER, "node = 1\ndatos = \"here\"", "did you mean data?");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nworker_thread = 2", "did you mean worker_threads?");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"0.0.0.0:7401\"", not_loopback);
+    assert_rejected(CLUSTER_TOML, "data = \"here\"", "node: 0 is not within 1");
+    assert_rejected(CLUSTER_TOML, "node = 1", "data: \"\" is not within a directory");
+    assert_rejected(CLUSTER_TOML, "node = 1\ndatos = \"here\"", "did you mean data?");
+    assert_rejected(
+        CLUSTER_TOML,
+        "node = 1\ndata = \"x\"\nworker_thread = 2",
+        "did you mean worker_threads?",
+    );
+    assert_rejected(
+        CLUSTER_TOML,
+        "node = 1\ndata = \"x\"\nlisten = \"0.0.0.0:7401\"",
+        not_loopback,
+    );
     let partial_tls = "node = 1\ndata = \"x\"\n[tls]\ncertificate = \"node.pem\"";
-    check(CLUSTER, partial_tls, "tls.key: \"\" is not within a file (PEM)");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"127.0.0.1:0\"", "listen: 0 is not within");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"localhost\"", "/node.toml");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nworker_threads = 0", "worker_threads: 0 is not");
-    check(
-        CLUSTER,
+    assert_rejected(CLUSTER_TOML, partial_tls, "tls.key: \"\" is not within a file (PEM)");
+    assert_rejected(
+        CLUSTER_TOML,
+        "node = 1\ndata = \"x\"\nlisten = \"127.0.0.1:0\"",
+        "listen: 0 is not within",
+    );
+    assert_rejected(CLUSTER_TOML, "node = 1\ndata = \"x\"\nlisten = \"localhost\"", "/node.toml");
+    assert_rejected(
+        CLUSTER_TOML,
+        "node = 1\ndata = \"x\"\nworker_threads = 0",
+        "worker_threads: 0 is not",
+    );
+    assert_rejected(
+        CLUSTER_TOML,
         "node = 1\ndata = \"x\"\n[admission]\ncaller_commands_per_second = 1000001",
         "admission.caller_commands_per_second: 1000001 is not within 1..=1000000 1/s",
     );
@@ -143,7 +187,7 @@ fn missing_file_is_named_in_the_error() {
 
 #[test]
 fn precedence_is_flags_variables_files_defaults() {
-    let files = Files::new(CLUSTER, NODE);
+    let files = Files::new(CLUSTER_TOML, NODE_TOML);
     let variables = [
         ("CUPO_NODE_DATA", "of the environment"),
         ("CUPO_NODE_ADMISSION__IN_FLIGHT", "17"),
@@ -176,11 +220,11 @@ fn precedence_is_flags_variables_files_defaults() {
 #[test]
 fn fingerprint_covers_only_cluster_wide_values() {
     let fingerprint = |cluster: &str| {
-        let files = Files::new(cluster, NODE);
+        let files = Files::new(cluster, NODE_TOML);
         let read = read(&files.node(), None, &NodeFlags::default()).expect("a valid configuration");
         (read.cluster.fingerprint(), read.cluster.id())
     };
-    let plain = fingerprint(CLUSTER);
+    let plain = fingerprint(CLUSTER_TOML);
     assert_eq!(plain, fingerprint("# why\nincarnation = 1\nname = \"three\""));
     let members = "name = \"three\"\n[[members]]\nnode = 1\naddress = \"127.0.0.1:7401\"";
     assert_eq!(plain, fingerprint(members));
@@ -214,12 +258,12 @@ fn example_configuration_is_valid() {
 
 #[test]
 fn default_rate_limits_yield_to_explicit_ones() {
-    const OFF: u64 = 1_000_000;
+    const UNLIMITED: u64 = 1_000_000;
     // Returns the total, institution, desk, anonymous, citizen, facility and operator limits,
     // followed by the two loopback limits (total and per caller).
     let rates = |callers: &str, admission: &str| {
-        let node = format!("{NODE}callers = {callers:?}\n[admission]\n{admission}");
-        let files = Files::new(CLUSTER, &node);
+        let node = format!("{NODE_TOML}callers = {callers:?}\n[admission]\n{admission}");
+        let files = Files::new(CLUSTER_TOML, &node);
         let read = read(&files.node(), None, &NodeFlags::default()).expect("a valid file");
         let kinds =
             ["", "institution_", "caller_", "anonymous_", "citizen_", "facility_", "operator_"];
@@ -231,12 +275,15 @@ fn default_rate_limits_yield_to_explicit_ones() {
         assert_eq!(reported[4], read.node.admission.citizen_commands_per_second);
         (reported, [read.node.admission.loopback.total, read.node.admission.loopback.caller])
     };
-    assert_eq!(rates("", ""), ([OFF; 7], [OFF; 2]));
-    assert_eq!(rates("c", ""), ([20_000, 5_000, 100, 100, 20, 1_000, 2_000], [OFF; 2]));
-    assert_eq!(rates("c", "caller_commands_per_second = 50000"), ([50_000; 7], [OFF, 50_000]));
+    assert_eq!(rates("", ""), ([UNLIMITED; 7], [UNLIMITED; 2]));
+    assert_eq!(rates("c", ""), ([20_000, 5_000, 100, 100, 20, 1_000, 2_000], [UNLIMITED; 2]));
+    assert_eq!(
+        rates("c", "caller_commands_per_second = 50000"),
+        ([50_000; 7], [UNLIMITED, 50_000])
+    );
     assert_eq!(
         rates("c", "caller_commands_per_second = 7\noperator_commands_per_second = 9000"),
-        ([20_000, 9_000, 7, 7, 7, 7, 9_000], [OFF, 7])
+        ([20_000, 9_000, 7, 7, 7, 7, 9_000], [UNLIMITED, 7])
     );
     assert_eq!(rates("c", "commands_per_second = 50"), ([50, 50, 50, 50, 20, 50, 50], [50; 2]));
 }
@@ -249,7 +296,7 @@ fn public_certificate_needs_its_key_and_the_node_certificate() {
         (format!("{node_tls}public_key = 'e'"), "tls.public_certificate"),
         ("public_certificate = 'd'\npublic_key = 'e'".to_owned(), "tls.certificate"),
     ] {
-        let files = Files::new(CLUSTER, &format!("{NODE}[tls]\n{tls}"));
+        let files = Files::new(CLUSTER_TOML, &format!("{NODE_TOML}[tls]\n{tls}"));
         let error = read(&files.node(), None, &NodeFlags::default()).expect_err(missing);
         assert!(error.to_string().starts_with(missing), "{error}");
     }

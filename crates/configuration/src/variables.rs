@@ -5,7 +5,7 @@ use super::node::{Node, VARIABLE_PREFIX};
 use super::origin::{keys_of, most_similar_name};
 
 /// The prefix of all of cupo's variables.
-const PREFIX: &str = "CUPO_";
+const CUPO_VARIABLE_PREFIX: &str = "CUPO_";
 
 /// The variables that are not part of a node's configuration.
 const COMMON_VARIABLES: [&str; 9] = [
@@ -69,7 +69,8 @@ pub fn reject_unknown() -> Result<(), ConfigurationError> {
 pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVariable> {
     let known = known_variables();
     let names = names.filter(|name| name != EXIT_WITH_STDIN_VARIABLE);
-    let unknown = names.filter(|name| name.starts_with(PREFIX) && !known.contains(name));
+    let unknown =
+        names.filter(|name| name.starts_with(CUPO_VARIABLE_PREFIX) && !known.contains(name));
     let mut unknown: Vec<UnknownVariable> = unknown
         .map(|name| {
             let nearest = most_similar_name(known.iter(), &name.to_ascii_uppercase());
@@ -94,21 +95,21 @@ mod tests {
     #[test]
     fn misspelt_variable_is_reported_with_a_suggestion() {
         #[track_caller]
-        fn check(name: &str, expected: Option<&str>) {
+        fn assert_suggestion(name: &str, expected: Option<&str>) {
             let unknown_found = unknown_variables([name.to_owned()].into_iter());
             let nearest = unknown_found.first().map(|unknown| unknown.nearest.as_str());
             assert_eq!(nearest, expected, "{name}");
         }
-        check("CUPO_WORKER_THREADS", Some("CUPO_NODE_WORKER_THREADS"));
-        check("CUPO_CLUSTR", Some("CUPO_CLUSTER"));
-        check("CUPO_LANGUAGE", Some("CUPO_LANG"));
-        check("CUPO_NODE_DATTA", Some("CUPO_NODE_DATA"));
-        check("CUPO_NODE_ADMISSION_IN_FLIGHT", Some("CUPO_NODE_ADMISSION__IN_FLIGHT"));
-        check("CUPO_NODE_listen", Some("CUPO_NODE_LISTEN"));
+        assert_suggestion("CUPO_WORKER_THREADS", Some("CUPO_NODE_WORKER_THREADS"));
+        assert_suggestion("CUPO_CLUSTR", Some("CUPO_CLUSTER"));
+        assert_suggestion("CUPO_LANGUAGE", Some("CUPO_LANG"));
+        assert_suggestion("CUPO_NODE_DATTA", Some("CUPO_NODE_DATA"));
+        assert_suggestion("CUPO_NODE_ADMISSION_IN_FLIGHT", Some("CUPO_NODE_ADMISSION__IN_FLIGHT"));
+        assert_suggestion("CUPO_NODE_listen", Some("CUPO_NODE_LISTEN"));
         for known in known_variables() {
-            check(&known, None);
+            assert_suggestion(&known, None);
         }
-        check("CUPOLA", None);
-        check("PATH", None);
+        assert_suggestion("CUPOLA", None);
+        assert_suggestion("PATH", None);
     }
 }

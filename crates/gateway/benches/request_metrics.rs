@@ -1,4 +1,4 @@
-//! Measures the time that counting adds to one API call.
+//! Measures the time that recording request metrics adds to one API call.
 
 use futures::{FutureExt, future};
 use gateway::MetricsLayer;
@@ -9,7 +9,7 @@ use std::time::Instant;
 use tonic::codegen::http::{Request, Response, Uri};
 use tower::{Layer, Service, service_fn};
 
-const ROUNDS: u32 = 200;
+const BENCHMARK_ROUNDS: u32 = 200;
 const CALLS_PER_ROUND: u32 = 1_000;
 
 /// Returns the time of one call in the fastest round, which other processes disturbed least.
@@ -24,7 +24,7 @@ fn nanoseconds_per_call(mut service: impl Service<Request<()>>) -> u128 {
         }
         (start.elapsed() / CALLS_PER_ROUND).as_nanos()
     };
-    (0..ROUNDS).map(round).min().unwrap_or_default()
+    (0..BENCHMARK_ROUNDS).map(round).min().unwrap_or_default()
 }
 
 fn main() {

@@ -15,14 +15,14 @@ pub trait NodeControl: Send + Sync {
     fn reload(&self, call: ControlCall, node_id: u64)
     -> ControlResult<'_, Vec<v1::MemberSettings>>;
 
-    /// Takes the next step of a change of the shared settings.
+    /// Advances a rolling change of the cluster-wide settings by one step.
     fn change_shared_settings(
         &self,
         call: ControlCall,
         request: v1::ChangeSharedSettingsRequest,
     ) -> ControlResult<'_, v1::ChangeSharedSettingsResponse>;
 
-    /// Gives every member a key file.
+    /// Installs an identity key file on every cluster member.
     fn put_identity_keys(
         &self,
         call: ControlCall,
@@ -45,7 +45,7 @@ pub struct ControlCall {
 /// The rejection of a [`NodeControl`] call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControlError {
-    /// The published reason.
+    /// The error reason, as defined in the public API.
     pub reason: v1::ErrorReason,
     /// The cause, in the caller's language.
     pub problem: String,

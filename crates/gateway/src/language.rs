@@ -6,7 +6,7 @@ use i18n::Language;
 /// the first one wins a tie.
 pub(crate) fn negotiate(header: Option<&str>) -> Language {
     let mut best = (0, Language::default());
-    for item in header.unwrap_or_default().split(',').take(ITEMS_MAX) {
+    for item in header.unwrap_or_default().split(',').take(ACCEPT_LANGUAGE_ITEMS_MAX) {
         let (tag, weight) = parse_item(item);
         if let Some(language) = Language::from_tag(tag).filter(|_| weight > best.0) {
             best = (weight, language);
@@ -16,7 +16,7 @@ pub(crate) fn negotiate(header: Option<&str>) -> Language {
 }
 
 /// The maximum header items examined.
-const ITEMS_MAX: usize = 16;
+const ACCEPT_LANGUAGE_ITEMS_MAX: usize = 16;
 
 /// Parses an item into its tag and its weight in thousandths.
 fn parse_item(item: &str) -> (&str, u32) {
@@ -32,16 +32,16 @@ mod tests {
     #[test]
     fn supported_language_with_the_highest_weight_wins() {
         #[track_caller]
-        fn check(header: &str, expected: Language) {
+        fn assert_negotiated(header: &str, expected: Language) {
             assert_eq!(negotiate(Some(header)), expected, "{header}");
         }
         assert_eq!(negotiate(None), Language::Es);
-        check("en", Language::En);
-        check("en-GB, es;q=0.8", Language::En);
-        check("en;q=0.2, es-MX;q=0.8", Language::Es);
-        check("fr, de;q=0.9", Language::Es);
-        check("fr, EN;q=0.1", Language::En);
-        check("en;q=0", Language::Es);
-        check(";;;,,,q=", Language::Es);
+        assert_negotiated("en", Language::En);
+        assert_negotiated("en-GB, es;q=0.8", Language::En);
+        assert_negotiated("en;q=0.2, es-MX;q=0.8", Language::Es);
+        assert_negotiated("fr, de;q=0.9", Language::Es);
+        assert_negotiated("fr, EN;q=0.1", Language::En);
+        assert_negotiated("en;q=0", Language::Es);
+        assert_negotiated(";;;,,,q=", Language::Es);
     }
 }

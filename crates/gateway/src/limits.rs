@@ -218,8 +218,8 @@ pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// load balancer time to see `/readyz` fail, and a new connection time to send its first request.
 pub(crate) const DRAINED_RECONNECT_INTERVAL: Duration = Duration::from_secs(2);
 
-/// How long the response to a membership change waits for this node to apply the change. A node
-/// that was just removed never does.
+/// How long the response to a membership change waits for this node to apply the change. The wait
+/// is limited because a node that was just removed never applies it.
 pub(crate) const MEMBERSHIP_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How often readiness is evaluated for the health service.
@@ -252,8 +252,8 @@ pub const READ_DEDUP_INTERVAL: Duration = Duration::from_secs(10 * 60);
 /// journalled again.
 pub const RECENT_READS_MAX: usize = 1 << 18;
 
-/// The maximum matches of a search by name. A longer list would let staff browse their patients,
-/// and the search needs only a few more letters.
+/// The maximum matches of a search by name. A longer list would let staff browse their patients. To
+/// narrow a search, they can type more of the name.
 pub const PATIENT_MATCHES_MAX: usize = 20;
 
 /// The maximum read records queued while there is no quorum. Further ones are only counted in the
@@ -273,7 +273,8 @@ pub const DISPLAY_NAMES_RETURNED_MAX: usize = 16_384;
 /// The maximum accounts that one call invites or lists: the staff of a large hospital's shift.
 pub const ACCOUNTS_PER_CALL_MAX: usize = 1_000;
 
-/// The maximum size of a request about accounts: `ACCOUNTS_PER_CALL_MAX` with the longest names.
+/// The maximum size of a request about accounts: enough for `ACCOUNTS_PER_CALL_MAX` accounts with
+/// names of maximum length.
 pub const ACCOUNT_BYTES_MAX: usize = 256 << 10;
 
 /// The maximum pages of a citizen's access log that are searched for a login. A citizen may read
@@ -304,24 +305,27 @@ pub const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// Prometheus's default interval of a minute.
 pub const HEALTH_WINDOW: Duration = Duration::from_secs(5 * 60);
 
-/// The maximum characters of a problem's detail, which gossip carries twice a second.
+/// The maximum characters in the description of a health problem. It is short because nodes send it
+/// to their peers twice a second.
 pub const HEALTH_DETAIL_CHARS_MAX: usize = 240;
 
-/// The maximum facilities that a health check names for the stale wards of one state.
+/// The maximum facilities that a health check lists, per Mexican state, as having wards with
+/// overdue bed reports.
 pub const STALE_FACILITIES_NAMED_MAX: usize = 5;
 
-/// Costly metrics are reused for this many times as long as they took, so that they use at most
-/// 0.2 % of a core.
+/// Expensive metrics are cached for their computation time multiplied by this factor, so that
+/// computing them uses at most 0.2 % of a core.
 pub const SAMPLE_CACHE_COST_FACTOR: u32 = 500;
 
-/// The shortest time for which costly metrics are reused. The operations wall asks twice a second.
+/// The shortest time for which costly metrics are reused. The operations dashboard polls them twice
+/// a second.
 pub const SAMPLE_CACHE_AGE_MIN: Duration = Duration::from_secs(1);
 
 /// The longest time for which costly metrics are reused, so that alerts are not delayed further.
 pub const SAMPLE_CACHE_AGE_MAX: Duration = Duration::from_secs(30);
 
-/// The maximum connections to the metrics listener: a few scrapers and probes. Their descriptors
-/// come from the node's reserve.
+/// The maximum connections to the metrics listener: a few scrapers and probes. They use file
+/// descriptors that the node reserves, and so do not count as client connections.
 pub const METRICS_CONNECTIONS_MAX: usize = 32;
 
 /// How long bed totals are reused. Anyone may ask for them, and computing them scans every ward.
@@ -365,7 +369,7 @@ pub const MESSAGE_QUEUE_MAX: usize = 65_536;
 /// are sent twice after a change of leader.
 pub const MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
-/// How long a message is retried.
+/// How long the cluster keeps trying to send a message to a patient.
 pub const MESSAGE_RETRY_SECONDS: u64 = 24 * 60 * 60;
 
 /// How long a message may stay unsent before staff are asked to telephone the patient.
@@ -382,8 +386,9 @@ pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
 /// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 
-/// The lag above which the backup's status reports a problem although no upload has failed. It is
-/// far above the normal second, so that catching up after an election does not count.
+/// The lag above which the backup's status reports a problem although no upload has failed. The
+/// normal lag is about one second; the limit is much higher so that catching up after an election
+/// is not reported.
 pub const BACKUP_LAG_SECONDS_MAX: u64 = 60;
 
 /// How long a past visit stays in the calendar of a service.

@@ -23,7 +23,7 @@ pub struct Settings {
     pub loopback_limit: RateLimit,
     /// The rate limit for one unauthenticated loopback caller, identified by its address.
     pub loopback_limit_per_caller: RateLimit,
-    /// The limits of all other callers.
+    /// The rate limits for all callers except unauthenticated loopback callers.
     pub rate_limits: RateLimits,
     /// The maximum places that a citizen may hold or book through self-service at one time.
     pub citizen_places_max: usize,

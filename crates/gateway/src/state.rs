@@ -33,7 +33,8 @@ pub(crate) struct GatewayState {
     pub clock: Arc<dyn Clock>,
     /// The settings.
     pub settings: Settings,
-    /// The server process, which carries out changes of the settings.
+    /// The handle through which the gateway asks the server process to reload or change its
+    /// settings.
     pub control: OnceLock<Arc<dyn NodeControl>>,
     /// Rate limits and quotas.
     pub admission: Arc<Admission>,

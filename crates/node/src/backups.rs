@@ -55,7 +55,8 @@ pub(crate) fn start(
     settings: gateway::Settings,
 ) -> Result<gateway::Settings, StartError> {
     let Some(archive) = archive.map(Arc::new) else { return Ok(settings) };
-    // Only cluster.toml has been checked so far, and the applied jurisdictions may be fewer.
+    // Check the backup's jurisdiction again. It was checked against cluster.toml, but `cupo
+    // settings apply` may since have allowed fewer jurisdictions.
     let jurisdiction = &config.cluster.backup.jurisdiction;
     if !config.cluster.jurisdictions.contains(jurisdiction) {
         let problem = t!("backup-jurisdiction-removed", jurisdiction = jurisdiction.clone());

@@ -64,8 +64,9 @@ impl DataDirectory {
     }
 }
 
-/// Returns the node's record if it covers both the data and cluster.toml. Otherwise returns the
-/// settings of the file, which must then match the data.
+/// Returns the node's stored record of cluster-wide settings, if it lists the fingerprints of both
+/// the data directory and cluster.toml. Otherwise returns the settings in cluster.toml, whose
+/// fingerprint must then match the data directory's.
 fn accepted_settings(disk: &dyn Disk, config: &Configuration) -> Result<SharedRecord, StartError> {
     let stored = read_identity(disk, IDENTITY_DIR)?;
     let record = SharedRecord::read(disk, IDENTITY_DIR)?.filter(|record| {
@@ -77,7 +78,8 @@ fn accepted_settings(disk: &dyn Disk, config: &Configuration) -> Result<SharedRe
     Ok(record)
 }
 
-/// Gives the data the fingerprint of the record's settings.
+/// Updates the configuration fingerprint stored in the data directory to match the settings in
+/// `record`.
 pub(super) fn adopt_settings(
     disk: &dyn Disk,
     config: &Configuration,

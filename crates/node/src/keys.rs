@@ -46,7 +46,7 @@ pub fn write_key_file(file: &Path, keys: &KeyFile) -> io::Result<()> {
         .write_all(keys.to_text().as_bytes())
         .and_then(|()| output.sync_all())
         .and_then(|()| fs::rename(&temporary, &target));
-    // The first error is the one to report.
+    // Ignore a failure to remove the temporary file, so that the write error is reported.
     written.inspect_err(|_| drop(fs::remove_file(&temporary)))?;
     File::open(target.parent().unwrap_or(Path::new("/")))?.sync_all()
 }
@@ -56,7 +56,7 @@ pub(super) fn check_writable(file: &Path) -> io::Result<()> {
     fs::remove_file(create_replacement(file)?.1)
 }
 
-/// Makes a key file that someone else wrote durable.
+/// Flushes to disk a key file that was written by another process.
 pub(super) fn sync_key_file(file: &Path) -> io::Result<()> {
     match File::open(file)?.sync_all() {
         // A read-only file system has nothing to sync, and may not support it.

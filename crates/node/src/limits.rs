@@ -81,7 +81,8 @@ pub const RECENT_LOG_BYTES_MAX: usize = 1 << 20;
 /// The length at which a buffered log line is cut, so that one line cannot evict the others.
 pub const RECENT_LOG_LINE_BYTES_MAX: usize = 4_096;
 
-/// The maximum files of one folder that a support bundle lists. The journal's folder has no limit.
+/// The maximum files of one folder that a support bundle lists. A limit is needed because the
+/// journal's folder can hold any number of files.
 pub const BUNDLE_FOLDER_FILES_LISTED_MAX: usize = 100;
 
 /// The maximum files that a support bundle lists in all: about 100 KB of text.
@@ -96,8 +97,8 @@ pub const SETTINGS_STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 /// How often a key rotation asks whether all members have switched; less than a round of gossip.
 pub const KEY_SWITCH_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// A member is ready for another to restart if it was up to date within this time, or within its
-/// election timeouts if those are longer.
+/// During a rolling restart, a member counts as ready only if it was in sync with the leader within
+/// this time, or within its election timeouts if those are longer.
 pub const READY_STALENESS_MAX: Duration = Duration::from_secs(2);
 
 /// How many past fingerprints of the shared settings a node remembers. A cluster.toml that has

@@ -66,7 +66,7 @@ impl SharedRecord {
         self.fingerprints.iter().any(|known| known == fingerprint)
     }
 
-    /// Returns the record with a change begun.
+    /// Returns the record with `change` stored as its unfinished settings change.
     pub fn with_change(mut self, change: SharedSettingsChange) -> Self {
         for settings in [&change.before, &change.after].into_iter().flatten() {
             let fingerprint = fingerprint(settings);
@@ -77,7 +77,8 @@ impl SharedRecord {
         Self { change: Some(change), ..self }
     }
 
-    /// Returns the side of the unfinished change that the node does not start with.
+    /// Of the old and the new settings of the unfinished change, returns those that the node does
+    /// not start with.
     pub fn other_side(&self) -> Option<&SharedSettings> {
         let SharedSettingsChange { before, after } = self.change.as_ref()?;
         [before, after].into_iter().flatten().find(|settings| **settings != self.settings)

@@ -45,15 +45,17 @@ pub(super) fn reload_signal() -> io::Result<Signal> {
 
 /// Keeps `SIGHUP` from killing this process. Call it first, before the configuration is read.
 pub fn survive_hangup() {
-    // The handler outlives this runtime. A failure recurs, and is reported, when the node starts.
+    // The signal handler stays installed after this temporary runtime is dropped. Errors are
+    // ignored here, because the node installs the handler again at start and reports them then.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
     drop(runtime.map(|runtime| runtime.block_on(async { reload_signal().map(drop) })));
 }
 
-/// Replaces this process with a new run of the same command. The process ID stays, so a supervisor
-/// notices nothing, and none is needed. Returns only on failure.
+/// Replaces this process with a new run of the same command. The process keeps its ID, so the
+/// restart works with or without a process supervisor. Returns only on failure.
 pub(super) fn restart_process() -> io::Error {
-    // If an upgrade has replaced the program's file, the running version starts again.
+    // Restart the version that is running now, even if an upgrade has replaced the executable on
+    // disk.
     let program = std::env::current_exe().ok().filter(|program| program.exists());
     let mut arguments = std::env::args_os();
     Command::new(program.unwrap_or_else(|| "/proc/self/exe".into()))

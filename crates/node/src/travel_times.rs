@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn rows_are_parsed_and_errors_name_their_line() {
         #[track_caller]
-        fn check(lines: &str, expected: Result<usize, &str>) {
+        fn assert_parse_result(lines: &str, expected: Result<usize, &str>) {
             let text = format!("from_municipality,to_municipality,seconds\n{lines}");
             match (parse(text.as_bytes()), expected) {
                 (Ok(travel_times), Ok(count)) => assert_eq!(travel_times.len(), count),
@@ -105,20 +105,20 @@ mod tests {
                 (result, _) => panic!("{lines:?}: {result:?}"),
             }
         }
-        check("", Ok(0));
-        check("20067,20003, 3600\n20003,20067,3700\n", Ok(2));
-        check(
+        assert_parse_result("", Ok(0));
+        assert_parse_result("20067,20003, 3600\n20003,20067,3700\n", Ok(2));
+        assert_parse_result(
             "20067,20003,3600\n20067,20003,1\n",
             Err("line 3: the travel time from 20067 to 20003"),
         );
-        check("20067,20003,\"3,600\"\n", Ok(1));
-        check("1000,20003,3600\n", Err("line 2: from_municipality is `1000`"));
-        check("20067,33000,3600\n", Err("line 2: to_municipality is `33000`"));
-        check("20067,20003,0\n", Err("line 2: seconds is `0`"));
-        check("20067,20003,259201\n", Err("line 2: seconds is `259201`"));
-        check("20067,20003\n", Err("line 2: "));
-        check("20067,20003,an hour\n", Err("line 2: "));
-        check("20067,99999999,60\n", Err("line 2: "));
+        assert_parse_result("20067,20003,\"3,600\"\n", Ok(1));
+        assert_parse_result("1000,20003,3600\n", Err("line 2: from_municipality is `1000`"));
+        assert_parse_result("20067,33000,3600\n", Err("line 2: to_municipality is `33000`"));
+        assert_parse_result("20067,20003,0\n", Err("line 2: seconds is `0`"));
+        assert_parse_result("20067,20003,259201\n", Err("line 2: seconds is `259201`"));
+        assert_parse_result("20067,20003\n", Err("line 2: "));
+        assert_parse_result("20067,20003,an hour\n", Err("line 2: "));
+        assert_parse_result("20067,99999999,60\n", Err("line 2: "));
         let error = parse(b"from,to,seconds\n1,2,3\n").expect_err("the header is wrong");
         assert!(error.to_string().contains("from_municipality"), "{error}");
     }

@@ -1,4 +1,5 @@
-//! The health conditions that no node can report, so that a client has to detect them.
+//! The names of the health conditions that clients must detect themselves, because no node can
+//! report them.
 
 /// A node does not respond.
 pub const NODE_DOWN: &str = "CupoNodeDown";

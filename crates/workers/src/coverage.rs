@@ -16,7 +16,7 @@ use wire::names;
 /// A booking is reviewed, and the patient asked to decide about it, once the appointment is less
 /// than this many times the policy's `decide_seconds` away. Waiting until then leaves the
 /// institution time to renew the patient's affiliation.
-const LEAD_TIME_FACTOR: u64 = 2;
+const REVIEW_LEAD_TIME_FACTOR: u64 = 2;
 
 /// The worker that reviews bookings whose patient's coverage ends before the appointment.
 pub(crate) const REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
@@ -35,7 +35,7 @@ fn scan(
     quarantine: &mut Quarantine,
 ) -> (Vec<Operation>, CommitmentId) {
     let Some((_, policy)) = view.policy() else { return (Vec::new(), CommitmentId(0)) };
-    let until = now.plus_seconds(LEAD_TIME_FACTOR * u64::from(policy.decide_seconds));
+    let until = now.plus_seconds(REVIEW_LEAD_TIME_FACTOR * u64::from(policy.decide_seconds));
     let mut operations = Vec::new();
     for (scanned, (id, _)) in view.commitments_from(from).enumerate() {
         if scanned == REVIEW_SCAN_BATCH || operations.len() == REVIEW_PROPOSALS_MAX {

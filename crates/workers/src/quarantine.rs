@@ -7,7 +7,7 @@ use std::fmt::Display;
 use std::time::Duration;
 
 /// How long an item is skipped after a panic before it is tried again.
-const RETRY_AFTER: Duration = Duration::from_secs(30);
+const QUARANTINE_DURATION: Duration = Duration::from_secs(30);
 
 /// The items, such as referrals, that one worker temporarily skips because processing them
 /// panicked.
@@ -27,12 +27,12 @@ impl Quarantine {
     }
 
     /// Records an error about an item without quarantining the item, because the worker can still
-    /// do other work on it. An item's error is recorded at most once per [`RETRY_AFTER`].
+    /// do other work on it. An item's error is recorded at most once per [`QUARANTINE_DURATION`].
     pub fn report(&mut self, item: u64, name: &str, error: &dyn Display) {
         let now = Instant::now();
         self.next_report_at.retain(|_, until| now < *until);
         if let Entry::Vacant(entry) = self.next_report_at.entry(item) {
-            entry.insert(now + RETRY_AFTER);
+            entry.insert(now + QUARANTINE_DURATION);
             self.failures.record(self.task, name, error);
         }
     }
@@ -51,7 +51,7 @@ impl Quarantine {
         let Some(result) = self.failures.catch_panic(self.task, name, work) else {
             let now = Instant::now();
             self.retry_at.retain(|_, until| now < *until);
-            self.retry_at.insert(item, now + RETRY_AFTER);
+            self.retry_at.insert(item, now + QUARANTINE_DURATION);
             return None;
         };
         result
@@ -90,7 +90,7 @@ mod tests {
         (0..3).for_each(|_| quarantine.report(7, "items/7", &"unknown time zone"));
         assert_eq!(quarantine.failures.total(), 1);
         assert_eq!(quarantine.run(7, String::new, || Some(())), Some(()));
-        tokio::time::advance(RETRY_AFTER).await;
+        tokio::time::advance(QUARANTINE_DURATION).await;
         quarantine.report(7, "items/7", &"unknown time zone");
         assert_eq!(quarantine.failures.total(), 2);
     }
@@ -105,7 +105,7 @@ mod tests {
         assert_eq!(listed, [("items/7", 1)]);
         assert_eq!(quarantine.run(8, String::new, || Some(8)), Some(8));
         assert_eq!(quarantine.run(7, String::new, || Some(7)), None);
-        tokio::time::advance(RETRY_AFTER).await;
+        tokio::time::advance(QUARANTINE_DURATION).await;
         assert_eq!(quarantine.run(7, String::new, || Some(7)), Some(7));
     }
 

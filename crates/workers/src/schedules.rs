@@ -49,7 +49,7 @@ fn scan(
         let mut failure = None;
         let next = || {
             let rolled =
-                roll_schedule(view, id, service, now).map_err(|error| failure = Some(error));
+                extend_schedule(view, id, service, now).map_err(|error| failure = Some(error));
             let rolled = rolled.ok().flatten();
             let due = rolled.into_iter().chain(waiting_list_operations(view, id, service, now));
             due.inspect(|_| tried += 1)
@@ -65,7 +65,7 @@ fn scan(
 
 /// Returns the operation that opens a service's next days for booking, if its schedule is due to be
 /// extended.
-fn roll_schedule(
+fn extend_schedule(
     view: &View,
     id: ServiceId,
     service: &Service,
@@ -188,7 +188,7 @@ mod tests {
     use ledger::{Command, Outcome};
 
     /// Returns the time `hour` hours after a midnight in Mexico City.
-    fn at(hour: u64) -> Moment {
+    fn time_at_hour(hour: u64) -> Moment {
         Moment::from_seconds(20_850 * 86_400 + (6 + hour) * 3_600)
     }
 
@@ -196,7 +196,7 @@ mod tests {
         let author = Some(Author { principal: 1, role: Role::Operator });
         for operation in operations {
             let command = Command { author, ..Command::without_request_id(operation) };
-            let applied = view.apply(at(hour), &[command], &mut Vec::new());
+            let applied = view.apply(time_at_hour(hour), &[command], &mut Vec::new());
             assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
         }
     }
@@ -208,8 +208,11 @@ mod tests {
         let (code, name) =
             (clinic.profile.institution, Text::new("IMB").expect("the text fits the limit"));
         let (service, person) = (ServiceId(0), PersonId(std::num::NonZeroU128::MIN));
-        let slots =
-            [80, 81].map(|hour| PlannedSlot { start: at(hour), end: at(hour + 1), capacity: 1 });
+        let slots = [80, 81].map(|hour| PlannedSlot {
+            start: time_at_hour(hour),
+            end: time_at_hour(hour + 1),
+            capacity: 1,
+        });
         let bootstrap = vec![
             Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
             Operation::PutInstitution(PutInstitution {
@@ -224,13 +227,14 @@ mod tests {
             Operation::JoinWaiting(JoinWaiting {
                 service,
                 person,
-                earliest: at(0),
-                latest: at(99),
+                earliest: time_at_hour(0),
+                latest: time_at_hour(99),
             }),
         ];
         let mut view = View::new(1);
         apply(&mut view, 18, bootstrap);
-        let offers = |view: &View, hour| scan(view, service, at(hour), &mut Quarantine::fake()).0;
+        let offers =
+            |view: &View, hour| scan(view, service, time_at_hour(hour), &mut Quarantine::fake()).0;
         let first = offers(&view, 18);
         apply(&mut view, 18, first);
         assert_eq!([20, 21, 24 + 7, 24 + 8].map(|hour| offers(&view, hour).len()), [1, 0, 0, 1]);

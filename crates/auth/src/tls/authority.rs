@@ -31,7 +31,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// The validity of the CA certificate, in days.
 const CA_VALIDITY_DAYS: u32 = 3_653;
 /// Certificates are backdated by this much, so that hosts with slow clocks accept them.
-const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
+const CERTIFICATE_BACKDATE: Duration = Duration::from_secs(3_600);
 
 /// The loopback names added to every node certificate.
 const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
@@ -328,7 +328,7 @@ fn common_name(name: &str) -> rcgen::DistinguishedName {
 
 fn set_validity(params: &mut CertificateParams, days: u32) {
     let now = date_time_ymd(1970, 1, 1) + Duration::from_secs(UnixTime::now().as_secs());
-    params.not_before = now - CLOCK_SKEW;
+    params.not_before = now - CERTIFICATE_BACKDATE;
     params.not_after = now + DAY * days;
 }
 

@@ -14,7 +14,7 @@ const FILE_BYTES_MAX: u64 = 8 << 20;
 
 /// Permission bits that a secret file must not have. Its group may read it: Kubernetes mounts
 /// secrets as root with mode 0440, and gives the server access through the group.
-const FORBIDDEN_MODE: u32 = 0o037;
+const FORBIDDEN_SECRET_MODE_BITS: u32 = 0o037;
 
 /// A certificate or key file that cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -113,7 +113,7 @@ pub fn secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
 pub(crate) fn read_secret(file: &Path) -> Result<Zeroizing<Vec<u8>>, FileError> {
     let metadata = std::fs::metadata(file).map_err(|error| FileProblem::Io(error).in_file(file))?;
     let mode = metadata.permissions().mode() & 0o777;
-    if mode & FORBIDDEN_MODE != 0 {
+    if mode & FORBIDDEN_SECRET_MODE_BITS != 0 {
         return Err(FileProblem::InsecurePermissions { mode }.in_file(file));
     }
     read(file).map(Zeroizing::new)

@@ -46,7 +46,7 @@ impl PublicCertificate {
     /// A file is unreadable or malformed, or the key belongs to another certificate.
     pub fn open(certificate: &Path, key: &Path) -> Result<Self, FileError> {
         let (sender, receiver) = watch::channel(LoadedCertificate::read(certificate, key)?);
-        tokio::spawn(reload(certificate.to_owned(), key.to_owned(), sender));
+        tokio::spawn(reload_loop(certificate.to_owned(), key.to_owned(), sender));
         Ok(Self(receiver))
     }
 
@@ -128,7 +128,11 @@ impl ResolvesServerCert for SniResolver {
 }
 
 /// Polls the files for as long as the certificate is in use. Each problem is logged once.
-async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<LoadedCertificate>) {
+async fn reload_loop(
+    certificate: PathBuf,
+    key: PathBuf,
+    current: watch::Sender<LoadedCertificate>,
+) {
     let (mut logged, mut warned_days) = (String::new(), EXPIRY_WARNING_DAYS);
     while !current.is_closed() {
         let read = LoadedCertificate::read(&certificate, &key);

@@ -41,15 +41,22 @@ pub struct Certificate {
     pub expires_at: u64,
 }
 
-const SCHEME: &str = "cupo://";
+const SUBJECT_URI_SCHEME: &str = "cupo://";
 
 impl fmt::Display for Subject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Node { cluster, node } => write!(f, "{SCHEME}{cluster}/node/{node}"),
-            Self::Facility { cluster, clues } => write!(f, "{SCHEME}{cluster}/facility/{clues}"),
+            Self::Node { cluster, node } => write!(f, "{SUBJECT_URI_SCHEME}{cluster}/node/{node}"),
+            Self::Facility { cluster, clues } => {
+                write!(f, "{SUBJECT_URI_SCHEME}{cluster}/facility/{clues}")
+            }
             Self::Author { cluster, author } => {
-                write!(f, "{SCHEME}{cluster}/{}/{}", author.role.as_str(), author.principal)
+                write!(
+                    f,
+                    "{SUBJECT_URI_SCHEME}{cluster}/{}/{}",
+                    author.role.as_str(),
+                    author.principal
+                )
             }
         }
     }
@@ -59,7 +66,7 @@ impl FromStr for Subject {
     type Err = ();
 
     fn from_str(text: &str) -> Result<Self, ()> {
-        let mut parts = text.strip_prefix(SCHEME).ok_or(())?.split('/');
+        let mut parts = text.strip_prefix(SUBJECT_URI_SCHEME).ok_or(())?.split('/');
         let (Some(cluster), Some(kind), Some(id), None) =
             (parts.next(), parts.next(), parts.next(), parts.next())
         else {

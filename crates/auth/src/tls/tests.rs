@@ -18,7 +18,7 @@ fn authority(folder: &TempDir, cluster: &str) -> Authority {
     Authority::create(&folder.path().join(cluster), cluster).expect("create the CA")
 }
 
-fn node(authority: &Authority, node: u64) -> Subject {
+fn node_subject(authority: &Authority, node: u64) -> Subject {
     Subject::Node { cluster: authority.cluster().to_owned(), node }
 }
 
@@ -33,13 +33,13 @@ fn issue(authority: &Authority, subject: Subject) -> TlsFiles {
     }
 }
 
-fn open(authority: &Authority, number: u64) -> Tls {
-    let subject = node(authority, number);
+fn open_node_tls(authority: &Authority, number: u64) -> Tls {
+    let subject = node_subject(authority, number);
     Tls::open(issue(authority, subject.clone()), subject).expect("valid files")
 }
 
 /// Starts an echo server and returns its address.
-async fn listen(acceptor: Acceptor) -> String {
+async fn start_echo_server(acceptor: Acceptor) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let address = listener.local_addr().expect("the listener is bound").to_string();
     tokio::spawn(async move {
@@ -74,14 +74,14 @@ async fn check_connection(stream: io::Result<Stream>) -> Result<(), Option<TlsEr
 async fn peers_verify_each_others_node_id_and_ca() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let (one, two) = (open(&three, 1), open(&three, 2));
-    let address = listen(two.peer_acceptor(false)).await;
+    let (one, two) = (open_node_tls(&three, 1), open_node_tls(&three, 2));
+    let address = start_echo_server(two.peer_acceptor(false)).await;
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
     let other =
         check_connection(one.connect(&address, 3).await).await.expect_err("the server is node 2");
     let message = other.expect("a TLS failure").to_string();
     assert_eq!(message, "the peer is cupo://three/node/2, not node 3");
-    let foreign = open(&authority(&folder, "four"), 1);
+    let foreign = open_node_tls(&authority(&folder, "four"), 1);
     let refused = check_connection(foreign.connect(&address, 2).await).await;
     assert_eq!(
         refused,
@@ -98,7 +98,7 @@ async fn peers_verify_each_others_node_id_and_ca() {
 #[tokio::test]
 async fn single_machine_cluster_migrates_to_tls_node_by_node() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
-    let one = open(&authority(&folder, "three"), 1);
+    let one = open_node_tls(&authority(&folder, "three"), 1);
     let old = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let address = old.local_addr().expect("the listener is bound").to_string();
     tokio::spawn(async move {
@@ -116,7 +116,7 @@ async fn single_machine_cluster_migrates_to_tls_node_by_node() {
         Ok(()),
         "a plaintext node is called without TLS"
     );
-    let address = listen(one.peer_acceptor(true)).await;
+    let address = start_echo_server(one.peer_acceptor(true)).await;
     let plain = TcpStream::connect(&address).await.map(Stream::from);
     assert_eq!(check_connection(plain).await, Ok(()), "a plaintext node may connect");
 }
@@ -125,7 +125,7 @@ async fn single_machine_cluster_migrates_to_tls_node_by_node() {
 async fn client_certificates_are_optional_and_revocable() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let address = listen(open(&three, 1).caller_acceptor()).await;
+    let address = start_echo_server(open_node_tls(&three, 1).caller_acceptor()).await;
     let call = async |files: Option<&TlsFiles>, authority: &Path| {
         let own = files.map(|files| (files.certificate.as_path(), files.key.as_path()));
         let client = ClientTls::new(Some(authority), own).expect("valid files");
@@ -165,13 +165,14 @@ async fn client_certificates_are_optional_and_revocable() {
 async fn revocation_closes_connections_but_renewal_does_not() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let (one, two, third) = (open(&three, 1), open(&three, 2), open(&three, 3));
-    let address = listen(two.peer_acceptor(false)).await;
+    let (one, two, third) =
+        (open_node_tls(&three, 1), open_node_tls(&three, 2), open_node_tls(&three, 3));
+    let address = start_echo_server(two.peer_acceptor(false)).await;
     let mut good = one.connect(&address, 2).await.expect("node 1 connects");
     let mut bad = third.connect(&address, 2).await.expect("node 3 connects");
-    issue(&three, node(&three, 1));
-    issue(&three, node(&three, 2));
-    assert_eq!(three.revoke(&node(&three, 3)).expect("revoke the certificate"), 1);
+    issue(&three, node_subject(&three, 1));
+    issue(&three, node_subject(&three, 2));
+    assert_eq!(three.revoke(&node_subject(&three, 3)).expect("revoke the certificate"), 1);
     let start = Instant::now();
     while echo_once(&mut bad).await.is_ok() {
         assert!(
@@ -193,15 +194,16 @@ async fn revocation_closes_connections_but_renewal_does_not() {
 fn invalid_tls_file_error_names_the_problem() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let good = issue(&three, node(&three, 1));
-    let checked = Tls::check(&good, &node(&three, 1), None).expect("valid files");
-    assert_eq!(checked.subject, node(&three, 1));
+    let good = issue(&three, node_subject(&three, 1));
+    let checked = Tls::check(&good, &node_subject(&three, 1), None).expect("valid files");
+    assert_eq!(checked.subject, node_subject(&three, 1));
     let refused = |files: &TlsFiles, number, expected: &str| {
-        let error = Tls::check(files, &node(&three, number), None).expect_err(expected).to_string();
+        let error =
+            Tls::check(files, &node_subject(&three, number), None).expect_err(expected).to_string();
         assert!(error.contains(expected), "{error}");
     };
     refused(&good, 2, "issued to cupo://three/node/1, not to cupo://three/node/2");
-    let two = issue(&three, node(&three, 2));
+    let two = issue(&three, node_subject(&three, 2));
     refused(&TlsFiles { key: two.key, ..good.clone() }, 1, "node-2.key: the key does not match");
     let four = authority(&folder, "four");
     refused(
@@ -215,7 +217,7 @@ fn invalid_tls_file_error_names_the_problem() {
         "does not have the expected PEM content",
     );
     refused(&TlsFiles { certificate: "nowhere.pem".into(), ..good.clone() }, 1, "nowhere.pem");
-    three.revoke(&node(&three, 1)).expect("revoke the certificate");
+    three.revoke(&node_subject(&three, 1)).expect("revoke the certificate");
     assert!(!good.key.exists(), "a revoked key is deleted");
     let again = Authority::open(&folder.path().join("three")).expect("reopen the CA");
     let states: Vec<bool> = again
@@ -230,12 +232,12 @@ fn invalid_tls_file_error_names_the_problem() {
         "the CA already exists"
     );
     for days in [0, 6, 366] {
-        assert!(again.issue(node(&again, 1), &[], days).is_err(), "{days}");
+        assert!(again.issue(node_subject(&again, 1), &[], days).is_err(), "{days}");
     }
 }
 
 /// Writes a self-signed certificate for `localhost` and its key, and returns both paths.
-fn self_signed(
+fn write_self_signed(
     folder: &TempDir,
     name: &str,
     change: impl FnOnce(&mut CertificateParams),
@@ -254,10 +256,12 @@ fn self_signed(
 async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let three = authority(&folder, "three");
-    let (certificate, key) = self_signed(&folder, "public", |_| {});
+    let (certificate, key) = write_self_signed(&folder, "public", |_| {});
     let public = PublicCertificate::open(&certificate, &key).expect("valid files");
-    let by_address =
-        listen(open(&three, 1).caller_acceptor().with_public_certificate(Some(public))).await;
+    let by_address = start_echo_server(
+        open_node_tls(&three, 1).caller_acceptor().with_public_certificate(Some(public)),
+    )
+    .await;
     let by_name = by_address.replace("127.0.0.1", "localhost");
     let trusting = |file: &Path| ClientTls::new(Some(file), None).expect("a valid file");
     let (browser, command_line) = (trusting(&certificate), trusting(&three.certificate_file()));
@@ -276,7 +280,7 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
 
     // A renewal replaces the certificate file and then the key file. Until both are replaced, the
     // old pair stays in use.
-    let (renewed, renewed_key) = self_signed(&folder, "renewed", |_| {});
+    let (renewed, renewed_key) = write_self_signed(&folder, "renewed", |_| {});
     std::fs::rename(&renewed, &certificate).expect("a writable directory");
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(check_connection(browser.connect(&by_name).await).await, Ok(()));
@@ -293,9 +297,10 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
 #[tokio::test]
 async fn unusable_public_certificates_are_reported() {
     let folder = tempfile::tempdir().expect("a temporary directory");
-    let good = self_signed(&folder, "good", |_| {});
+    let good = write_self_signed(&folder, "good", |_| {});
     PublicCertificate::check(&good.0, &good.1).expect("valid files");
-    let expired = self_signed(&folder, "old", |old| old.not_after = date_time_ymd(2001, 1, 1));
+    let expired =
+        write_self_signed(&folder, "old", |old| old.not_after = date_time_ymd(2001, 1, 1));
     PublicCertificate::open(&expired.0, &expired.1).expect("the node still starts");
     let for_clients = |params: &mut CertificateParams| {
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
@@ -303,8 +308,11 @@ async fn unusable_public_certificates_are_reported() {
     for ((certificate, key), expected) in [
         ((good.0, expired.1.clone()), "old.key: the key does not match the certificate"),
         (expired, "old.pem: it has expired"),
-        (self_signed(&folder, "bare", |bare| bare.subject_alt_names.clear()), "has no DNS name"),
-        (self_signed(&folder, "client", for_clients), "not valid for this use"),
+        (
+            write_self_signed(&folder, "bare", |bare| bare.subject_alt_names.clear()),
+            "has no DNS name",
+        ),
+        (write_self_signed(&folder, "client", for_clients), "not valid for this use"),
     ] {
         let error = PublicCertificate::check(&certificate, &key).expect_err(expected).to_string();
         assert!(error.contains(expected), "{error}");
@@ -315,13 +323,13 @@ async fn unusable_public_certificates_are_reported() {
 fn check_reports_node_certificates_that_fail_on_connection() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let three = authority(&folder, "three");
-    let (name, good) = (node(&three, 1), issue(&three, node(&three, 1)));
+    let (name, good) = (node_subject(&three, 1), issue(&three, node_subject(&three, 1)));
     Tls::check(&good, &name, Some("10.0.0.1")).expect("the address is certified");
     let error =
         Tls::check(&good, &name, Some("10.0.0.2")).expect_err("the address is not certified");
     assert!(error.to_string().ends_with("issue it with --address 10.0.0.2"), "{error}");
 
-    let (certificate, key) = self_signed(&folder, "server", |params| {
+    let (certificate, key) = write_self_signed(&folder, "server", |params| {
         params.subject_alt_names = vec![SanType::URI(name.to_string().parse().expect("ASCII"))];
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     });

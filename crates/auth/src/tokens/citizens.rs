@@ -21,7 +21,7 @@ const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 
 /// How many leading bits of a person ID are used as the citizen's numeric user ID
 /// (`Author::principal`).
-const PRINCIPAL_BITS: u32 = 52;
+const CITIZEN_PRINCIPAL_BITS: u32 = 52;
 
 /// The `[citizens]` section of the `callers` file, which configures citizen sign-in.
 #[derive(Debug, Deserialize)]
@@ -170,7 +170,7 @@ impl CitizenSignIn {
     /// leading bits of their random person ID.
     #[must_use]
     pub const fn citizen_author(person: PersonId) -> Author {
-        let principal = (person.0.get() >> (u128::BITS - PRINCIPAL_BITS)) as u64;
+        let principal = (person.0.get() >> (u128::BITS - CITIZEN_PRINCIPAL_BITS)) as u64;
         Author { principal, role: Role::Citizen }
     }
 }

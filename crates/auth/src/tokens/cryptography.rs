@@ -19,7 +19,7 @@ use serde::de::DeserializeOwned;
 pub(crate) const ALGORITHMS: [Algorithm; 5] =
     [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::ES384, Algorithm::EdDSA];
 
-static PROVIDER: CryptoProvider = CryptoProvider {
+static RING_PROVIDER: CryptoProvider = CryptoProvider {
     signer_factory: |_, key| Ok(Box::new(RingSigner::new(key)?)),
     verifier_factory: |algorithm, key| {
         Ok(Box::new(RingVerifier {
@@ -34,7 +34,7 @@ static PROVIDER: CryptoProvider = CryptoProvider {
 /// Installs the provider for this process. Idempotent.
 pub(crate) fn install_provider() {
     // Ignore the error, which only means that a provider is already installed.
-    let _ = PROVIDER.install_default();
+    let _ = RING_PROVIDER.install_default();
 }
 
 fn digest(bytes: &[u8], hash: ThumbprintHash) -> Result<Vec<u8>> {

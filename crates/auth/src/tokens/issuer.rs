@@ -27,7 +27,8 @@ const KEY_BYTES: usize = 32;
 /// may be valid.
 pub struct BuiltInIssuer {
     cluster: String,
-    /// The end of the issuer's name, which restricts the tokens that nodes accept from it.
+    /// The suffix of the issuer's name. It tells nodes to accept only citizens' tokens, or only
+    /// staff accounts' tokens, from this issuer.
     suffix: &'static str,
     /// The signing keys, newest first.
     keys: Vec<Key>,

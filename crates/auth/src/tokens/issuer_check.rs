@@ -86,7 +86,7 @@ mod tests {
 
     /// Checks a `callers` file in which `PUBLIC` and `SECRET` are the key files of one issuer, and
     /// `OTHER` is the public key file of another.
-    fn check(text: &str) -> Result<(), String> {
+    fn check_callers_file(text: &str) -> Result<(), String> {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let [issuer, other] =
             ["three"; 2].map(|name| BuiltInIssuer::generate(name).expect("an issuer"));
@@ -111,9 +111,12 @@ mod tests {
     fn settings_that_reject_every_token_are_reported() {
         let built_in = "[[issuer]]\nissuer = 'cupo://three'\nkeys = PUBLIC\n";
         let citizens = built_in.replace("three", "three/citizens") + "[citizens]\nkeys = SECRET\n";
-        assert_eq!(check(built_in), Ok(()));
-        assert_eq!(check(&citizens), Ok(()));
-        assert_eq!(check(&format!("audience = 'api'\n{built_in}audience = 'three'")), Ok(()));
+        assert_eq!(check_callers_file(built_in), Ok(()));
+        assert_eq!(check_callers_file(&citizens), Ok(()));
+        assert_eq!(
+            check_callers_file(&format!("audience = 'api'\n{built_in}audience = 'three'")),
+            Ok(())
+        );
         for (text, expected) in [
             (format!("audience = 'api'\n{built_in}"), "only [\"api\"] is accepted"),
             (built_in.replace("three", "four"), "the audience \"four\""),
@@ -122,7 +125,7 @@ mod tests {
             (citizens.replace("/citizens", ""), "add an [[issuer]]"),
             (citizens.replace("PUBLIC", "OTHER"), "lack the key of [citizens]"),
         ] {
-            let problem = check(&text).expect_err(expected);
+            let problem = check_callers_file(&text).expect_err(expected);
             assert!(problem.contains(expected), "{problem}");
         }
     }

@@ -155,20 +155,20 @@ mod tests {
     #[test]
     fn grpc_timeout_header_is_parsed() {
         #[track_caller]
-        fn check(text: &str, expected: Option<Duration>) {
+        fn assert_timeout(text: &str, expected: Option<Duration>) {
             assert_eq!(parse_grpc_timeout(text), expected, "{text}");
         }
-        check("2H", Some(Duration::from_secs(7_200)));
-        check("3M", Some(Duration::from_secs(180)));
-        check("10S", Some(Duration::from_secs(10)));
-        check("250m", Some(Duration::from_millis(250)));
-        check("99999999u", Some(Duration::from_micros(99_999_999)));
-        check("0n", Some(Duration::ZERO));
-        check("100000000m", None);
-        check("S", None);
-        check("", None);
-        check("1", None);
-        check("-1S", None);
-        check("1é", None);
+        assert_timeout("2H", Some(Duration::from_secs(7_200)));
+        assert_timeout("3M", Some(Duration::from_secs(180)));
+        assert_timeout("10S", Some(Duration::from_secs(10)));
+        assert_timeout("250m", Some(Duration::from_millis(250)));
+        assert_timeout("99999999u", Some(Duration::from_micros(99_999_999)));
+        assert_timeout("0n", Some(Duration::ZERO));
+        assert_timeout("100000000m", None);
+        assert_timeout("S", None);
+        assert_timeout("", None);
+        assert_timeout("1", None);
+        assert_timeout("-1S", None);
+        assert_timeout("1é", None);
     }
 }

@@ -16,7 +16,7 @@ pub(crate) struct Origin {
 }
 
 /// The maximum forwarding hops examined; no real proxy chain is longer.
-const HOPS_MAX: usize = 16;
+const FORWARDING_HOPS_MAX: usize = 16;
 
 impl Origin {
     /// Determines a call's origin. Forwarding headers count only from trusted proxies, because any
@@ -77,7 +77,7 @@ fn forwarding_hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
         let forwarded = lines("forwarded");
         entries = forwarded.into_iter().map(forwarded_for).collect();
     }
-    let from = entries.len().saturating_sub(HOPS_MAX);
+    let from = entries.len().saturating_sub(FORWARDING_HOPS_MAX);
     entries[from..].iter().map(|hop| parse_hop_address(hop)).collect()
 }
 

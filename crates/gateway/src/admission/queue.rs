@@ -125,7 +125,7 @@ mod tests {
     use super::*;
     use tokio::time::sleep;
 
-    const SERVICE: Duration = Duration::from_secs(10);
+    const CALL_DURATION: Duration = Duration::from_secs(10);
 
     /// Simulates citizens' calls that all arrive before the first completes. Returns each call's
     /// start time in units of the service time, or its error.
@@ -140,10 +140,11 @@ mod tests {
             let queue = Arc::clone(&queue);
             calls.push(tokio::spawn(async move {
                 let caller = CallerKey::Caller(Author { principal, role: Role::Citizen });
-                let permit = queue.acquire(Some(caller), SERVICE * max_wait + SERVICE / 2).await;
+                let permit =
+                    queue.acquire(Some(caller), CALL_DURATION * max_wait + CALL_DURATION / 2).await;
                 let _permit = permit.map_err(|error| error.reason())?;
-                let round = started.elapsed().as_secs() / SERVICE.as_secs();
-                sleep(SERVICE).await;
+                let round = started.elapsed().as_secs() / CALL_DURATION.as_secs();
+                sleep(CALL_DURATION).await;
                 Ok(round)
             }));
             sleep(Duration::from_millis(1)).await;

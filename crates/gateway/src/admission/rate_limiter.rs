@@ -21,7 +21,7 @@ use wire::v1::ErrorReason;
 pub(crate) struct RateLimitKey {
     pub(super) identity: CallerKey,
     institution: Option<InstitutionCode>,
-    /// Whether the call is an unauthenticated one from this machine, and trusted as such.
+    /// Whether the call comes from localhost without credentials, and the node trusts such calls.
     is_loopback: bool,
 }
 
@@ -188,7 +188,7 @@ mod tests {
 
     const ONE_PER_SECOND: NonZeroU32 = NonZeroU32::MIN;
     /// The capacity of an idle bucket at one command per second.
-    const CAPACITY: u32 = RATE_BURST_SECONDS + RATE_QUEUE_SECONDS;
+    const IDLE_BUCKET_CAPACITY: u32 = RATE_BURST_SECONDS + RATE_QUEUE_SECONDS;
 
     fn count(commands: u32) -> NonZeroU32 {
         NonZeroU32::new(commands).expect("not zero")
@@ -257,8 +257,8 @@ mod tests {
             limiters.take(authenticated(principal, role, "IMS"), count(commands)).ok()
         };
         assert_eq!(take(1, Role::Desk, RATE_BURST_SECONDS), Some(Duration::ZERO));
-        assert_eq!(take(2, Role::Desk, CAPACITY), Some(Duration::from_secs(5)));
-        assert_eq!(take(2, Role::Desk, CAPACITY), None);
+        assert_eq!(take(2, Role::Desk, IDLE_BUCKET_CAPACITY), Some(Duration::from_secs(5)));
+        assert_eq!(take(2, Role::Desk, IDLE_BUCKET_CAPACITY), None);
         assert_eq!(take(2, Role::Operator, 1_000), Some(Duration::ZERO), "another role's limit");
     }
 
@@ -266,7 +266,7 @@ mod tests {
     fn callers_of_an_institution_share_one_limit() {
         let limiters =
             rate_limiters(RateLimits { institution: ONE_PER_SECOND, ..RateLimits::default() });
-        let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
+        let fits = |key| limiters.take(key, count(IDLE_BUCKET_CAPACITY)).is_ok();
         assert!(fits(authenticated(1, Role::Desk, "IMS")));
         assert!(!fits(authenticated(2, Role::Facility, "IMS")));
         assert!(fits(authenticated(3, Role::Desk, "IST")));
@@ -275,7 +275,7 @@ mod tests {
     #[test]
     fn public_callers_cannot_exhaust_the_staff_limit() {
         let limiters = rate_limiters(RateLimits { total: count(2), ..RateLimits::default() });
-        let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
+        let fits = |key| limiters.take(key, count(IDLE_BUCKET_CAPACITY)).is_ok();
         assert!(fits(address(1, false)));
         assert!(!fits(address(2, false)) && !fits(authenticated(1, Role::Citizen, "")));
         assert!(fits(authenticated(1, Role::Desk, "IMS")));

@@ -20,8 +20,8 @@ pub(super) fn request_span<B>(request: &Request<B>) -> Span {
     )
 }
 
-/// Runs a call in its span, and logs its status code and duration. For a stream, both describe how
-/// it was opened.
+/// Runs a call in its span, and logs its status code and duration. For a stream, these cover only
+/// the opening of the stream.
 pub(super) async fn run_in_span<B, E>(
     span: Span,
     call: impl Future<Output = Result<Response<B>, E>>,

@@ -48,7 +48,7 @@ impl BedMonitor {
     }
 
     /// Loads the history, and then extends and saves it once in each sampling interval. A node that
-    /// is cut off leaves a gap instead of repeating old figures.
+    /// has lost contact with the cluster skips samples instead of repeating old figures.
     pub async fn sample_forever(&self, replica: &Replica, clock: &dyn Clock, data: Option<&Path>) {
         if let Some(directory) = data.map(PathBuf::from) {
             self.publish(Arc::new(run_blocking(move || load(&directory)).await));

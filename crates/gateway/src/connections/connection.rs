@@ -15,7 +15,7 @@ use tokio::time::{Instant, Sleep};
 use tonic::transport::server::Connected;
 
 /// The preface that every HTTP/2 client sends first.
-const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+const HTTP2_PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
 /// The terms on which a connection is accepted.
 #[derive(Clone, Copy, Debug)]
@@ -82,7 +82,7 @@ impl Connection {
         Self {
             stream,
             info,
-            preface_remaining: PREFACE.len(),
+            preface_remaining: HTTP2_PREFACE.len(),
             close_timer,
             yielded: false,
             is_http_1: false,
@@ -129,8 +129,10 @@ impl AsyncRead for Connection {
         let before = buffer.filled().len();
         let read = Pin::new(&mut self.stream).poll_read(context, buffer);
         if self.preface_remaining > 0 {
-            let (new, expected) =
-                (&buffer.filled()[before..], &PREFACE[PREFACE.len() - self.preface_remaining..]);
+            let (new, expected) = (
+                &buffer.filled()[before..],
+                &HTTP2_PREFACE[HTTP2_PREFACE.len() - self.preface_remaining..],
+            );
             self.is_http_1 |= new.iter().zip(expected).any(|(new, expected)| new != expected);
             self.preface_remaining = self.preface_remaining.saturating_sub(new.len());
             if self.preface_remaining == 0 && self.info.within_limit {

@@ -146,7 +146,7 @@ mod tests {
     use tonic::transport::server::Connected;
 
     /// The first byte of a TLS handshake.
-    const HANDSHAKE_START: &[u8] = &[0x16];
+    const TLS_HANDSHAKE_START: &[u8] = &[0x16];
 
     #[tokio::test]
     async fn stalled_handshake_blocks_no_other_and_times_out() {
@@ -163,7 +163,7 @@ mod tests {
         let mut incoming = Box::pin(accept_connections(listener, 2, Some(acceptor)));
 
         let mut stalled = TcpStream::connect(address).await.expect("connect to the listener");
-        stalled.write_all(HANDSHAKE_START).await.expect("send the first byte");
+        stalled.write_all(TLS_HANDSHAKE_START).await.expect("send the first byte");
         let tls =
             ClientTls::new(Some(&authority.certificate_file()), None).expect("a valid CA file");
         let address = address.to_string();

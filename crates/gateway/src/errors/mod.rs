@@ -38,7 +38,7 @@ pub(crate) enum ApiError {
     },
     /// A rejection by the gateway, without a ledger outcome.
     GatewayRejected {
-        /// The published reason.
+        /// The error reason, as defined in the public API.
         reason: ErrorReason,
         /// The error metadata.
         facts: Metadata,
@@ -102,7 +102,7 @@ impl ApiError {
         Self::MembershipRejected { code, problem }
     }
 
-    /// Returns the published reason.
+    /// Returns the error reason, as defined in the public API.
     pub fn reason(&self) -> ErrorReason {
         match self {
             Self::Rejected(rejection)

@@ -11,7 +11,7 @@ use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, reason};
 
-fn all() -> Vec<ApiError> {
+fn sample_errors() -> Vec<ApiError> {
     let existing = Member { id: NodeId(2), address: "127.0.0.1:7002".to_owned() };
     let gateway_errors =
         Reason::all().filter_map(|reason| ErrorReason::try_from(reason.number).ok());
@@ -30,7 +30,7 @@ fn all() -> Vec<ApiError> {
 
 #[test]
 fn status_details_match_the_error() {
-    for error in all() {
+    for error in sample_errors() {
         let status = error.status(Language::Es);
         let details = status.get_error_details();
         let info = details.error_info().expect("every status has a reason");
@@ -52,30 +52,30 @@ fn status_details_match_the_error() {
 #[test]
 fn error_text_names_the_problem() {
     #[track_caller]
-    fn check(error: impl Into<ApiError>, code: Code, es: &str, en: &str) {
+    fn assert_code_and_texts(error: impl Into<ApiError>, code: Code, es: &str, en: &str) {
         let error = error.into();
         let texts = [Language::Es, Language::En].map(|language| error.text(language));
         assert_eq!((error.code(), texts), (code, [es.to_owned(), en.to_owned()]));
     }
-    check(
+    assert_code_and_texts(
         FieldError::new("legs[0].candidates", Problem::Missing),
         Code::InvalidArgument,
         "El campo legs[0].candidates es obligatorio.",
         "The field legs[0].candidates is required.",
     );
-    check(
+    assert_code_and_texts(
         InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility),
         Code::NotFound,
         "No existe facilities/OCIMB000010 (campo name). Revisa la CLUES.",
         "There is no facilities/OCIMB000010 (field name). Check the CLUES.",
     );
-    check(
+    assert_code_and_texts(
         InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson),
         Code::NotFound,
         "No existe esa persona. Revisa su identificador o regístrala primero.",
         "There is no such person. Check their identifier, or register them first.",
     );
-    check(
+    assert_code_and_texts(
         MembershipError::NotAMember { id: NodeId(9) },
         Code::NotFound,
         "No se pueden cambiar los miembros del clúster: el nodo 9 no es miembro.",

@@ -134,11 +134,11 @@ mod tests {
     use ledger::Ledger;
 
     /// The last second of a minute.
-    const START: u64 = 1_800_000_059;
+    const END_OF_MINUTE_SECONDS: u64 = 1_800_000_059;
 
     /// Commits the claim of a node whose own clock reads `clock`, in a log entry with the timestamp
     /// `now`. Returns the key's request ID.
-    fn attempt(ledger: &mut Ledger, key: &IdempotencyKeyHash, clock: u64, now: u64) -> Uuid {
+    fn commit_claim(ledger: &mut Ledger, key: &IdempotencyKeyHash, clock: u64, now: u64) -> Uuid {
         let claim = key.claim(Moment::from_seconds(clock));
         let mut events = Vec::new();
         ledger.apply(Moment::from_seconds(now), &[claim], &mut events);
@@ -149,20 +149,27 @@ mod tests {
     #[test]
     fn key_keeps_its_request_id_for_a_day() {
         let (mut ledger, key) = (Ledger::default(), IdempotencyKeyHash::new(None, b"order-17"));
-        let first = attempt(&mut ledger, &key, START, START);
+        let first = commit_claim(&mut ledger, &key, END_OF_MINUTE_SECONDS, END_OF_MINUTE_SECONDS);
         assert!(is_uuid_v7(first.as_u128()));
-        for later in [0, 1, 60, 3_600, REQUEST_RETENTION_SECONDS].map(|seconds| START + seconds) {
-            assert_eq!(attempt(&mut ledger, &key, later, later), first, "{later}");
+        for later in [0, 1, 60, 3_600, REQUEST_RETENTION_SECONDS]
+            .map(|seconds| END_OF_MINUTE_SECONDS + seconds)
+        {
+            assert_eq!(commit_claim(&mut ledger, &key, later, later), first, "{later}");
         }
-        let expired = START + REQUEST_RETENTION_SECONDS + CLAIM_TIME_STEP_SECONDS;
-        assert_ne!(attempt(&mut ledger, &key, expired, expired), first);
+        let expired = END_OF_MINUTE_SECONDS + REQUEST_RETENTION_SECONDS + CLAIM_TIME_STEP_SECONDS;
+        assert_ne!(commit_claim(&mut ledger, &key, expired, expired), first);
     }
 
     #[test]
     fn first_committed_claim_wins_despite_clock_skew() {
-        for clocks in [[START, START + 1], [START + 1, START], [START + 200, START - 200]] {
+        for clocks in [
+            [END_OF_MINUTE_SECONDS, END_OF_MINUTE_SECONDS + 1],
+            [END_OF_MINUTE_SECONDS + 1, END_OF_MINUTE_SECONDS],
+            [END_OF_MINUTE_SECONDS + 200, END_OF_MINUTE_SECONDS - 200],
+        ] {
             let (mut ledger, key) = (Ledger::default(), IdempotencyKeyHash::new(None, b"order-17"));
-            let [first, second] = clocks.map(|clock| attempt(&mut ledger, &key, clock, START + 1));
+            let [first, second] = clocks
+                .map(|clock| commit_claim(&mut ledger, &key, clock, END_OF_MINUTE_SECONDS + 1));
             assert_eq!(first, second, "{clocks:?}");
         }
     }
@@ -172,8 +179,20 @@ mod tests {
         let key =
             |principal| IdempotencyKeyHash::new(Some(Author { principal, role: Role::Desk }), b"1");
         let mut ledger = Ledger::default();
-        let first = attempt(&mut ledger, &key(1), START, START);
-        assert_ne!(attempt(&mut ledger, &key(2), START, START), first);
-        assert_ne!(attempt(&mut Ledger::default(), &key(1), START, START), first);
+        let first =
+            commit_claim(&mut ledger, &key(1), END_OF_MINUTE_SECONDS, END_OF_MINUTE_SECONDS);
+        assert_ne!(
+            commit_claim(&mut ledger, &key(2), END_OF_MINUTE_SECONDS, END_OF_MINUTE_SECONDS),
+            first
+        );
+        assert_ne!(
+            commit_claim(
+                &mut Ledger::default(),
+                &key(1),
+                END_OF_MINUTE_SECONDS,
+                END_OF_MINUTE_SECONDS
+            ),
+            first
+        );
     }
 }

@@ -273,7 +273,7 @@ impl Schemas<'_> {
                 continue;
             }
             match field.kind() {
-                Kind::Message(inner) if !is_text(&inner) => {
+                Kind::Message(inner) if !is_json_string(&inner) => {
                     if !field.is_list() && !field.is_map() && depth < QUERY_DEPTH_MAX {
                         let prefix = format!("{name}.");
                         self.add_query_parameters(&inner, &prefix, depth + 1, bound, parameters);
@@ -313,7 +313,7 @@ impl Schemas<'_> {
                 let value = self.field_schema(&entry.map_entry_value_field()).1;
                 json!({ "type": "object", "additionalProperties": value })
             }
-            Kind::Message(inner) if !is_text(&inner) => self.reference_to(&inner),
+            Kind::Message(inner) if !is_json_string(&inner) => self.reference_to(&inner),
             _ => self.scalar_schema(field),
         };
         let mut schema = if field.is_list() { array_schema(&item) } else { item };
@@ -361,7 +361,7 @@ impl Schemas<'_> {
 }
 
 /// Returns whether a message is represented as a JSON string.
-fn is_text(descriptor: &MessageDescriptor) -> bool {
+fn is_json_string(descriptor: &MessageDescriptor) -> bool {
     descriptor.package_name() == "google.protobuf"
 }
 

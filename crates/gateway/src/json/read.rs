@@ -17,21 +17,21 @@ use wire::{FieldError, Problem};
 /// The expected form of a value, in Spanish and English.
 type ExpectedForm = Message;
 
-const OBJECT: ExpectedForm = t!("api-object-braces");
-const LIST: ExpectedForm = t!("api-list-brackets");
-const TEXT: ExpectedForm = t!("api-string-quotes");
-const FLAG: ExpectedForm = t!("api-true-false");
-const NUMBER: ExpectedForm = t!("api-number");
-const INTEGER: ExpectedForm = t!("api-whole-number-within-range");
-const ENUM_VALUE: ExpectedForm = t!("api-values-openapi-json-lists");
-const UUID: ExpectedForm = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
-const BASE64: ExpectedForm = t!("api-bytes-base64");
-const TIME: ExpectedForm = t!("api-time-2026-04-13t09");
-const OFFSET: ExpectedForm = t!("api-time-offset-utc-2026");
-const DURATION: ExpectedForm = t!("api-duration-seconds-1-5s");
-const ONEOF: ExpectedForm = t!("api-only-set-group-mutually");
-const KNOWN_FIELD: ExpectedForm = t!("api-field-request-see-openapi");
-const SIMPLE_FIELD: ExpectedForm = t!("api-simple-field");
+const EXPECTED_OBJECT: ExpectedForm = t!("api-object-braces");
+const EXPECTED_LIST: ExpectedForm = t!("api-list-brackets");
+const EXPECTED_TEXT: ExpectedForm = t!("api-string-quotes");
+const EXPECTED_BOOLEAN: ExpectedForm = t!("api-true-false");
+const EXPECTED_NUMBER: ExpectedForm = t!("api-number");
+const EXPECTED_INTEGER: ExpectedForm = t!("api-whole-number-within-range");
+const EXPECTED_ENUM_VALUE: ExpectedForm = t!("api-values-openapi-json-lists");
+const EXPECTED_UUID: ExpectedForm = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
+const EXPECTED_BASE64: ExpectedForm = t!("api-bytes-base64");
+const EXPECTED_TIME: ExpectedForm = t!("api-time-2026-04-13t09");
+const EXPECTED_UTC_OFFSET: ExpectedForm = t!("api-time-offset-utc-2026");
+const EXPECTED_DURATION: ExpectedForm = t!("api-duration-seconds-1-5s");
+const EXPECTED_ONEOF: ExpectedForm = t!("api-only-set-group-mutually");
+const EXPECTED_KNOWN_FIELD: ExpectedForm = t!("api-field-request-see-openapi");
+const EXPECTED_SIMPLE_FIELD: ExpectedForm = t!("api-simple-field");
 const SAME_AS_PATH_OR_HEADER: ExpectedForm = t!("api-same-path-header-omitted");
 
 /// Returns the error for an invalid value. Callers prepend the field name.
@@ -52,7 +52,7 @@ pub(super) fn parse_message(
     descriptor: &MessageDescriptor,
     input: &Json,
 ) -> Result<DynamicMessage, FieldError> {
-    let input = input.as_object().ok_or_else(|| invalid(OBJECT))?;
+    let input = input.as_object().ok_or_else(|| invalid(EXPECTED_OBJECT))?;
     let mut message = DynamicMessage::new(descriptor.clone());
     for (name, value) in input.iter().filter(|(_, value)| !value.is_null()) {
         let field = find_field(descriptor, name)?;
@@ -95,11 +95,13 @@ pub(super) fn set_from_text(
     let set = |message: &mut DynamicMessage| {
         if let Some(rest) = rest {
             if field.is_list() || field.is_map() || !matches!(field.kind(), Kind::Message(_)) {
-                return Err(invalid(SIMPLE_FIELD));
+                return Err(invalid(EXPECTED_SIMPLE_FIELD));
             }
             check_oneof(message, &field)?;
-            let inner =
-                message.get_field_mut(&field).as_message_mut().ok_or_else(|| invalid(OBJECT))?;
+            let inner = message
+                .get_field_mut(&field)
+                .as_message_mut()
+                .ok_or_else(|| invalid(EXPECTED_OBJECT))?;
             return set_from_text(inner, rest, text);
         }
         let value = match (field.kind(), text) {
@@ -110,11 +112,11 @@ pub(super) fn set_from_text(
         if !field.is_list() {
             return set_from_json(message, &field, &value);
         }
-        let value = single_value(&field, &value)?;
+        let value = parse_single_value(&field, &value)?;
         message
             .get_field_mut(&field)
             .as_list_mut()
-            .ok_or_else(|| invalid(SIMPLE_FIELD))?
+            .ok_or_else(|| invalid(EXPECTED_SIMPLE_FIELD))?
             .push(value);
         Ok(())
     };
@@ -127,7 +129,7 @@ fn find_field(descriptor: &MessageDescriptor, name: &str) -> Result<FieldDescrip
         descriptor.get_field_by_json_name(name).or_else(|| descriptor.get_field_by_name(name));
     matched.ok_or_else(|| {
         let truncated = name.chars().filter(|c| !c.is_control()).take(64).collect();
-        FieldError { field: truncated, ..invalid(KNOWN_FIELD) }
+        FieldError { field: truncated, ..invalid(EXPECTED_KNOWN_FIELD) }
     })
 }
 
@@ -140,13 +142,14 @@ fn set_from_json(
     let value = if field.is_map() {
         parse_map(field, input)?
     } else if field.is_list() {
-        let items = input.as_array().ok_or_else(|| invalid(LIST))?.iter().enumerate();
+        let items = input.as_array().ok_or_else(|| invalid(EXPECTED_LIST))?.iter().enumerate();
         let item = |(index, item)| {
-            single_value(field, item).map_err(|error| prefix_field(&format!("[{index}]"), error))
+            parse_single_value(field, item)
+                .map_err(|error| prefix_field(&format!("[{index}]"), error))
         };
         Value::List(items.map(item).collect::<Result<_, _>>()?)
     } else {
-        single_value(field, input)?
+        parse_single_value(field, input)?
     };
     message.set_field(field, value);
     Ok(())
@@ -157,45 +160,53 @@ fn check_oneof(message: &DynamicMessage, field: &FieldDescriptor) -> Result<(), 
     let siblings = field.containing_oneof();
     let mut siblings = siblings.iter().flat_map(|oneof| oneof.fields());
     if siblings.any(|sibling| sibling != *field && message.has_field(&sibling)) {
-        return Err(invalid(ONEOF));
+        return Err(invalid(EXPECTED_ONEOF));
     }
     Ok(())
 }
 
 fn parse_map(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
-    let Kind::Message(entry) = field.kind() else { return Err(invalid(OBJECT)) };
+    let Kind::Message(entry) = field.kind() else { return Err(invalid(EXPECTED_OBJECT)) };
     let (descriptor, input) = (entry.map_entry_value_field(), input.as_object());
     let mut entries = HashMap::new();
-    for (key, value) in input.ok_or_else(|| invalid(OBJECT))? {
-        entries.insert(MapKey::String(key.clone()), single_value(&descriptor, value)?);
+    for (key, value) in input.ok_or_else(|| invalid(EXPECTED_OBJECT))? {
+        entries.insert(MapKey::String(key.clone()), parse_single_value(&descriptor, value)?);
     }
     Ok(Value::Map(entries))
 }
 
 /// Parses a singular value or one list item.
-fn single_value(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
+fn parse_single_value(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
     match field.kind() {
         Kind::Message(descriptor) => {
             return parse_nested_message(&descriptor, input).map(Value::Message);
         }
-        Kind::Bool => input.as_bool().map(Value::Bool).ok_or(FLAG),
-        Kind::String => input.as_str().map(|text| Value::String(text.to_owned())).ok_or(TEXT),
+        Kind::Bool => input.as_bool().map(Value::Bool).ok_or(EXPECTED_BOOLEAN),
+        Kind::String => {
+            input.as_str().map(|text| Value::String(text.to_owned())).ok_or(EXPECTED_TEXT)
+        }
         Kind::Bytes => return parse_bytes(field, input).map(Value::Bytes),
-        Kind::Double => parse_number(input).map(Value::F64).ok_or(NUMBER),
+        Kind::Double => parse_number(input).map(Value::F64).ok_or(EXPECTED_NUMBER),
         #[allow(clippy::cast_possible_truncation, reason = "the field is a 32-bit float")]
-        Kind::Float => parse_number(input).map(|number| Value::F32(number as f32)).ok_or(NUMBER),
+        Kind::Float => {
+            parse_number(input).map(|number| Value::F32(number as f32)).ok_or(EXPECTED_NUMBER)
+        }
         Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
-            parse_integer(input).map(Value::I32).ok_or(INTEGER)
+            parse_integer(input).map(Value::I32).ok_or(EXPECTED_INTEGER)
         }
-        Kind::Uint32 | Kind::Fixed32 => parse_integer(input).map(Value::U32).ok_or(INTEGER),
+        Kind::Uint32 | Kind::Fixed32 => {
+            parse_integer(input).map(Value::U32).ok_or(EXPECTED_INTEGER)
+        }
         Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
-            parse_integer(input).map(Value::I64).ok_or(INTEGER)
+            parse_integer(input).map(Value::I64).ok_or(EXPECTED_INTEGER)
         }
-        Kind::Uint64 | Kind::Fixed64 => parse_integer(input).map(Value::U64).ok_or(INTEGER),
+        Kind::Uint64 | Kind::Fixed64 => {
+            parse_integer(input).map(Value::U64).ok_or(EXPECTED_INTEGER)
+        }
         Kind::Enum(descriptor) => {
             let named = input.as_str().and_then(|name| descriptor.get_value_by_name(name));
             let number = named.map(|value| value.number()).or_else(|| parse_integer(input));
-            number.map(Value::EnumNumber).ok_or(ENUM_VALUE)
+            number.map(Value::EnumNumber).ok_or(EXPECTED_ENUM_VALUE)
         }
     }
     .map_err(invalid)
@@ -224,7 +235,7 @@ fn parse_number(input: &Json) -> Option<f64> {
 
 fn parse_bytes(field: &FieldDescriptor, input: &Json) -> Result<Bytes, FieldError> {
     let is_person = is_person_id(field);
-    let form = if is_person { UUID } else { BASE64 };
+    let form = if is_person { EXPECTED_UUID } else { EXPECTED_BASE64 };
     let text = input.as_str().ok_or_else(|| invalid(form))?;
     if is_person && let Ok(uuid) = uuid::Uuid::try_parse(text) {
         return Ok(Bytes::copy_from_slice(uuid.as_bytes()));
@@ -246,14 +257,14 @@ fn parse_nested_message(
     let (form, transcoded) = match descriptor.full_name() {
         "google.protobuf.Timestamp" => {
             let time = text.parse::<prost_types::Timestamp>();
-            if time.is_ok() && !has_offset(text) {
-                return Err(invalid(OFFSET));
+            if time.is_ok() && !has_utc_offset(text) {
+                return Err(invalid(EXPECTED_UTC_OFFSET));
             }
-            (TIME, time.ok().and_then(|time| read.transcode_from(&time).ok()))
+            (EXPECTED_TIME, time.ok().and_then(|time| read.transcode_from(&time).ok()))
         }
         "google.protobuf.Duration" => {
             let length = text.parse::<prost_types::Duration>();
-            (DURATION, length.ok().and_then(|length| read.transcode_from(&length).ok()))
+            (EXPECTED_DURATION, length.ok().and_then(|length| read.transcode_from(&length).ok()))
         }
         _ => return parse_message(descriptor, input),
     };
@@ -262,7 +273,7 @@ fn parse_nested_message(
 
 /// Whether a valid timestamp states its offset. The parser would assume UTC, but a caller who
 /// omits it usually means local time.
-fn has_offset(timestamp: &str) -> bool {
+fn has_utc_offset(timestamp: &str) -> bool {
     let time = timestamp.split_once(['T', 't', ' ']).map(|(_date, time)| time);
     time.is_some_and(|time| time.contains(['Z', 'z', '+', '-']))
 }

@@ -34,7 +34,8 @@ pub struct KeyRing {
 
 #[derive(Debug, Default)]
 struct State {
-    /// The keys, with the version in force as current.
+    /// The identity keys. The one marked as current is the one that this node uses now, which may
+    /// differ from `configured_version`.
     keys: Option<Arc<Keys>>,
     /// The version that the key file names as current.
     configured_version: u8,
@@ -57,7 +58,7 @@ impl KeyRing {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the keys, with the version in force as current.
+    /// Returns the identity keys. The one marked as current is the one that this node uses now.
     #[must_use]
     pub fn get(&self) -> Option<Arc<Keys>> {
         self.state().keys.clone()
@@ -73,8 +74,8 @@ impl KeyRing {
         state.keys.clone().ok_or(ErrorReason::IdentityKeysMissing)
     }
 
-    /// Replaces the keys. Their current key takes effect later, when the members switch together.
-    /// Returns false if nothing changed.
+    /// Replaces the keys. The key that `keys` marks as current is used only later, when all members
+    /// switch to it. Returns false if nothing changed.
     pub fn replace(&self, keys: &Keys, replica: &Replica) -> bool {
         let mut state = self.state();
         let is_same =
@@ -123,7 +124,7 @@ impl KeyRing {
         Arc::clone(&self.registrations).write_owned().await
     }
 
-    /// Returns the switch that is due, if any.
+    /// Returns the identity key that this node must now switch to, if any.
     fn choose(&self, replica: &Replica) -> Option<Choice> {
         self.get()?;
         let peers = Peers::read(replica);
@@ -138,7 +139,8 @@ impl KeyRing {
         is_news.then_some(choice)
     }
 
-    /// Steps 2 to 4 of a switch. The caller holds back new registrations.
+    /// Switches to the chosen key (steps 2 to 4 in the module documentation). The caller must have
+    /// paused new registrations.
     async fn switch(&self, replica: &Replica, choice: Choice) {
         let (clock, in_doubt_until) = (replica.clock(), self.state().in_doubt_until);
         while in_doubt_until.is_some_and(|until| clock.now() <= until) {
@@ -170,7 +172,8 @@ impl KeyRing {
         }
     }
 
-    /// Makes a version current and returns the keys, or marks them as outdated if they lack it.
+    /// Makes key `version` the current key and returns the keys. If this node does not have that
+    /// version, marks its keys as outdated instead.
     fn make_current(&self, version: u32) -> Option<Arc<Keys>> {
         let mut state = self.state();
         let keys = state.keys.as_ref().zip(u8::try_from(version).ok());
@@ -190,7 +193,8 @@ impl KeyRing {
     }
 }
 
-/// Records a registration as in doubt, unless it is known to have ended.
+/// A guard for a person's registration in progress. If it is dropped before the outcome is known,
+/// it records that the registration may still be applied, so that a key switch waits for it.
 struct InFlight<'a> {
     ring: &'a KeyRing,
     not_after: Option<Moment>,

@@ -7,15 +7,15 @@ use std::collections::BTreeSet;
 /// The key that a node must use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Choice {
-    /// This version, which the node holds.
+    /// The node has this key version and must use it.
     Use(u32),
-    /// This version, which the node lacks.
+    /// The node must use this key version, but does not have it.
     Missing(u32),
 }
 
 /// The other members, as this node knows them.
 pub(super) struct Peers {
-    /// The last report of each; `None` for one that has sent none.
+    /// Each peer's latest report on its identity keys; `None` if the peer has not reported.
     reports: Vec<Option<KeyReport>>,
     /// Whether a majority of the voters, this node included, has reported recently.
     has_quorum: bool,
@@ -47,8 +47,9 @@ impl Peers {
         self.reports.iter().flatten().filter_map(|report| report.current).max().unwrap_or(0)
     }
 
-    /// Chooses the key of a node that holds the versions `held`, and whose file names `configured`.
-    /// `in_force` is `None` while it uses no key. Returns `None` if too few peers have reported.
+    /// Chooses the identity key version that this node must use. `held` lists the versions that it
+    /// has, `configured` is the version that its key file marks as current, and `in_force` is the
+    /// version that it uses now, if any. Returns `None` if too few peers have reported.
     pub fn choose(
         &self,
         held: &BTreeSet<u32>,
@@ -65,7 +66,8 @@ impl Peers {
         } else if in_use > 0 {
             in_use
         } else {
-            // The whole cluster is starting. Go by the file, unless a peer lacks the key.
+            // The whole cluster is starting. Use the key that the key file marks as current, unless
+            // a peer lacks it.
             let with_keys = || self.reports.iter().flatten().filter(|peer| !peer.keys.is_empty());
             let is_shared = |version: &u32| with_keys().all(|peer| peer.keys.contains_key(version));
             held.range(..=configured).copied().rfind(is_shared).unwrap_or(configured)
@@ -81,7 +83,8 @@ impl Peers {
         })
     }
 
-    /// Returns whether a majority has recently reported no current key newer than `version`.
+    /// Returns whether a majority of the voters has reported recently, and no peer uses a key newer
+    /// than `version`.
     pub fn confirm_current(&self, version: u32) -> bool {
         self.has_quorum && self.newest_current() <= version
     }

@@ -237,8 +237,8 @@ impl Cluster {
     ) -> Result<v1::MembershipResponse, ApiError> {
         let changed = tokio::time::timeout_at(call.deadline, change);
         changed.await.map_err(|_| ErrorReason::OutcomeUnknown)??;
-        // The leader made the change, and this node may not have seen it yet. The change stands
-        // even if the read fails.
+        // The leader made the change, and this node may not have seen it yet. The change remains
+        // committed even if this read fails.
         let deadline = call.deadline.min(Instant::now() + MEMBERSHIP_CATCH_UP_TIMEOUT);
         drop(self.0.replica.read(Consistency::Linearizable, deadline).await);
         let status = self.0.replica.status();

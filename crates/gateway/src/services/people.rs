@@ -319,8 +319,8 @@ async fn apply_feed(
         Done::Stale { sequence } => response.newest_sequence = Some(sequence),
         _ => {}
     }
-    // A repeat of the newest batch stores its details again, because the first attempt may have
-    // failed halfway. An older batch has outdated details.
+    // If the newest feed batch is sent again, store its personal details again, because the first
+    // attempt may have failed halfway. Skip the details of an older batch, which are outdated.
     let is_newest = response.newest_sequence.is_none_or(|newest| newest == input.sequence);
     let detailed = lines.iter().filter(|line| is_newest && !line.details.is_empty());
     let detailed: Vec<&FeedLine> = detailed.collect();

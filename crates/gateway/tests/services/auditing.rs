@@ -10,7 +10,7 @@ use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 
 const HOSPITAL: &str = "OCIMB000010";
-const OTHER: &str = "OCIMB000022";
+const OTHER_HOSPITAL: &str = "OCIMB000022";
 
 fn signer() -> Signer {
     Signer::new(&[4; 32])
@@ -31,7 +31,7 @@ pub fn signing_settings() -> Settings {
 /// Starts a signing node with two hospitals.
 async fn set_up() -> (World, AuditServiceClient<Channel>) {
     let world = World::with_settings(1, signing_settings()).await;
-    for clues in [HOSPITAL, OTHER] {
+    for clues in [HOSPITAL, OTHER_HOSPITAL] {
         world.hospital(clues, 4).await;
         world.report(clues, 1, 4).await;
     }
@@ -40,14 +40,14 @@ async fn set_up() -> (World, AuditServiceClient<Channel>) {
 }
 
 /// Books a bed for a person and returns the revision.
-async fn book_for(world: &World, clues: &str, person: u8) -> u64 {
+async fn book_bed_for(world: &World, clues: &str, person: u8) -> u64 {
     let request = v1::BookRequest { person: vec![person; 16].into(), ..book(&ward(clues)) };
     let granted = world.booking().await.book(request).await.expect("book a bed");
     granted.into_inner().revision
 }
 
 /// Returns the signed head at a revision, once the index has reached it.
-async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::SignedHead {
+async fn wait_for_head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::SignedHead {
     for _ in 0..100 {
         match auditor.get_head(v1::GetHeadRequest { revision: Some(revision) }).await {
             Ok(response) => return response.into_inner().head.expect("a head"),
@@ -63,8 +63,8 @@ async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::S
 #[tokio::test]
 async fn signed_head_and_inclusion_proof_verify() {
     let (world, mut auditor) = set_up().await;
-    let revision = book_for(&world, HOSPITAL, 7).await;
-    let received = head(&mut auditor, revision).await;
+    let revision = book_bed_for(&world, HOSPITAL, 7).await;
+    let received = wait_for_head(&mut auditor, revision).await;
     let signed = SignedHead::parse(&received.text).expect("parse the signed head");
     assert!(signed.is_valid());
     assert_eq!((signed.key, signed.head.revision), (signer().public_key(), received.revision));
@@ -84,8 +84,8 @@ async fn signed_head_and_inclusion_proof_verify() {
 #[tokio::test]
 async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
     let (world, mut auditor) = set_up().await;
-    let revision = book_for(&world, HOSPITAL, 7).await;
-    head(&mut auditor, revision).await;
+    let revision = book_bed_for(&world, HOSPITAL, 7).await;
+    wait_for_head(&mut auditor, revision).await;
     for first in [0, 2, revision] {
         let request = v1::ExportRequest { first, last: revision, jurisdiction: "MX".to_owned() };
         let mut chunks = auditor.export(request).await.expect("open the export").into_inner();
@@ -110,12 +110,14 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
 #[tokio::test]
 async fn event_stream_follows_and_filters() {
     let (world, mut auditor) = set_up().await;
-    let first = book_for(&world, HOSPITAL, 7).await;
-    book_for(&world, OTHER, 8).await;
+    let first = book_bed_for(&world, HOSPITAL, 7).await;
+    book_bed_for(&world, OTHER_HOSPITAL, 8).await;
     let follow = |request: v1::TailEventsRequest| v1::TailEventsRequest { follow: true, ..request };
     let of_person = v1::TailEventsRequest { person: vec![7; 16].into(), ..Default::default() };
-    let of_facility =
-        v1::TailEventsRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
+    let of_facility = v1::TailEventsRequest {
+        facility: format!("facilities/{OTHER_HOSPITAL}"),
+        ..Default::default()
+    };
     let mut person =
         auditor.tail_events(follow(of_person)).await.expect("open the stream").into_inner();
     let mut next = async || loop {
@@ -129,27 +131,27 @@ async fn event_stream_follows_and_filters() {
         }
     };
     assert_eq!(next().await, [first]);
-    book_for(&world, HOSPITAL, 9).await;
-    let again = book_for(&world, OTHER, 7).await;
+    book_bed_for(&world, HOSPITAL, 9).await;
+    let again = book_bed_for(&world, OTHER_HOSPITAL, 7).await;
     assert_eq!(next().await, [again]);
-    head(&mut auditor, again).await;
+    wait_for_head(&mut auditor, again).await;
     let mut facility_stream =
         auditor.tail_events(of_facility).await.expect("open the stream").into_inner();
     let mut events = Vec::new();
     while let Some(received) = facility_stream.message().await.expect("the stream has no error") {
         events.extend(received.events);
     }
-    assert!(events.iter().all(|event| event.facility.ends_with(OTHER)), "{events:?}");
+    assert!(events.iter().all(|event| event.facility.ends_with(OTHER_HOSPITAL)), "{events:?}");
     assert_eq!(events.last().map(|event| event.revision), Some(again));
 }
 
 #[tokio::test]
 async fn access_log_of_a_person_is_paginated() {
     let (world, mut auditor) = set_up().await;
-    let one = book_for(&world, HOSPITAL, 7).await;
-    book_for(&world, HOSPITAL, 8).await;
-    let two = book_for(&world, OTHER, 7).await;
-    head(&mut auditor, two).await;
+    let one = book_bed_for(&world, HOSPITAL, 7).await;
+    book_bed_for(&world, HOSPITAL, 8).await;
+    let two = book_bed_for(&world, OTHER_HOSPITAL, 7).await;
+    wait_for_head(&mut auditor, two).await;
     let (mut seen, mut page_token) = (Vec::new(), String::new());
     loop {
         let person = vec![7; 16].into();

@@ -14,7 +14,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 
 const LARGE_HOSPITAL: &str = "OCIMB000030";
 
-async fn with_beds(beds: u32) -> AuthenticatedNode {
+async fn node_with_beds(beds: u32) -> AuthenticatedNode {
     let node = AuthenticatedNode::new().await;
     node.world.hospital(LARGE_HOSPITAL, beds).await;
     node.world.report(LARGE_HOSPITAL, 1, beds).await;
@@ -31,7 +31,7 @@ async fn try_book(caller: &Connection, request: v1::BookRequest) -> Result<Strin
 
 #[tokio::test]
 async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
-    let node = with_beds(100).await;
+    let node = node_with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE_HOSPITAL)));
     let app = node.signed_in(&token_claims(8, Role::Citizen));
     // Make the first booking through another gateway, to check that it still counts against the
@@ -67,7 +67,7 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
 
 #[tokio::test]
 async fn rejected_booking_uses_no_quota() {
-    let node = with_beds(1).await;
+    let node = node_with_beds(1).await;
     let app = node.signed_in(&token_claims(8, Role::Citizen));
     try_book(&app, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
     for _ in 0..=Settings::default().citizen_places_max {
@@ -77,7 +77,7 @@ async fn rejected_booking_uses_no_quota() {
 
 #[tokio::test]
 async fn desk_at_its_hold_quota_can_still_book() {
-    let node = with_beds(1_100).await;
+    let node = node_with_beds(1_100).await;
     let connection = node.signed_in(&token_claims(17, Role::Desk));
     let mut desk = BookingServiceClient::new(connection.clone());
     let hold = |places| v1::CreateHoldRequest {
@@ -109,7 +109,7 @@ async fn desk_at_its_hold_quota_can_still_book() {
 
 #[tokio::test]
 async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
-    let node = with_beds(1).await;
+    let node = node_with_beds(1).await;
     let [app, desk] =
         [Role::Citizen, Role::Desk].map(|role| node.signed_in(&token_claims(8, role)));
     try_book(&desk, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
@@ -121,7 +121,7 @@ async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
 
 #[tokio::test]
 async fn only_the_clinic_itself_may_overbook_a_slot() {
-    let node = with_beds(1).await;
+    let node = node_with_beds(1).await;
     let now = node.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
     let shape = AgendaShape::from_planned_slots([PlannedSlot { start, end, capacity: 1 }])[0];
@@ -143,7 +143,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
 }
 
 /// Starts a node that allows each kind of caller one command a second, with a burst of 20.
-async fn with_low_rates(issuer: &BuiltInIssuer) -> World {
+async fn world_with_low_rates(issuer: &BuiltInIssuer) -> World {
     let [anonymous, desk, facility] = [NonZeroU32::MIN; 3];
     let rate_limits = RateLimits { anonymous, desk, facility, ..RateLimits::default() };
     let world =
@@ -162,7 +162,7 @@ fn with_header<T>(name: &'static str, value: &str, message: T) -> Request<T> {
 #[tokio::test]
 async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
     let issuer = BuiltInIssuer::generate("three").expect("an issuer");
-    let world = with_low_rates(&issuer).await;
+    let world = world_with_low_rates(&issuer).await;
     let bearer = format!("Bearer {}", issuer.issue(&token_claims(1, Role::Desk)).expect("a token"));
     let client = world.catalogue().await;
     let list = async |name, value: &str| {
@@ -186,7 +186,7 @@ async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
 async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
     const ITEMS: usize = 28;
     let issuer = BuiltInIssuer::generate("three").expect("an issuer");
-    let world = with_low_rates(&issuer).await;
+    let world = world_with_low_rates(&issuer).await;
     let bearer = |role| {
         let login = auth::TokenClaims {
             facility: Clues::parse(LARGE_HOSPITAL).ok(),

@@ -65,7 +65,7 @@ impl AuthenticatedNode {
         let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
         std::fs::write(&keys, issuer.public_keys()).expect("write the key file");
         let mut file = format!("[[issuer]]\nissuer = {:?}\nkeys = {keys:?}\n", issuer.name());
-        file += &citizens(folder.path(), llave_mx);
+        file += &write_citizen_config(folder.path(), llave_mx);
         std::fs::write(&callers, file).expect("write the callers file");
         let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
         let (authenticator, credential_verifier) =
@@ -129,7 +129,7 @@ impl AuthenticatedNode {
 }
 
 /// Writes the citizen sign-in files and returns the matching part of the `callers` file.
-fn citizens(folder: &Path, llave_mx: &str) -> String {
+fn write_citizen_config(folder: &Path, llave_mx: &str) -> String {
     let [own, published, llave_mx_file] =
         ["own.toml", "own.json", "llave-mx.toml"].map(|name| folder.join(name));
     let issuer = BuiltInIssuer::generate("three").expect("a valid cluster name");
@@ -156,7 +156,7 @@ fn facility(clues: &str) -> Subject {
 }
 
 /// Returns the path of every published method.
-fn methods() -> Vec<String> {
+fn all_method_paths() -> Vec<String> {
     let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET)
         .expect("the generated descriptors are valid");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
@@ -185,18 +185,22 @@ async fn is_authorized(connection: &Connection, path: &str) -> bool {
 /// new method's access rule gets reviewed.
 #[tokio::test]
 async fn each_role_can_call_only_its_own_methods() {
-    const CALLERS: [&str; 6] = ["nobody", "desk", "facility", "citizen", "operator", "auditor"];
+    const CALLER_KINDS: [&str; 6] =
+        ["nobody", "desk", "facility", "citizen", "operator", "auditor"];
     let node = AuthenticatedNode::new().await;
     let mut table = String::new();
-    for path in methods() {
+    for path in all_method_paths() {
         let mut allowed = Vec::new();
-        for caller_name in CALLERS {
+        for caller_name in CALLER_KINDS {
             if is_authorized(&node.as_role(caller_name), &path).await {
                 allowed.push(caller_name);
             }
         }
-        let allowed =
-            if allowed.len() == CALLERS.len() { "everybody".into() } else { allowed.join(" ") };
+        let allowed = if allowed.len() == CALLER_KINDS.len() {
+            "everybody".into()
+        } else {
+            allowed.join(" ")
+        };
         writeln!(table, "{:<42} {allowed}", path.trim_start_matches("/cupo.v1.")).expect("text");
     }
     insta::assert_snapshot!(table);

@@ -39,7 +39,7 @@ async fn refer(client: &mut Client, triage: v1::Triage) -> String {
 }
 
 /// Returns a referral's history, once the index includes its acceptance.
-async fn history(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
+async fn wait_for_history(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
     for _ in 0..200 {
         let request = v1::ListReferralHistoryRequest {
             name: name.into(),
@@ -101,7 +101,7 @@ async fn referral_gets_an_offer_with_an_explained_decision() {
     };
     client.answer_offer(answer).await.expect("accept the offer");
     wait_for_stage(&mut client, &name, v1::ReferralStage::Accepted).await;
-    let history = history(&mut client, &name).await;
+    let history = wait_for_history(&mut client, &name).await;
     let kinds: Vec<_> = history.iter().map(v1::ReferralChange::kind).collect();
     use v1::referral_change::Kind;
     let expected = [Kind::Requested, Kind::Triaged, Kind::Decided, Kind::Offered, Kind::Accepted];

@@ -10,7 +10,7 @@ use wire::v1::capacity_item::Item;
 use wire::v1::stream_capacity_response::Message as Down;
 
 const HOSPITAL: &str = "OCIMB000010";
-const OTHER: &str = "OCIMB000022";
+const OTHER_HOSPITAL: &str = "OCIMB000022";
 
 struct Facility {
     sender: mpsc::Sender<v1::StreamCapacityRequest>,
@@ -79,7 +79,7 @@ impl Facility {
 async fn set_up() -> World {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
-    world.hospital(OTHER, 4).await;
+    world.hospital(OTHER_HOSPITAL, 4).await;
     world
 }
 
@@ -152,11 +152,14 @@ async fn disconnected_stream_resumes_at_its_revision() {
 async fn items_about_another_facility_are_rejected() {
     let world = set_up().await;
     let mut facility = Facility::open(&world, None).await;
-    let heartbeat = v1::Heartbeat { facility: format!("facilities/{OTHER}"), incarnation: 1 };
+    let heartbeat =
+        v1::Heartbeat { facility: format!("facilities/{OTHER_HOSPITAL}"), incarnation: 1 };
     let heartbeat = v1::CapacityItem { sequence: 3, item: Some(Item::Heartbeat(heartbeat)) };
     let none = v1::CapacityItem { sequence: 4, item: None };
     let back = report(HOSPITAL, 2, 1);
-    facility.send(vec![report(HOSPITAL, 1, 1), report(OTHER, 2, 1), heartbeat, none, back]).await;
+    facility
+        .send(vec![report(HOSPITAL, 1, 1), report(OTHER_HOSPITAL, 2, 1), heartbeat, none, back])
+        .await;
     let outcomes = facility.outcomes().await;
     use v1::ErrorReason::{InvalidArgument, Unspecified};
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
@@ -172,7 +175,7 @@ async fn items_about_another_facility_are_rejected() {
 #[tokio::test]
 async fn multi_facility_stream_gets_no_commitments() {
     let world = set_up().await;
-    let items = vec![report(HOSPITAL, 1, 3), report(OTHER, 2, 3)];
+    let items = vec![report(HOSPITAL, 1, 3), report(OTHER_HOSPITAL, 2, 3)];
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
     let mut capacity = world.capacity().await;

@@ -82,7 +82,7 @@ async fn send_json(world: &World, line: &str, body: &Value) -> HttpResponse {
     send_raw(world, line, "accept-language: en\r\n", body.as_bytes()).await
 }
 
-async fn with_beds(settings: Settings) -> World {
+async fn world_with_beds(settings: Settings) -> World {
     let world = World::with_settings(1, Settings { runs_dispatcher: false, ..settings }).await;
     world.hospital(CLUES, 2).await;
     world.report(CLUES, 1, 2).await;
@@ -91,7 +91,7 @@ async fn with_beds(settings: Settings) -> World {
 
 #[tokio::test]
 async fn place_is_found_and_booked_over_json() {
-    let world = with_beds(Settings::default()).await;
+    let world = world_with_beds(Settings::default()).await;
     let search = "GET /v1/places:search?need.bed.area=BED_AREA_GENERAL\
                   &need.near.latitude=17.06&need.near.longitude=-96.72";
     let search_response = send_json(&world, search, &Value::Null).await;
@@ -124,7 +124,7 @@ async fn place_is_found_and_booked_over_json() {
 
 #[tokio::test]
 async fn errors_have_a_status_reason_and_localized_message() {
-    let world = with_beds(Settings::default()).await;
+    let world = world_with_beds(Settings::default()).await;
     let rows = [
         ("GET /v1/facilities/OCIMB999999", json!(null), 404, "UNKNOWN_FACILITY"),
         ("GET /v1/facilities?colour=red", json!(null), 400, "INVALID_ARGUMENT"),
@@ -185,7 +185,7 @@ async fn server_endpoints_respond_before_bootstrap() {
 }
 
 /// Returns the id and data of a stream's next event.
-async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
+async fn read_next_event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
     let (mut id, mut data) = (String::new(), Value::Null);
     loop {
         let mut line = String::new();
@@ -207,16 +207,16 @@ async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
 
 #[tokio::test]
 async fn watch_streams_resumable_server_sent_events() {
-    let mut world = with_beds(Settings::default()).await;
+    let mut world = world_with_beds(Settings::default()).await;
     let line = "GET /v1/capacities:watch";
     let mut watch = open(&world, line, "", b"").await;
-    let (last_id, first) = event(&mut watch).await;
+    let (last_id, first) = read_next_event(&mut watch).await;
     assert_eq!(first["current"]["complete"], true, "{first}");
     drop(watch);
     let outcome = world.report(CLUES, 2, 1).await;
     assert_eq!(outcome.reason(), v1::ErrorReason::Unspecified);
     let mut resumed = open(&world, line, &format!("last-event-id: {last_id}\r\n"), b"").await;
-    let (next, missed) = event(&mut resumed).await;
+    let (next, missed) = read_next_event(&mut resumed).await;
     assert!(!missed["events"]["events"].as_array().expect("events").is_empty(), "{missed}");
     assert!(next.parse::<u64>().expect("a revision") > last_id.parse::<u64>().expect("a revision"));
     world.stop(0).await;
@@ -314,7 +314,7 @@ async fn any_idempotency_key_books_once_across_nodes() {
 #[tokio::test]
 async fn idempotency_keys_are_scoped_to_their_caller() {
     let issuer = BuiltInIssuer::generate("three").expect("an issuer");
-    let world = with_beds(settings_trusting(&issuer)).await;
+    let world = world_with_beds(settings_trusting(&issuer)).await;
     let node = world.nodes[0].address;
     let mut names = Vec::new();
     for desk in [1, 2, 1] {

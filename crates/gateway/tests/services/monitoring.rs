@@ -8,7 +8,7 @@ use tokio::sync::watch;
 use wire::v1;
 use wire::v1::health_service_client::HealthServiceClient;
 
-async fn problems(world: &World, node: usize) -> Vec<v1::HealthProblem> {
+async fn health_problems(world: &World, node: usize) -> Vec<v1::HealthProblem> {
     let mut client = HealthServiceClient::new(world.channel(node).await);
     let mut request = tonic::Request::new(v1::GetHealthRequest {});
     request.metadata_mut().insert("accept-language", "en".parse().expect("a valid header"));
@@ -16,10 +16,10 @@ async fn problems(world: &World, node: usize) -> Vec<v1::HealthProblem> {
 }
 
 /// Waits until a node reports the condition, or until it no longer does.
-async fn wait_for(world: &World, condition: &str, holds: bool) -> Vec<v1::HealthProblem> {
+async fn wait_for_condition(world: &World, condition: &str, holds: bool) -> Vec<v1::HealthProblem> {
     let poll = async {
         loop {
-            let mut problems = problems(world, 0).await;
+            let mut problems = health_problems(world, 0).await;
             problems.retain(|problem| problem.condition == condition);
             if problems.is_empty() != holds {
                 return problems;
@@ -35,10 +35,12 @@ async fn wait_for(world: &World, condition: &str, holds: bool) -> Vec<v1::Health
 async fn node_reports_the_problems_of_its_peers() {
     let world = World::new(3).await;
     world.nodes[2].replica.failures().record("review", "bookings/7", &"injected");
-    let [problem] = &wait_for(&world, "CupoTaskFailing", true).await[..] else { panic!("not one") };
+    let [problem] = &wait_for_condition(&world, "CupoTaskFailing", true).await[..] else {
+        panic!("not one")
+    };
     assert_eq!((problem.node_id, &*problem.subject), (Some(3), "review"));
     assert_eq!(problem.cause, "The background task review failed recently (bookings/7)");
-    let notices = wait_for(&world, "CupoBackupNotConfigured", true).await;
+    let notices = wait_for_condition(&world, "CupoBackupNotConfigured", true).await;
     let [notice] = &notices[..] else { panic!("{notices:?}") };
     assert_eq!((notice.severity(), notice.node_id), (v1::HealthSeverity::Notice, None));
 }
@@ -63,7 +65,7 @@ async fn failing_backup_and_reload_are_reported_until_repaired() {
         ..Settings::default()
     };
     let world = World::with_settings(1, settings).await;
-    let failing = wait_for(&world, "CupoBackupFailing", true).await;
+    let failing = wait_for_condition(&world, "CupoBackupFailing", true).await;
     assert!(failing[0].cause.ends_with("(the folder is missing)"), "{failing:?}");
     let others = [
         "CupoBackupStale",
@@ -72,14 +74,14 @@ async fn failing_backup_and_reload_are_reported_until_repaired() {
         "CupoSettingsChangeUnfinished",
     ];
     for condition in others {
-        wait_for(&world, condition, true).await;
+        wait_for_condition(&world, condition, true).await;
     }
     backup.send_replace(BackupProgress { is_uploader: true, ..BackupProgress::default() });
     reload.send_modify(|status| {
         (status.failed, status.restart_needed, status.change_unfinished) = Default::default();
     });
     for condition in others.into_iter().chain(["CupoBackupFailing", "CupoBackupNotConfigured"]) {
-        wait_for(&world, condition, false).await;
+        wait_for_condition(&world, condition, false).await;
     }
 }
 
@@ -103,7 +105,7 @@ async fn metrics_count_calls_and_free_beds() {
         "cupo_raft_is_leader 1.0",
         "cupo_requests_running 1.0",
     ];
-    // The totals of the wards are cached for a while.
+    // Retry, because the node caches the wards' bed totals for a while.
     for attempts_left in (0..600).rev() {
         let response = client.clone().get_metrics(v1::GetMetricsRequest {}).await;
         let text = response.expect("the node responds").into_inner().text;

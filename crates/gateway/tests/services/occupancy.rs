@@ -13,7 +13,7 @@ use wire::v1::occupancy_service_client::OccupancyServiceClient;
 const OAXACA: &str = "OCIMB000011";
 const SILENT_HOSPITAL: &str = "OCIMB000023";
 const FULL_HOSPITAL: &str = "DFIMB000035";
-const GENERAL: i32 = v1::BedArea::General as i32;
+const GENERAL_AREA: i32 = v1::BedArea::General as i32;
 const LINEARIZABLE: Option<v1::Consistency> =
     Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
 
@@ -24,7 +24,7 @@ async fn start(directory: &Path) -> World {
 
 fn request(region: &str) -> v1::GetOccupancyRequest {
     let (region, consistency) = (region.to_owned(), LINEARIZABLE);
-    v1::GetOccupancyRequest { area: GENERAL, region, consistency, ..Default::default() }
+    v1::GetOccupancyRequest { area: GENERAL_AREA, region, consistency, ..Default::default() }
 }
 
 async fn get(
@@ -37,14 +37,18 @@ async fn get(
 
 async fn daily_occupancy(world: &World, region: &str) -> Vec<Option<u32>> {
     let (region, consistency) = (region.to_owned(), LINEARIZABLE);
-    let request =
-        v1::GetOccupancyHistoryRequest { area: GENERAL, all_areas: false, region, consistency };
+    let request = v1::GetOccupancyHistoryRequest {
+        area: GENERAL_AREA,
+        all_areas: false,
+        region,
+        consistency,
+    };
     let mut client = OccupancyServiceClient::new(world.channel(0).await);
     let history = client.get_occupancy_history(request).await.expect("read the history");
     history.into_inner().daily.iter().map(|sample| sample.beds?.percent).collect()
 }
 
-fn summary(regions: &[v1::RegionOccupancy]) -> Vec<(&str, Option<u32>)> {
+fn percent_by_region(regions: &[v1::RegionOccupancy]) -> Vec<(&str, Option<u32>)> {
     let percent = |region: &v1::RegionOccupancy| region.beds?.percent;
     regions.iter().map(|item| (wire::names::last_segment(&item.name), percent(item))).collect()
 }
@@ -63,14 +67,14 @@ async fn totals_count_neither_reserved_nor_unreported_beds_as_free() {
     let country = get(&world, request("")).await.expect("read the country");
     let beds = v1::BedTotals { reporting: 20, free: 4, stale: 30, percent: Some(80) };
     assert_eq!(country.total.and_then(|total| total.beds), Some(beds));
-    assert_eq!(summary(&country.states), [("DF", Some(100)), ("OC", Some(60))]);
-    assert_eq!(summary(&country.institutions), [("IMB", Some(80))]);
+    assert_eq!(percent_by_region(&country.states), [("DF", Some(100)), ("OC", Some(60))]);
+    assert_eq!(percent_by_region(&country.institutions), [("IMB", Some(80))]);
     let state = get(&world, request("oc")).await.expect("read a state");
-    assert_eq!(summary(&state.hospitals), [(OAXACA, Some(60)), (SILENT_HOSPITAL, None)]);
+    assert_eq!(percent_by_region(&state.hospitals), [(OAXACA, Some(60)), (SILENT_HOSPITAL, None)]);
     let near = v1::GetOccupancyRequest { near: Some(position), ..request("") };
     let nearest = get(&world, near).await.expect("read the nearest").hospitals;
     assert_eq!(
-        (summary(&nearest)[0], nearest[0].distance_metres),
+        (percent_by_region(&nearest)[0], nearest[0].distance_metres),
         ((FULL_HOSPITAL, Some(100)), Some(0))
     );
     let default = v1::GetOccupancyRequest { area: 0, ..request("") };

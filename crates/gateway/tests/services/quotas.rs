@@ -8,7 +8,7 @@ use tonic::Request;
 use wire::v1;
 
 const ZONE: &str = "America/Tijuana";
-const REMOTE: &str = "facilities/OCIMB000010/services/room";
+const REMOTE_SERVICE: &str = "facilities/OCIMB000010/services/room";
 
 /// Wraps a message in a request from a desk at this service's facility.
 fn at_counter<T>(service: &str, message: T) -> Request<T> {
@@ -126,7 +126,7 @@ async fn set_up_remote_clinic() -> (World, v1::PublishScheduleRequest) {
         ..Default::default()
     };
     let hours = change_request!(PublishScheduleRequest {
-        service: REMOTE.into(),
+        service: REMOTE_SERVICE.into(),
         shifts: vec![shift],
         video_link: Some("https://video.example/{room}".into()),
         telephone: Some("951 555 0100".into())
@@ -138,7 +138,7 @@ async fn set_up_remote_clinic() -> (World, v1::PublishScheduleRequest) {
 #[tokio::test]
 async fn video_link_is_unique_and_revealed_only_on_time() {
     let (world, _) = set_up_remote_clinic().await;
-    let (mut desk, slots) = (world.booking().await, list_slots(&world, REMOTE).await);
+    let (mut desk, slots) = (world.booking().await, list_slots(&world, REMOTE_SERVICE).await);
     let room = list_slots(&world, ROOM).await.remove(0);
     let start = |slot: &v1::Slot| slot.start_time.map(|time| time.seconds);
     let then =

@@ -78,7 +78,11 @@ pub(crate) fn triage(name: &str) -> v1::TriageReferralRequest {
     }
 }
 
-fn answer(name: &str, offer: u32, decline_reason: v1::OfferRefusal) -> v1::AnswerOfferRequest {
+fn answer_request(
+    name: &str,
+    offer: u32,
+    decline_reason: v1::OfferRefusal,
+) -> v1::AnswerOfferRequest {
     v1::AnswerOfferRequest {
         name: name.into(),
         offer,
@@ -132,7 +136,13 @@ fn service_of(world: &World, clues: &str) -> ServiceId {
 }
 
 /// Proposes an offer of a bed at a hospital, as the dispatcher would.
-async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str) -> Applied {
+async fn propose_offer(
+    world: &World,
+    id: u64,
+    round: u32,
+    mode: OfferMode,
+    clues: &str,
+) -> Applied {
     let service = service_of(world, clues);
     let row = RankedCandidate {
         service,
@@ -266,7 +276,7 @@ async fn referral_is_tracked_through_the_counter_referral() {
     assert_eq!((fetched.origin, fetched.person), (facility(ORIGIN), ANA.to_vec().into()));
     assert!(fetched.deadline_time.is_some() && fetched.turn_time.is_some());
 
-    offer(&world, created.id, fetched.round, OfferMode::Held, HOSPITAL).await;
+    propose_offer(&world, created.id, fetched.round, OfferMode::Held, HOSPITAL).await;
     let fetched = get(&mut client, &name).await;
     assert_eq!((fetched.stage(), fetched.owner()), (Stage::Offered, Owner::Asked));
     assert_eq!((fetched.owner_facility, fetched.queue_position), (facility(HOSPITAL), None));
@@ -294,7 +304,7 @@ async fn referral_is_tracked_through_the_counter_referral() {
             .is_empty()
     );
 
-    let yes = answer(&name, 1, v1::OfferRefusal::Unspecified);
+    let yes = answer_request(&name, 1, v1::OfferRefusal::Unspecified);
     let accepted = client.answer_offer(yes.clone()).await.expect("accept the offer").into_inner();
     assert_eq!((accepted.stage(), &accepted.commitment[..9]), (Stage::Accepted, "bookings/"));
     let again =
@@ -429,7 +439,7 @@ async fn check_journal(world: &World, id: u64) {
 async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let (world, mut client) = set_up().await;
     let created = create_searching(&mut client).await;
-    offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
+    propose_offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
     let second = client.create_referral(second).await.expect("create a referral without a patient");
     let second = second.into_inner().id;
@@ -452,13 +462,13 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let late = v1::ListReferralsRequest { escalated: true, ..Default::default() };
     assert!(list(&mut client, late).await.is_empty());
 
-    let no = answer(&created.name, 1, v1::OfferRefusal::NoStaff);
+    let no = answer_request(&created.name, 1, v1::OfferRefusal::NoStaff);
     let rejected = client.answer_offer(no).await.expect("decline the offer").into_inner();
     assert_eq!(rejected.stage(), v1::ReferralStage::Searching);
     let fetched = get(&mut client, &created.name).await;
     assert_eq!(fetched.passed_services, [ward(HOSPITAL)]);
     assert_eq!(fetched.offers[0].refusal(), v1::OfferRefusal::NoStaff);
-    let again = answer(&created.name, 1, v1::OfferRefusal::Unspecified);
+    let again = answer_request(&created.name, 1, v1::OfferRefusal::Unspecified);
     assert_eq!(
         reason(&client.answer_offer(again).await.expect_err("the offer has ended")),
         "OFFER_OVER"
@@ -531,7 +541,7 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
     assert!(services.iter().any(|service| service.intake == Some(automatic)), "{services:?}");
 
     let created = create_searching(&mut client).await;
-    offer(&world, created.id, created.round, OfferMode::Held, HOSPITAL).await;
+    propose_offer(&world, created.id, created.round, OfferMode::Held, HOSPITAL).await;
     let fetched = get(&mut client, &created.name).await;
     assert_eq!(fetched.stage(), v1::ReferralStage::Accepted);
     assert_eq!(fetched.offers[0].answer(), v1::OfferAnswer::Accepted);
@@ -615,15 +625,15 @@ async fn invalid_referral_change_is_rejected_by_field() {
     assert_eq!(field(client.triage_referral(triage("bookings/1")).await), "name");
     let silent = v1::AnswerOfferRequest {
         accepted: false,
-        ..answer("referrals/1", 1, v1::OfferRefusal::Unspecified)
+        ..answer_request("referrals/1", 1, v1::OfferRefusal::Unspecified)
     };
     assert_eq!(field(client.answer_offer(silent).await), "refusal");
     let both = v1::AnswerOfferRequest {
         accepted: true,
-        ..answer("referrals/1", 1, v1::OfferRefusal::NoBed)
+        ..answer_request("referrals/1", 1, v1::OfferRefusal::NoBed)
     };
     assert_eq!(field(client.answer_offer(both).await), "refusal");
-    let which = answer("referrals/1", 0, v1::OfferRefusal::NoBed);
+    let which = answer_request("referrals/1", 0, v1::OfferRefusal::NoBed);
     assert_eq!(field(client.answer_offer(which).await), "offer");
     let stage = advance("referrals/1", v1::ReferralStage::Arrived);
     assert_eq!(field(client.advance_referral(stage).await), "stage");
@@ -669,7 +679,7 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     let missing = client.create_referral(nowhere).await.expect_err("the facility does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_FACILITY");
     let created = create_searching(&mut client).await;
-    let yes = answer(&created.name, 3, v1::OfferRefusal::Unspecified);
+    let yes = answer_request(&created.name, 3, v1::OfferRefusal::Unspecified);
     let missing = client.answer_offer(yes).await.expect_err("the offer does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_OFFER");
     let citizen = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
@@ -697,7 +707,7 @@ async fn accepted_offer_is_no_longer_listed() {
     assert_eq!(request.len(), 1);
     let own = v1::BookRequest { author: Some(FACILITY), ..book(&ward(HOSPITAL)) };
     world.booking().await.book(own).await.expect("a hospital may book its own bed");
-    let yes = answer(&created.name, request[0].number, v1::OfferRefusal::Unspecified);
+    let yes = answer_request(&created.name, request[0].number, v1::OfferRefusal::Unspecified);
     let late = client.clone().answer_offer(yes).await.expect_err("the bed is gone");
     assert_eq!(reason(&late), "TAKEN");
     assert!(late.message().contains("cupo is already looking for another place"), "{late}");

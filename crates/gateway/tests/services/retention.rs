@@ -156,7 +156,7 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
             let status = errors.unwrap_or_else(|| panic!("{method} from {first} was not rejected"));
             assert_eq!(
                 (status.code(), &*reason(&status)),
-                (Code::OutOfRange, COMPACTED),
+                (Code::OutOfRange, COMPACTED_REASON),
                 "{method}"
             );
             assert!(status.message().contains(&first_retained.to_string()), "{method}: {status}");
@@ -182,4 +182,4 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
     assert_eq!((seen.events.len(), seen.first_revision), (0, first_retained));
 }
 
-const COMPACTED: &str = "REVISION_COMPACTED";
+const COMPACTED_REASON: &str = "REVISION_COMPACTED";

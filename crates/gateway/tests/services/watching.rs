@@ -6,18 +6,18 @@ use wire::v1::watch_capacity_response::Message as Capacity;
 use wire::v1::watch_response::Message as Anything;
 
 const HOSPITAL: &str = "OCIMB000010";
-const OTHER: &str = "OCIMB000022";
+const OTHER_HOSPITAL: &str = "OCIMB000022";
 
 async fn set_up() -> World {
     let world = World::new(1).await;
-    for clues in [HOSPITAL, OTHER] {
+    for clues in [HOSPITAL, OTHER_HOSPITAL] {
         world.hospital(clues, 4).await;
         world.report(clues, 1, 4).await;
     }
     world
 }
 
-fn kinds(events: &v1::Events) -> Vec<String> {
+fn event_kinds(events: &v1::Events) -> Vec<String> {
     let kind = |event: &v1::Event| match event.happening.as_ref().expect("the event has a kind") {
         v1::event::Happening::Catalogue(change) => change.kind().as_str_name(),
         v1::event::Happening::Capacity(change) => change.kind().as_str_name(),
@@ -34,8 +34,10 @@ fn kinds(events: &v1::Events) -> Vec<String> {
 async fn capacity_watch_starts_with_the_current_state() {
     let world = set_up().await;
     let mut capacity = world.capacity().await;
-    let request =
-        v1::WatchCapacityRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
+    let request = v1::WatchCapacityRequest {
+        facility: format!("facilities/{OTHER_HOSPITAL}"),
+        ..Default::default()
+    };
     let mut incoming = capacity.watch_capacity(request).await.expect("open the watch").into_inner();
     let mut next = async || {
         incoming
@@ -51,10 +53,10 @@ async fn capacity_watch_starts_with_the_current_state() {
     assert_eq!(current.capacities.len(), 1);
     let mut desk = world.booking().await;
     desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
-    let person = v1::BookRequest { person: vec![7; 16].into(), ..book(&ward(OTHER)) };
+    let person = v1::BookRequest { person: vec![7; 16].into(), ..book(&ward(OTHER_HOSPITAL)) };
     desk.book(person).await.expect("book a bed");
     let Capacity::Events(events) = next().await else { panic!("expected events") };
-    assert_eq!(kinds(&events), ["KIND_GRANTED"], "only the requested facility's events");
+    assert_eq!(event_kinds(&events), ["KIND_GRANTED"], "only the requested facility's events");
     let Some(v1::event::Happening::Commitment(change)) = &events.events[0].happening else {
         panic!("expected a commitment event")
     };
@@ -81,7 +83,7 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
             .expect("the stream is still open")
             .message;
         if let Some(Anything::Events(events)) = message {
-            assert_eq!(kinds(&events), ["KIND_GRANTED"]);
+            assert_eq!(event_kinds(&events), ["KIND_GRANTED"]);
             revisions.push(events.revision);
         }
     }
@@ -103,5 +105,5 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
         .expect("the stream is still open")
         .message;
     let Some(Anything::Events(events)) = message else { panic!("expected events") };
-    assert_eq!(kinds(&events), ["KIND_INSTITUTION_PUT"]);
+    assert_eq!(event_kinds(&events), ["KIND_INSTITUTION_PUT"]);
 }

@@ -15,7 +15,7 @@ fn led_by(leader: u64, term: u64) -> Observation {
 
 /// Checks the changes that follow each observation, which is made at the given second.
 #[track_caller]
-fn check(steps: &[(u64, Observation, &[Change])]) {
+fn assert_changes(steps: &[(u64, Observation, &[Change])]) {
     let (mut tracker, start) = (Tracker::default(), Instant::now());
     let first = tracker.update(led_by(1, 1), start);
     assert_eq!(first, [Change::MembershipLoaded, Change::LeaderElected]);
@@ -28,7 +28,7 @@ fn check(steps: &[(u64, Observation, &[Change])]) {
 #[test]
 fn quorum_loss_is_logged_once_and_a_failover_is_not_one() {
     let leaderless = || Observation { leader: None, lacks_quorum: true, ..led_by(1, 1) };
-    check(&[
+    assert_changes(&[
         (10, led_by(1, 1), &[]),
         (11, leaderless(), &[]),
         (12, led_by(2, 2), &[Change::LeaderElected]),
@@ -45,7 +45,11 @@ fn condition_is_logged_when_it_starts_and_when_it_ends() {
     let faulty =
         Observation { disk_full: true, clock_skewed: true, diverged: true, ..led_by(1, 1) };
     let all = |now| [Change::DiskFull(now), Change::ClockSkewed(now), Change::Diverged(now)];
-    check(&[(1, faulty.clone(), &all(true)), (2, faulty, &[]), (3, led_by(1, 1), &all(false))]);
+    assert_changes(&[
+        (1, faulty.clone(), &all(true)),
+        (2, faulty, &[]),
+        (3, led_by(1, 1), &all(false)),
+    ]);
 }
 
 #[test]
@@ -55,7 +59,7 @@ fn joining_and_promotion_are_membership_changes() {
         observation.members.push(member(4, is_voter));
         observation
     };
-    check(&[
+    assert_changes(&[
         (1, with_fourth(false), &[Change::MembershipChanged]),
         (2, with_fourth(true), &[Change::MembershipChanged]),
         (3, with_fourth(true), &[]),

@@ -4,7 +4,8 @@ use crate::limits::{BUNDLE_FILES_LISTED_MAX, BUNDLE_FOLDER_FILES_LISTED_MAX};
 use std::fs;
 use std::path::Path;
 
-/// Returns the free space, and the size in bytes of each folder and of its last files by name.
+/// Returns the free space, and the size in bytes of each folder and of the files in it whose names
+/// sort last.
 pub(super) fn describe(data: &Path) -> String {
     let mut lines = vec![match rustix::fs::statvfs(data) {
         Ok(disk) => format!("{:>15}  free on the disk\n", disk.f_bavail * disk.f_frsize),
@@ -14,7 +15,8 @@ pub(super) fn describe(data: &Path) -> String {
     lines.concat()
 }
 
-/// Adds the lines of a folder, and returns its total size. Links are not followed.
+/// Appends a folder's file sizes to the listing, and returns the folder's total size. Links are not
+/// followed.
 fn list_folder(folder: &Path, shown: &Path, lines: &mut Vec<String>) -> u64 {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,

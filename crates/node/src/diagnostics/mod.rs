@@ -14,10 +14,10 @@ use tracing::Level;
 use wire::time;
 
 /// The lines of `version.txt` that do not change while the process runs.
-static VERSION: OnceLock<String> = OnceLock::new();
+static VERSION_LINES: OnceLock<String> = OnceLock::new();
 
 /// The configuration in force.
-static CONFIGURATION: Mutex<Option<Configuration>> = Mutex::new(None);
+static ACTIVE_CONFIGURATION: Mutex<Option<Configuration>> = Mutex::new(None);
 
 /// Records the start of the process. `commit` is the commit that the binary was built from.
 pub(crate) fn init(config: &Configuration, commit: Option<&str>) {
@@ -26,7 +26,7 @@ pub(crate) fn init(config: &Configuration, commit: Option<&str>) {
     let (os, arch) = (std::env::consts::OS, std::env::consts::ARCH);
     let cores = std::thread::available_parallelism().map_or(0, usize::from);
     let started = time::text(output::tables::now());
-    VERSION.get_or_init(|| {
+    VERSION_LINES.get_or_init(|| {
         format!(
             "version: {version}\ncommit: {commit}\nplatform: {os} {arch}\ncores: {cores}\n\
              started: {started}\n"
@@ -38,7 +38,7 @@ pub(crate) fn init(config: &Configuration, commit: Option<&str>) {
 /// Records the configuration in force for support bundles, and applies its `log` setting.
 pub(crate) fn set_configuration(config: &Configuration) {
     logging::set_configured_filter(&config.node.log);
-    *CONFIGURATION.lock().unwrap_or_else(PoisonError::into_inner) = Some(config.clone());
+    *ACTIVE_CONFIGURATION.lock().unwrap_or_else(PoisonError::into_inner) = Some(config.clone());
 }
 
 /// The diagnostics of this process.
@@ -55,14 +55,14 @@ impl Diagnostics for ProcessDiagnostics {
     }
 
     fn bundle_files(&self) -> BTreeMap<String, String> {
-        let version = VERSION.get().map_or("", String::as_str);
+        let version = VERSION_LINES.get().map_or("", String::as_str);
         let (clock, filter) = (time::text(output::tables::now()), self.log_level().filter);
         let mut files = vec![
             ("version.txt", format!("{version}clock: {clock}\nlog level: {filter}\n")),
             ("log.txt", logging::recent_lines(Level::INFO)),
             ("debug-log.txt", logging::recent_lines(Level::DEBUG)),
         ];
-        let config = CONFIGURATION.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let config = ACTIVE_CONFIGURATION.lock().unwrap_or_else(PoisonError::into_inner).clone();
         if let Some(config) = config {
             files.extend([
                 ("settings.txt", settings::describe(&config.values)),

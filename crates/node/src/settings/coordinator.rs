@@ -1,4 +1,4 @@
-//! Sends steps to the members, on behalf of the settings service.
+//! Sends the steps of a reload, settings change or key rotation to the cluster's members.
 
 use super::Controller;
 use super::step::{Rejection, Step, StepRequest, StepResponse};
@@ -11,7 +11,7 @@ use prost::Message;
 use replica::{Instant, Member, NodeId};
 use wire::v1::{self, ErrorReason};
 
-/// The coordinator of one call.
+/// Sends steps to the cluster's members for one call of the settings service.
 pub(super) struct Coordinator<'a> {
     pub controller: &'a Controller,
     pub network: &'a PeerClient,
@@ -69,7 +69,8 @@ impl<'a> Coordinator<'a> {
             .into_result()
     }
 
-    /// Boxes the step, because a step may itself send steps.
+    /// Runs a step on this node. The future is boxed because it is recursive: a step may send
+    /// further steps.
     fn run_locally(&self, request: StepRequest) -> BoxFuture<'a, StepResponse> {
         Box::pin(self.controller.run_step(request))
     }
@@ -93,8 +94,8 @@ impl<'a> Coordinator<'a> {
         self.broadcast(step, validate_only).await.into_iter().collect()
     }
 
-    /// Sends a step to one member after another, up to the first failure. Two coordinators with
-    /// conflicting steps meet at the first member, which lets only one of them proceed.
+    /// Sends a step to one member after another, up to the first failure. All coordinators use the
+    /// same order, so if two send conflicting steps, the first member accepts only one of them.
     pub async fn send_in_order(&self, step: Step) -> Result<(), ControlError> {
         for member in &self.members {
             self.send(member, step.clone(), false).await?;

@@ -55,8 +55,8 @@ impl Controller {
         Ok(())
     }
 
-    /// Checks that every registered person would still be found with these keys, except for those
-    /// who depend on the `forced` version.
+    /// Checks that every registered person would still be found with these keys, except for people
+    /// registered under the key version `forced`, which the operator chose to remove anyway.
     pub(super) async fn check_keys(
         &self,
         keys: &Keys,
@@ -98,7 +98,8 @@ impl Controller {
         }
     }
 
-    /// Puts checked keys to use. Returns whether they differ from those loaded before.
+    /// Loads validated identity keys into the running node. Returns whether they differ from those
+    /// loaded before.
     pub(super) fn load_keys(&self, keys: &Keys) -> bool {
         let replica = &self.parts.replica;
         if !self.parts.identity_keys.replace(keys, replica) {

@@ -66,7 +66,8 @@ struct State {
     last_reload: Option<LastReload>,
     /// Whether this node is restarting for a change of the shared settings, or finishing one.
     is_changing: bool,
-    /// The peer server on the other port, while the port offset changes.
+    /// A second peer server that runs while the peer port offset is being changed, so that the node
+    /// listens on both the old and the new port.
     second_peer_server: Option<Server>,
 }
 

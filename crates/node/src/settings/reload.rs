@@ -45,13 +45,13 @@ struct Loaded {
 enum Effect {
     OnReload,
     OnRestart,
-    /// The cluster, not the file, decides: `cupo settings apply` changes the shared settings, and
-    /// `cupo cluster` the members.
+    /// Editing the file has no effect: `cupo settings apply` changes the shared settings, and `cupo
+    /// cluster` the members.
     ByCommand,
 }
 
 /// Returns when a setting takes effect. A setting that is not listed here needs a restart.
-fn effect(key: &str) -> Effect {
+fn when_setting_applies(key: &str) -> Effect {
     match key.split_once('.').map_or(key, |(table, _)| table) {
         "log" | "messages" => Effect::OnReload,
         "admission" if key.ends_with("commands_per_second") => Effect::OnReload,
@@ -63,7 +63,8 @@ fn effect(key: &str) -> Effect {
 /// Returns the keys of the settings with this effect whose values differ.
 fn changed_keys(old: &Configuration, new: &Configuration, wanted: Effect) -> Vec<String> {
     let pairs = old.values.iter().zip(&new.values);
-    let changed = pairs.filter(|(old, new)| old.value != new.value && effect(&new.key) == wanted);
+    let changed = pairs
+        .filter(|(old, new)| old.value != new.value && when_setting_applies(&new.key) == wanted);
     changed.map(|(_, new)| new.key.clone()).collect()
 }
 
@@ -103,7 +104,8 @@ impl Controller {
 
     /// Reads the configuration again, and checks it and its files as `cupo config check` does.
     pub(super) fn read_files(&self, record: &SharedRecord) -> Result<Configuration, Rejection> {
-        // Other tasks move to another thread, because a large table takes seconds to read.
+        // Use `block_in_place` so that other tasks keep running, because a large table of travel
+        // times takes seconds to read.
         tokio::task::block_in_place(|| {
             let config = self.parts.config.read_again().map_err(Rejection::from_error)?;
             if !record.knows(&config.cluster.fingerprint()) {
@@ -122,7 +124,8 @@ impl Controller {
         if let Some(keys) = &identity_keys {
             self.check_keys(keys, None).await?;
         }
-        // Messages need the keys that this process has, not those that a restart would load.
+        // Check the message settings against the identity key file that this process started with,
+        // because a new path takes effect only after a restart.
         let key_path = self.parts.config.node.identity_keys.clone();
         let key_path = std::mem::replace(&mut config.node.identity_keys, key_path);
         let messenger = messages::load(&config).map_err(Rejection::from_error)?;

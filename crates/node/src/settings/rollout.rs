@@ -1,5 +1,6 @@
-//! Coordinates a change of the shared settings. Every member first accepts peers on either side of
-//! the change. Then the members restart one at a time, and at last each forgets the old side.
+//! Coordinates a change of the shared settings. Every member first accepts peers with either the
+//! old or the new settings. Then the members restart one at a time, and finally each stops
+//! accepting the old settings.
 
 use super::coordinator::Coordinator;
 use super::step::{Rejection, Step};
@@ -13,7 +14,7 @@ use wire::v1::{
 };
 
 /// The fewest voters that keep a quorum while one of them restarts.
-const VOTERS_MIN: usize = 3;
+const ROLLING_RESTART_VOTERS_MIN: usize = 3;
 
 impl Coordinator<'_> {
     /// Takes the next step towards the wanted settings.
@@ -81,15 +82,15 @@ impl Coordinator<'_> {
         validate_only: bool,
     ) -> Result<(), ControlError> {
         self.require_all(Step::Prepare(change.clone()), true).await?;
-        // Members that disagree may be unready for that very reason, and this step reunites them.
+        // Members may be unready precisely because their settings differ, which this step fixes.
         if let Some(rejection) = unready_member(reports).filter(|_| all_agree(reports)) {
             return Err(self.reject(rejection));
         }
         if validate_only { Ok(()) } else { self.send_in_order(Step::Prepare(change)).await }
     }
 
-    /// Checks that the members reach each other on the wanted ports, before one depends on them. If
-    /// they do not and none has restarted yet, abandons the change.
+    /// Checks that the members reach each other on the new peer ports, before any member restarts
+    /// to use them. If they do not and none has restarted yet, abandons the change.
     async fn check_ports(
         &self,
         reports: &[MemberSettings],
@@ -111,7 +112,7 @@ impl Coordinator<'_> {
 /// change, a drained voter counts as unavailable, because it may be stopped at any time.
 fn check_quorum(members: &[MemberStatus]) -> Result<(), Rejection> {
     let voters = members.iter().filter(|member| member.is_voter).count();
-    if voters < VOTERS_MIN {
+    if voters < ROLLING_RESTART_VOTERS_MIN {
         return Err(Rejection::invalid(t!("settings-too-few-voters", voters)));
     }
     let drained: Vec<_> =
@@ -129,7 +130,8 @@ fn all_agree(reports: &[MemberSettings]) -> bool {
     reports.windows(2).all(|pair| pair[0].shared == pair[1].shared)
 }
 
-/// Returns the unfinished change if `wanted` is one of its sides, or else a new change.
+/// Returns the unfinished change if `wanted` equals its old or its new settings. Otherwise returns
+/// a new change.
 fn plan_change(
     reports: &[MemberSettings],
     outdated: &MemberSettings,

@@ -21,7 +21,7 @@ impl Coordinator<'_> {
         let file = parse_key_file(std::mem::take(&mut request.key_file));
         let file = file.map_err(|rejection| self.reject(rejection))?;
         let reports = self.require_all(Step::Report(()), false).await?;
-        let checked = self.check_file(&file, &reports, request.retire_version);
+        let checked = self.check_key_file(&file, &reports, request.retire_version);
         checked.map_err(|rejection| self.reject(rejection))?;
         let install = |file: &KeyFile| {
             let key_file = file.to_text().to_string();
@@ -48,8 +48,9 @@ impl Coordinator<'_> {
         self.wait_for_switch(wanted).await
     }
 
-    /// Checks that the file travels safely, and drops no key by accident.
-    fn check_file(
+    /// Checks that the key file can be sent to the members securely, and that it does not remove a
+    /// key by accident.
+    fn check_key_file(
         &self,
         file: &KeyFile,
         reports: &[MemberSettings],

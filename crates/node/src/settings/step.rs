@@ -10,18 +10,18 @@ use i18n::{Language, Texts, t};
 use prost::{Message, Oneof};
 use wire::v1::{self, ErrorReason};
 
-/// One step on one member. Each responds with the member's settings after the step.
+/// An action on one member, which responds with the member's settings after the step.
 #[derive(Clone, PartialEq, Oneof)]
 // The derived `Debug` would print a key file.
 #[prost(skip_debug)]
 pub(super) enum Step {
-    /// Changes nothing.
+    /// Only reports the member's settings, without changing anything.
     #[prost(message, tag = "3")]
     Report(()),
-    /// Reads the files again.
+    /// Reloads the member's configuration files.
     #[prost(message, tag = "4")]
     Reload(()),
-    /// Starts to accept peers on either side of a change.
+    /// Starts to accept peers that run with either the old or the new settings of this change.
     #[prost(message, tag = "5")]
     Prepare(v1::SharedSettingsChange),
     /// Checks that every member can be reached with this peer port offset.
@@ -30,7 +30,7 @@ pub(super) enum Step {
     /// Restarts with these settings.
     #[prost(message, tag = "7")]
     Restart(v1::SharedSettings),
-    /// Stops accepting peers with other settings than its own.
+    /// Ends the change: the member stops accepting peers whose settings differ from its own.
     #[prost(message, tag = "8")]
     Finish(()),
     /// Stores and loads a key file.
@@ -82,7 +82,7 @@ impl Rejection {
         Self { reason: ErrorReason::SettingsRejected, problem: problem.into() }
     }
 
-    /// Rejects a step for which another member must be up.
+    /// Rejects a step because it needs another member that is unavailable.
     pub fn member_needed(problem: Texts<String>) -> Self {
         Self { reason: ErrorReason::MemberNeeded, problem }
     }
@@ -126,7 +126,8 @@ impl Controller {
     async fn dispatch(&self, request: StepRequest) -> Result<(), Rejection> {
         let StepRequest { validate_only, step, .. } = request;
         let step = step.ok_or_else(|| Rejection::invalid(t!("settings-unknown-step")))?;
-        // A report never waits, because a member asks its peers for one during its own steps.
+        // `Report` skips the step lock to avoid a deadlock: a member requests its peers' reports
+        // while it holds its own lock.
         let _exclusive = match step {
             Step::Report(()) | Step::Probe(_) => None,
             _ => Some(self.step_lock.lock().await),

@@ -43,7 +43,8 @@ impl Controller {
         }
     }
 
-    /// Durably starts to accept peers on either side of a change.
+    /// Saves a settings change to disk, and starts to accept peers that run with either its old or
+    /// its new settings.
     pub(super) async fn prepare(
         &self,
         change: SharedSettingsChange,
@@ -87,7 +88,8 @@ impl Controller {
         Ok(())
     }
 
-    /// Binds the peer port of the other side, if it differs from this node's.
+    /// Binds the peer port of the settings that this node is changing to or from, if that port
+    /// differs from the one in use.
     async fn bind_other_port(
         &self,
         other: &SharedSettings,
@@ -102,7 +104,8 @@ impl Controller {
         TcpListener::bind(address).await.map(Some).map_err(failed).map_err(Rejection::from_error)
     }
 
-    /// Accepts peers on the other side of the record's change, or none if it has no change.
+    /// While `record` has an unfinished change, also accepts peers that run with the settings that
+    /// this node is changing to or from. Otherwise stops accepting such peers.
     fn accept_other_side(&self, record: &SharedRecord, listener: Option<TcpListener>) {
         let other = record.other_side().map(fingerprint);
         self.parts.replica.agreement().set_transition_fingerprint(other);
@@ -136,7 +139,7 @@ impl Controller {
         }
     }
 
-    /// Restarts this node on the other side of the change, if the cluster can do without it.
+    /// Restarts this node with `settings`, if the cluster stays available while the node is down.
     pub(super) async fn restart_with(&self, settings: SharedSettings) -> Result<(), Rejection> {
         let mut record = self.state().record.clone();
         if record.settings == settings {
@@ -149,7 +152,8 @@ impl Controller {
         record.settings = settings;
         let is_prepared = |peer: &MemberSettings| peer.change == record.change;
         self.change_alone(is_prepared, || self.save(&record)).await?;
-        // If this fails, the next start does it. It matters only to an older release.
+        // A failure is harmless, because the next start updates the stored fingerprint too.
+        // Updating it now matters only if an older release starts next.
         if let Err(error) = adopt_settings(&*self.parts.disk, &self.parts.config, &record) {
             tracing::warn!(%error, "settings: cannot record the new fingerprint yet");
         }
@@ -194,7 +198,7 @@ impl Controller {
     }
 }
 
-/// Returns a rejection for the first member that the cluster cannot count on.
+/// Returns a rejection for the first member that is down or not ready.
 pub(super) fn unready_member(reports: &[MemberSettings]) -> Option<Rejection> {
     let MemberSettings { node_id: node, changing, .. } =
         reports.iter().find(|report| report.changing || !report.ready)?;
@@ -204,14 +208,16 @@ pub(super) fn unready_member(reports: &[MemberSettings]) -> Option<Rejection> {
     }))
 }
 
-/// Checks that members on both sides of a change can form one cluster.
+/// Checks that members with the old settings and members with the new settings can form one
+/// cluster.
 fn check_transition(one: &SharedSettings, other: &SharedSettings) -> Result<(), Rejection> {
     if (&one.name, one.incarnation) != (&other.name, other.incarnation) {
         let (name, incarnation) = (&one.name, one.incarnation);
         return Err(Rejection::invalid(t!("settings-other-cluster", name, incarnation)));
     }
     for (leader, follower) in [(one, other), (other, one)] {
-        // A follower campaigns after the leader's lease and its own shortest wait.
+        // A follower starts an election once the leader's lease and then its own minimum election
+        // timeout have passed.
         let timeout =
             follower.election_maximum_milliseconds + follower.election_minimum_milliseconds;
         let heartbeat = leader.heartbeat_milliseconds;

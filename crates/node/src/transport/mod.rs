@@ -15,7 +15,8 @@ pub use peer_server::{PeerServer, SettingsHandler};
 use configuration::Cluster;
 use wire::internal;
 
-/// The kind of a call for a [`SettingsHandler`], well above the numbers of [`replica::PeerCall`].
+/// The call kind number that routes a peer call to the [`SettingsHandler`]. It is well above the
+/// numbers used by [`replica::PeerCall`].
 const SETTINGS_CALL: u32 = 1_000;
 
 /// Identifies a node to its peers. The fields that must match are checked before any call is read.

@@ -122,7 +122,8 @@ impl PeerServer {
         caller: Result<[u8; 32], String>,
     ) -> Result<Bytes, String> {
         if kind == SETTINGS_CALL {
-            // Any fingerprint will do, so that members whose settings differ can be reunited.
+            // Accept a settings call whatever the caller's configuration fingerprint, so that
+            // members whose settings differ can be brought back into agreement.
             caller?;
             let handler = self.settings_handler.get().ok_or("this node is still starting")?;
             return handler.handle(body).await;

@@ -26,9 +26,9 @@ fn peer_identity(node: u64) -> PeerIdentity {
 }
 
 /// Starts a node with its peer server on a free port. The returned member address has that port
-/// minus `OFFSET`, because callers add the offset to find the peer port.
-async fn node(number: u64) -> (Replica, Member) {
-    const OFFSET: u16 = 1;
+/// minus `PEER_PORT_OFFSET`, because callers add the offset to find the peer port.
+async fn start_node(number: u64) -> (Replica, Member) {
+    const PEER_PORT_OFFSET: u16 = 1;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
     let identity = ClusterIdentity { cluster: 5, fingerprint: FINGERPRINT };
@@ -36,13 +36,13 @@ async fn node(number: u64) -> (Replica, Member) {
     let parts = Dependencies::new(
         Arc::new(MemoryDisk::new(number)),
         Box::new(MemoryStorage),
-        Arc::new(PeerClient::new(peer_identity(number), OFFSET, BTreeMap::new())),
+        Arc::new(PeerClient::new(peer_identity(number), PEER_PORT_OFFSET, BTreeMap::new())),
         Arc::new(|fatal| panic!("{fatal}")),
     );
     let replica = Replica::start(settings, parts).await.expect("start on an empty disk");
     let server = PeerServer::new(peer_identity(number), replica.clone(), CancellationToken::new());
     tokio::spawn(server.serve(listener));
-    let address = format!("127.0.0.1:{}", port - OFFSET);
+    let address = format!("127.0.0.1:{}", port - PEER_PORT_OFFSET);
     (replica, Member { id: NodeId(number), address })
 }
 
@@ -54,7 +54,7 @@ fn deadline_in(seconds: u64) -> Instant {
 async fn three_nodes_reach_consensus_over_sockets() {
     let mut nodes = Vec::new();
     for number in 1..=3 {
-        nodes.push(node(number).await);
+        nodes.push(start_node(number).await);
     }
     let members = nodes.iter().map(|(_, member)| member.clone()).collect();
     nodes[0].0.initialize(members).await.expect("bootstrap the cluster");
@@ -77,7 +77,7 @@ async fn three_nodes_reach_consensus_over_sockets() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mismatched_peer_is_rejected_before_dispatch() {
-    let (replica, member) = node(1).await;
+    let (replica, member) = start_node(1).await;
     let call = |peer_identity: PeerIdentity, to: u64, call: PeerCall| {
         let to = Member { id: NodeId(to), address: member.address.clone() };
         async move {
@@ -114,7 +114,7 @@ async fn tls_peer_must_match_its_certificate() {
         let files = TlsFiles { certificate, key, authorities, revoked: authority.revoked_file() };
         Tls::open(files, certified).expect("load the TLS files")
     };
-    let (replica, _) = node(1).await;
+    let (replica, _) = start_node(1).await;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
     let server = PeerServer::new(peer_identity(1), replica.clone(), CancellationToken::new());
@@ -139,7 +139,7 @@ async fn tls_peer_must_match_its_certificate() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn moved_peer_is_reached_at_its_configured_address() {
-    let (_replica, current) = node(2).await;
+    let (_replica, current) = start_node(2).await;
     let stale = Member { address: String::from("127.0.0.1:9"), ..current.clone() };
     let client = PeerClient::new(peer_identity(1), 1, [(current.id, current.address)].into());
     let is_unreachable = async |call| {

@@ -61,7 +61,7 @@ pub fn conflicting_beds(view: &View, id: ReferralId, referral: &Referral) -> Vec
 /// offers that have ended and the queue position.
 #[must_use]
 pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Referral {
-    let owner = owner(referral.stage, referral.escalated.is_some());
+    let owner = next_actor(referral.stage, referral.escalated.is_some());
     let owner_facility_id = owner_facility(view, owner, referral);
     let facility =
         |id: Option<FacilityId>| id.map_or_else(String::new, |id| names::facility_name(view, id));
@@ -175,7 +175,7 @@ const fn close_reason_number(stage: Stage) -> i32 {
 
 /// Returns the party that must act next. See the owner column of the table in
 /// `crates/ledger/src/model/referrals/referral.rs`.
-const fn owner(stage: Stage, escalated: bool) -> v1::ReferralOwner {
+const fn next_actor(stage: Stage, escalated: bool) -> v1::ReferralOwner {
     match stage {
         // If the automatic search did not find a place in time, the referring desk takes over.
         Stage::Searching if escalated => v1::ReferralOwner::Sender,

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const PACKAGE: &str = "cupo.v1";
 
 /// The newest release's descriptors, without comments.
-const RELEASED: &[u8] = include_bytes!("released.bin");
+const RELEASED_DESCRIPTORS: &[u8] = include_bytes!("released.bin");
 
 #[test]
 fn released_api_is_unchanged() {
@@ -23,7 +23,7 @@ fn released_api_is_unchanged() {
     if std::env::var_os("CUPO_RELEASE").is_some() {
         return write_released(current);
     }
-    let breaking_changes = breaking_changes(&decode_set(RELEASED), &current);
+    let breaking_changes = breaking_changes(&decode_set(RELEASED_DESCRIPTORS), &current);
     assert!(
         breaking_changes.is_empty(),
         "breaking changes to the released API:\n{}",
@@ -178,7 +178,7 @@ fn every_breaking_change_is_detected() {
             "is (.cupo.v1.Pl",
         ),
     ];
-    let before = decode_set(RELEASED);
+    let before = decode_set(RELEASED_DESCRIPTORS);
     for (at, (change, named)) in changes.into_iter().enumerate() {
         let mut changed = before.clone();
         change(&mut changed);
@@ -189,7 +189,7 @@ fn every_breaking_change_is_detected() {
 
 #[test]
 fn additions_are_not_breaking() {
-    let before = decode_set(RELEASED);
+    let before = decode_set(RELEASED_DESCRIPTORS);
     let mut extended = before.clone();
     let added =
         FieldDescriptorProto { number: Some(99), ..sample_message(&mut extended).field[0].clone() };

@@ -14,7 +14,7 @@ use prost::bytes::Bytes;
 use prost_reflect::{DescriptorPool, DynamicMessage, Kind, MessageDescriptor, Value};
 use std::sync::LazyLock;
 
-static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
+static DESCRIPTOR_POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
     DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("the generated descriptor set is valid")
 });
 
@@ -40,7 +40,7 @@ impl TestRng {
     }
 
     fn text(&mut self) -> String {
-        const TEXTS: [&str; 13] = [
+        const SAMPLE_TEXTS: [&str; 13] = [
             "",
             "x",
             "OCIMB000010",
@@ -55,7 +55,7 @@ impl TestRng {
             "América\u{7}",
             "America/Mexico_City",
         ];
-        let text = TEXTS[self.below(TEXTS.len() as u64) as usize];
+        let text = SAMPLE_TEXTS[self.below(SAMPLE_TEXTS.len() as u64) as usize];
         if self.below(20) == 0 { text.repeat(60) } else { text.to_owned() }
     }
 
@@ -104,9 +104,9 @@ impl TestRng {
 }
 
 /// Generates a random message of type `T`.
-fn random<T: Message + Default>(seed: u64) -> T {
+fn random_message<T: Message + Default>(seed: u64) -> T {
     let name = std::any::type_name::<T>().rsplit("::").next().expect("a type has a name");
-    let descriptor = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
+    let descriptor = DESCRIPTOR_POOL.get_message_by_name(&format!("cupo.v1.{name}"));
     let descriptor = descriptor.unwrap_or_else(|| panic!("unknown message {name}"));
     let dynamic = TestRng(seed).message(&descriptor, 4);
     T::decode(dynamic.encode_to_vec().as_slice())
@@ -131,33 +131,37 @@ fn check_conversion<T>(result: Result<T, impl Into<InputError>>) -> bool {
 }
 
 /// Converts one random message of each request type and returns how many were accepted.
-fn convert(view: &View, seed: u64) -> usize {
+fn convert_random_requests(view: &View, seed: u64) -> usize {
     let accepted = [
-        check_conversion(booking::parse_hold(view, &random(seed))),
-        check_conversion(booking::parse_book_request(view, &random(seed))),
-        check_conversion(booking::parse_transfer(view, &random(seed))),
-        check_conversion(bulk::operation(&random(seed))),
-        check_conversion(catalogue::parse_facility_record(&random(seed))),
-        check_conversion(catalogue::parse_institution(Some(&random(seed)))),
-        check_conversion(capacity::parse_report(view, &random(seed))),
-        check_conversion(capacity::parse_acknowledgement(view, &random(seed))),
-        check_conversion(agenda::parse_shape("shape", Some(&random(seed)))),
-        check_conversion(agenda::parse_slot_block("block", Some(&random(seed)))),
-        check_conversion(service::kind("kind", Some(&random(seed)))),
-        check_conversion(request::author(Some(&random(seed)))),
-        check_conversion(policy::read(Some(&random(seed)))),
-        check_conversion(person::parse_required_scope(Some(&random(seed)))),
+        check_conversion(booking::parse_hold(view, &random_message(seed))),
+        check_conversion(booking::parse_book_request(view, &random_message(seed))),
+        check_conversion(booking::parse_transfer(view, &random_message(seed))),
+        check_conversion(bulk::operation(&random_message(seed))),
+        check_conversion(catalogue::parse_facility_record(&random_message(seed))),
+        check_conversion(catalogue::parse_institution(Some(&random_message(seed)))),
+        check_conversion(capacity::parse_report(view, &random_message(seed))),
+        check_conversion(capacity::parse_acknowledgement(view, &random_message(seed))),
+        check_conversion(agenda::parse_shape("shape", Some(&random_message(seed)))),
+        check_conversion(agenda::parse_slot_block("block", Some(&random_message(seed)))),
+        check_conversion(service::kind("kind", Some(&random_message(seed)))),
+        check_conversion(request::author(Some(&random_message(seed)))),
+        check_conversion(policy::read(Some(&random_message(seed)))),
+        check_conversion(person::parse_required_scope(Some(&random_message(seed)))),
         check_conversion(person::parse_reference(
             "person",
-            Some(&random::<v1::PersonReference>(seed)),
+            Some(&random_message::<v1::PersonReference>(seed)),
         )),
-        check_conversion(referral::parse_request(view, &random(seed), Moment::from_seconds(1_000))),
-        check_conversion(referral::parse_triage_request(&random(seed))),
-        check_conversion(referral::parse_answer(&random(seed))),
-        check_conversion(referral::parse_advance(&random(seed))),
-        check_conversion(referral::parse_close(&random(seed))),
-        check_conversion(referral::parse_counter_referral(view, &random(seed))),
-        check_conversion(referral::parse_set_intake(view, &random(seed))),
+        check_conversion(referral::parse_request(
+            view,
+            &random_message(seed),
+            Moment::from_seconds(1_000),
+        )),
+        check_conversion(referral::parse_triage_request(&random_message(seed))),
+        check_conversion(referral::parse_answer(&random_message(seed))),
+        check_conversion(referral::parse_advance(&random_message(seed))),
+        check_conversion(referral::parse_close(&random_message(seed))),
+        check_conversion(referral::parse_counter_referral(view, &random_message(seed))),
+        check_conversion(referral::parse_set_intake(view, &random_message(seed))),
     ];
     accepted.into_iter().filter(|accepted| *accepted).count()
 }
@@ -165,7 +169,7 @@ fn convert(view: &View, seed: u64) -> usize {
 proptest! {
     #[test]
     fn random_message_converts_or_names_invalid_field(seed: u64) {
-        convert(&ledger(), seed);
+        convert_random_requests(&ledger(), seed);
     }
 
     #[test]
@@ -189,7 +193,7 @@ proptest! {
 
     #[test]
     fn shapes_and_kinds_round_trip(seed: u64) {
-        let message: v1::AgendaShape = random(seed);
+        let message: v1::AgendaShape = random_message(seed);
         let shape: Result<AgendaShape, _> = agenda::parse_shape("shape", Some(&message));
         if let Ok(shape) = shape {
             let encoded = agenda::shape_message(&shape);
@@ -197,7 +201,7 @@ proptest! {
                 prop_assert_eq!(agenda::parse_shape("shape", Some(&encoded)), Ok(shape));
             }
         }
-        let kind: Result<ServiceKind, _> = service::kind("kind", Some(&random(seed)));
+        let kind: Result<ServiceKind, _> = service::kind("kind", Some(&random_message(seed)));
         if let Ok(kind) = kind {
             prop_assert_eq!(service::kind("kind", Some(&service::kind_message(kind))), Ok(kind));
         }
@@ -209,7 +213,7 @@ proptest! {
 #[test]
 fn many_random_messages_are_accepted() {
     let view = ledger();
-    let accepted: usize = (0..2_000).map(|seed| convert(&view, seed)).sum();
+    let accepted: usize = (0..2_000).map(|seed| convert_random_requests(&view, seed)).sum();
     assert!(accepted > 2_000, "only {accepted} of 44,000 were accepted");
 }
 

@@ -38,7 +38,7 @@ fn is_stream(method: &MethodDescriptor) -> bool {
 }
 
 /// Returns whether the method depends only on its request, not on cluster state.
-fn is_pure(method: &MethodDescriptor) -> bool {
+fn is_stateless_method(method: &MethodDescriptor) -> bool {
     method.name().starts_with("Suggest") || ["GetCaller", "GetSignInPage"].contains(&method.name())
 }
 
@@ -52,7 +52,9 @@ fn is_cluster_method(method: &MethodDescriptor) -> bool {
 fn mutating_requests_have_request_id_and_author() {
     let mutating: Vec<_> = methods()
         .into_iter()
-        .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_cluster_method(m))
+        .filter(|m| {
+            !is_read(m) && !is_stateless_method(m) && !is_stream(m) && !is_cluster_method(m)
+        })
         .collect();
     assert_eq!(mutating.len(), 82);
     for method in mutating {
@@ -99,7 +101,8 @@ fn every_list_method_is_paginated() {
 
 #[test]
 fn every_read_response_has_a_revision() {
-    let reads: Vec<_> = methods().into_iter().filter(|m| is_read(m) && !is_pure(m)).collect();
+    let reads: Vec<_> =
+        methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
     assert_eq!(reads.len(), 51);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
@@ -110,7 +113,7 @@ fn every_read_response_has_a_revision() {
 #[test]
 fn names_follow_the_style_guide() {
     for enum_type in enums() {
-        let prefix = upper_snake(enum_type.name());
+        let prefix = to_upper_snake_case(enum_type.name());
         for value in enum_type.values() {
             assert!(value.name().starts_with(&format!("{prefix}_")), "{}", value.name());
         }
@@ -135,7 +138,7 @@ fn names_follow_the_style_guide() {
     }
 }
 
-fn upper_snake(name: &str) -> String {
+fn to_upper_snake_case(name: &str) -> String {
     let mut snake = String::new();
     for c in name.chars() {
         if c.is_ascii_uppercase() && !snake.is_empty() {

@@ -7,10 +7,10 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 /// The raw requests that the mock received: request line, headers and body.
-type Requests = JoinHandle<Vec<String>>;
+type RecordedRequests = JoinHandle<Vec<String>>;
 
 /// Starts a local mock provider that returns these responses, one per request.
-fn provider(responses: &'static [(u16, &'static str)]) -> (String, Requests) {
+fn start_mock_provider(responses: &'static [(u16, &'static str)]) -> (String, RecordedRequests) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
     let address = format!("http://{}", listener.local_addr().expect("the listener is bound"));
     let requests = std::thread::spawn(move || {
@@ -42,8 +42,8 @@ fn is_complete(received: &[u8]) -> bool {
 fn sign_in(
     responses: &'static [(u16, &'static str)],
     code: &str,
-) -> (Result<Account, CitizenSignInError>, Requests) {
-    let (address, requests) = provider(responses);
+) -> (Result<Account, CitizenSignInError>, RecordedRequests) {
+    let (address, requests) = start_mock_provider(responses);
     let settings = format!(
         "token = \"{address}/token\"\nperson = \"{address}/person\"\n\
          redirect = \"https://app.example/back\"\nclient = \"7\"\nsecret = \"s\"\n\
@@ -78,15 +78,18 @@ fn code_is_exchanged_for_an_account() {
 #[test]
 fn failed_sign_in_reports_its_reason() {
     type Responses = &'static [(u16, &'static str)];
-    const TOKEN: (u16, &str) = (200, r#"{"accessToken":"abc"}"#);
+    const TOKEN_RESPONSE: (u16, &str) = (200, r#"{"accessToken":"abc"}"#);
     let cases: [(Responses, CitizenSignInError); 7] = [
         (&[(200, r#"{"error":"invalid_code"}"#)], CitizenSignInError::InvalidCode),
         (&[(400, r#"{"error":"invalid_code"}"#)], CitizenSignInError::InvalidCode),
         (&[(401, "{}")], CitizenSignInError::InvalidCode),
         (&[(503, "{}")], CitizenSignInError::Unavailable),
         (&[(200, "<html>")], CitizenSignInError::Unavailable),
-        (&[TOKEN, (200, r#"{"idUsuario":"12","curp":null}"#)], CitizenSignInError::NoCurp),
-        (&[TOKEN, (200, r#"{"curp":"XEXX010101HNEXXXA4"}"#)], CitizenSignInError::Unavailable),
+        (&[TOKEN_RESPONSE, (200, r#"{"idUsuario":"12","curp":null}"#)], CitizenSignInError::NoCurp),
+        (
+            &[TOKEN_RESPONSE, (200, r#"{"curp":"XEXX010101HNEXXXA4"}"#)],
+            CitizenSignInError::Unavailable,
+        ),
     ];
     for (responses, expected) in cases {
         let (account, _) = sign_in(responses, "code-1");

@@ -49,8 +49,9 @@ impl AuthenticatorKey {
         self.totp().generate(seconds).to_string()
     }
 
-    /// Returns a code's time step if it is that of this Unix time, or the one before or after it.
-    /// Spaces are ignored, because apps show the digits in two groups.
+    /// Checks a code against the TOTP time step that contains the Unix time `seconds`, and against
+    /// the steps just before and after. Returns the step that matches, if any. Spaces are ignored,
+    /// because apps show the digits in two groups.
     #[must_use]
     pub fn check(&self, code: &str, seconds: u64) -> Option<u64> {
         self.totp().check(&code.replace(char::is_whitespace, ""), seconds)

@@ -33,7 +33,7 @@ impl InvitationSecret {
     }
 }
 
-/// The keys derived from one version in the key file.
+/// The invitation and encryption keys derived from one versioned key in the key file.
 #[derive(Debug)]
 struct KeyVersion {
     version: u8,
@@ -48,10 +48,13 @@ pub(super) struct AccountKeys(Vec<KeyVersion>);
 impl AccountKeys {
     pub fn derive(issuer: &BuiltInIssuer) -> Self {
         let derive = |(version, secret): (u8, &[u8])| {
-            const FITS: &str = "HKDF can produce a 32-byte key";
+            const KEY_LENGTH_IS_VALID: &str = "HKDF can produce a 32-byte key";
             let root = Salt::new(HKDF_SHA256, b"cupo accounts").extract(secret);
-            let links = root.expand(&[b"links"], HMAC_SHA256).expect(FITS).into();
-            let key = root.expand(&[b"credentials"], &CHACHA20_POLY1305).expect(FITS).into();
+            let links = root.expand(&[b"links"], HMAC_SHA256).expect(KEY_LENGTH_IS_VALID).into();
+            let key = root
+                .expand(&[b"credentials"], &CHACHA20_POLY1305)
+                .expect(KEY_LENGTH_IS_VALID)
+                .into();
             KeyVersion { version, links, credentials: LessSafeKey::new(key) }
         };
         Self(issuer.secrets().map(derive).collect())

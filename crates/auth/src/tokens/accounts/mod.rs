@@ -30,7 +30,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
-/// The lowest principal number of an account. Manually assigned numbers are far below it.
+/// The lowest principal number (numeric caller ID) of a staff account. Manually assigned numbers
+/// are far below it.
 pub(crate) const ACCOUNT_PRINCIPAL_MIN: u64 = EXTERNAL_PRINCIPAL_MIN / 2;
 
 /// The path of the web page that accepts an invitation.
@@ -55,10 +56,10 @@ const fn default_session_hours() -> u64 {
     12
 }
 
-/// What an account's holder proves at sign-in.
+/// The secrets against which a sign-in is checked: the password hash and the authenticator key.
 #[derive(Clone, Debug)]
 pub struct Credentials {
-    /// The key that the authenticator app shares.
+    /// The TOTP key that the server shares with the holder's authenticator app.
     pub authenticator: AuthenticatorKey,
     /// The hash of the password.
     pub password: PasswordHash,
@@ -195,7 +196,8 @@ impl StaffAccounts {
         task.await.map_err(|_| HashError::Unavailable)
     }
 
-    /// Issues a token for one shift, and returns it with its lifetime.
+    /// Issues an access token that lasts for one session (a work shift), and returns it with its
+    /// lifetime.
     ///
     /// # Errors
     /// If the issuer fails.

@@ -15,13 +15,14 @@ const SALT_BYTES: usize = 16;
 /// The size of a hash in bytes.
 const HASH_BYTES: usize = 32;
 
-/// Words that an attacker of a Mexican hospital tries first. They add nothing to a password.
+/// Words that an attacker of a Mexican hospital tries first. The strength check ignores them.
 const COMMON_WORDS: &str = "contraseña contrasena password hospital enfermeria enfermería \
     enfermera enfermero urgencias bienestar bienvenido mexico méxico doctora doctor medico médico \
     salud issste imss cupo admin teamo iloveyou";
 
-/// Runs of keys. Any `RUN_CHARS` consecutive ones add nothing to a password.
-const KEY_RUNS: [&str; 6] = [
+/// Predictable character sequences, such as keyboard rows. The strength check ignores any
+/// `SEQUENCE_CHARS_MIN` or more consecutive characters from one of them.
+const KEYBOARD_SEQUENCES: [&str; 6] = [
     "01234567890",
     "09876543210",
     "abcdefghijklmnopqrstuvwxyz",
@@ -30,10 +31,11 @@ const KEY_RUNS: [&str; 6] = [
     "zxcvbnm",
 ];
 
-/// The length of the shortest run of keys that is recognised.
-const RUN_CHARS: usize = 3;
+/// The fewest consecutive characters that count as a predictable sequence.
+const SEQUENCE_CHARS_MIN: usize = 3;
 
-/// The minimum number of different characters besides the common words, runs and username.
+/// The minimum number of different characters in a password, not counting common words, predictable
+/// sequences and parts of the username.
 const DISTINCT_CHARS_MIN: usize = 6;
 
 /// A password, normalised so that every keyboard yields the same bytes for `ñ` or `é`.
@@ -41,8 +43,8 @@ const DISTINCT_CHARS_MIN: usize = 6;
 pub struct Password(Secret);
 
 impl Password {
-    /// Normalises a typed password. Text beyond the length limit is dropped, but for one character
-    /// that keeps it from matching a valid password.
+    /// Normalises a typed password. Overlong input is cut to one character more than the limit, so
+    /// that it still cannot match a valid password.
     #[must_use]
     pub fn new(typed: &str) -> Self {
         Self(typed.nfkc().take(PASSWORD_CHARS_MAX + 1).collect::<String>().into())
@@ -61,11 +63,13 @@ impl Password {
         let words = COMMON_WORDS.split(' ').chain(name_parts);
         let rest = words.fold(self.0.reveal().to_lowercase(), |rest, word| rest.replace(word, ""));
         let letters: Vec<char> = rest.chars().collect();
-        let is_run =
-            |keys: &[char]| KEY_RUNS.iter().any(|run| run.contains(&String::from_iter(keys)));
+        let is_run = |keys: &[char]| {
+            KEYBOARD_SEQUENCES.iter().any(|run| run.contains(&String::from_iter(keys)))
+        };
         let is_in_run = |index: usize| {
-            let around = index.saturating_sub(RUN_CHARS - 1)..letters.len().min(index + RUN_CHARS);
-            letters[around].windows(RUN_CHARS).any(is_run)
+            let around = index.saturating_sub(SEQUENCE_CHARS_MIN - 1)
+                ..letters.len().min(index + SEQUENCE_CHARS_MIN);
+            letters[around].windows(SEQUENCE_CHARS_MIN).any(is_run)
         };
         let unusual = (0..letters.len()).filter(|index| !is_in_run(*index));
         if unusual.map(|index| letters[index]).collect::<BTreeSet<_>>().len() < DISTINCT_CHARS_MIN {

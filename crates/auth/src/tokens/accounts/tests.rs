@@ -8,7 +8,7 @@ use ledger::model::Role;
 const ACCOUNT: AccountId = AccountId(ACCOUNT_PRINCIPAL_MIN + 7);
 
 /// Opens a `callers` file that has only an `[accounts]` section, with these keys and settings.
-fn open(keys: &BuiltInIssuer, settings: &str) -> Result<Authenticator, String> {
+fn open_callers_file(keys: &BuiltInIssuer, settings: &str) -> Result<Authenticator, String> {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [key_file, callers] = ["accounts.toml", "callers.toml"].map(|it| folder.path().join(it));
     files::write(&key_file, keys.to_text().as_bytes(), 0o600).expect("a writable directory");
@@ -18,7 +18,7 @@ fn open(keys: &BuiltInIssuer, settings: &str) -> Result<Authenticator, String> {
 }
 
 fn accounts(keys: &BuiltInIssuer, iterations: u32) -> Arc<StaffAccounts> {
-    let opened = open(keys, &format!("password_iterations = {iterations}"));
+    let opened = open_callers_file(keys, &format!("password_iterations = {iterations}"));
     opened.expect("valid settings").staff_accounts().expect("accounts are configured")
 }
 
@@ -34,10 +34,11 @@ fn invalid_settings_are_named() {
         ("url = 'http://cupo.example.mx'", "url must"),
         ("url = 'https://cupo.example.mx/web'", "url must"),
     ] {
-        let problem = open(&new_keys(), settings).expect_err(settings);
+        let problem = open_callers_file(&new_keys(), settings).expect_err(settings);
         assert!(problem.starts_with("[accounts]") && problem.contains(expected), "{problem}");
     }
-    let opened = open(&new_keys(), "url = 'https://cupo.example.mx/'").expect("valid settings");
+    let opened =
+        open_callers_file(&new_keys(), "url = 'https://cupo.example.mx/'").expect("valid settings");
     let link = opened.staff_accounts().expect("accounts").invitation_link(ACCOUNT, Revision(1));
     assert!(link.starts_with("https://cupo.example.mx/web/invitation?secret="), "{link}");
 }
@@ -101,7 +102,7 @@ async fn credentials_and_links_survive_a_key_rotation() {
 
 #[tokio::test]
 async fn account_keys_authenticate_only_staff_accounts() {
-    let authenticator = open(&new_keys(), "").expect("valid settings");
+    let authenticator = open_callers_file(&new_keys(), "").expect("valid settings");
     let accounts = authenticator.staff_accounts().expect("accounts are configured");
     let clues = Clues::parse("OCIMB000010").expect("a CLUES");
     let workplace = (clues, InstitutionCode::parse("IMB").expect("an institution"));

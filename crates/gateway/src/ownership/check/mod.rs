@@ -42,7 +42,7 @@ pub(crate) enum Resource {
     Facility(FacilityId),
     /// A place at this facility that the caller holds or books.
     Place(FacilityId),
-    /// Booking beyond capacity.
+    /// The permission to book a place beyond a service's capacity.
     Overcapacity,
     /// A triage level, which can make a booking an emergency.
     Triage,

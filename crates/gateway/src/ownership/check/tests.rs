@@ -166,7 +166,7 @@ fn callers() -> [(&'static str, CallerIdentity); 9] {
 /// Returns one character per caller, in the order of `callers`. `.` means allowed, and a letter
 /// gives the reason for a rejection: `f` other facility, `i` other institution, `p` other person,
 /// `y` not the owner, `r` wrong role, `n` feeder not listed in the policy.
-fn verdicts(view: &View, resource: &[Resource]) -> String {
+fn verdict_per_caller(view: &View, resource: &[Resource]) -> String {
     let verdict = |caller_context: &CallerIdentity| {
         let rejection =
             resource.iter().find_map(|resource| caller_context.authorize(view, resource).err());
@@ -219,7 +219,11 @@ fn each_role_can_access_only_its_own_resources() {
         ("y..yy.p..", referral(1)),
         ("rrrrrpp..", Resource::AllPeople),
     ] {
-        assert_eq!(verdicts(&view, std::slice::from_ref(&resource)), expected, "{resource:?}");
+        assert_eq!(
+            verdict_per_caller(&view, std::slice::from_ref(&resource)),
+            expected,
+            "{resource:?}"
+        );
     }
 }
 
@@ -229,7 +233,7 @@ fn operations_are_checked_against_their_resources() {
     let check = |operation: Operation, expected: &str| {
         let resource =
             resources::accessed_resources(&view, &operation).expect("the resource exists");
-        assert_eq!(verdicts(&view, &resource), expected, "{operation:?}");
+        assert_eq!(verdict_per_caller(&view, &resource), expected, "{operation:?}");
     };
     let commitment = CommitmentId(0);
     check(Operation::Cancel(Cancel { commitment }), "......p..");

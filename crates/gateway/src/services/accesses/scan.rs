@@ -18,7 +18,7 @@ use wire::{time, v1};
 
 /// Builds a report from events.
 pub(super) trait Collector: Send + 'static {
-    /// Adds the next older event.
+    /// Adds an event to the report. Events arrive newest first.
     fn add(&mut self, event: &Event);
 
     /// Whether the scan can stop.

@@ -111,7 +111,8 @@ fn visible_booking(
     Ok(index.booking(id)?.filter(|booking| is_visible(booking.status)))
 }
 
-/// Whether an appointment is booked, or was still booked when its time came.
+/// Whether an appointment is booked, or was still booked at its start time. Only such appointments
+/// appear in a calendar.
 const fn is_visible(status: Status) -> bool {
     matches!(
         status,

@@ -8,7 +8,7 @@ use i18n::t;
 use ledger::model::TextError;
 use wire::Problem;
 
-const LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
+const LOG_LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
 
 /// Returns the filter in lower case, without spaces and empty directives.
 pub(super) fn normalize(filter: &str) -> Result<String, Problem> {
@@ -22,7 +22,7 @@ pub(super) fn normalize(filter: &str) -> Result<String, Problem> {
     if directives.iter().all(|directive| is_valid(directive)) {
         return Ok(directives.join(","));
     }
-    Err(Problem::MalformedValue(t!("debug-filter-invalid", levels = LEVELS.join(", "))))
+    Err(Problem::MalformedValue(t!("debug-filter-invalid", levels = LOG_LEVELS.join(", "))))
 }
 
 fn is_valid(directive: &str) -> bool {
@@ -31,8 +31,8 @@ fn is_valid(directive: &str) -> bool {
             && target.chars().all(|letter| letter.is_ascii_alphanumeric() || "_:".contains(letter))
     };
     match directive.split_once('=') {
-        Some((target, level)) => is_target(target) && LEVELS.contains(&level),
-        None => LEVELS.contains(&directive),
+        Some((target, level)) => is_target(target) && LOG_LEVELS.contains(&level),
+        None => LOG_LEVELS.contains(&directive),
     }
 }
 

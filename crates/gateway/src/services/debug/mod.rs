@@ -50,7 +50,8 @@ impl DebugService for Debugging {
 }
 
 impl Debugging {
-    /// Returns a call's context and message, and the server process.
+    /// Splits a request into its call context and message, and also returns the process's
+    /// `Diagnostics` handle.
     fn begin<T>(
         &self,
         request: Request<T>,
@@ -102,7 +103,7 @@ async fn get_diagnostics(
     Ok(v1::GetDiagnosticsResponse { node_id: status.node.0, files, revision: status.revision.0 })
 }
 
-/// Returns the gateway's files for a support bundle. None may wait for a quorum.
+/// Returns the gateway's files for a support bundle. Producing them must not require a quorum.
 async fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
     let health = Health::report(gateway, Language::En).await;
     let files = [

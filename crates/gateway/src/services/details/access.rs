@@ -52,7 +52,7 @@ pub(super) struct CaseAccess {
 /// How much of a case a caller may see. Each scope includes the earlier ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Scope {
-    /// The summary, as it was written.
+    /// Only the stored case summary, with nothing added from the patient's details.
     StoredSummary,
     /// The summary, completed with the age and sex from the patient's details.
     Summary,
@@ -184,8 +184,9 @@ impl<'a> Viewer<'a> {
         named.is_some_and(|(id, _)| id == person) && self.counter_basis(person) == Ok(None)
     }
 
-    /// Whether the caller may book for this person, or created or has the booking of one of their
-    /// cases. Any legal basis counts, even one that does not allow reading details.
+    /// Whether the caller may book for this person, created one of their cases, or works at the
+    /// facility where one is booked. Any legal basis counts, even one that does not allow reading
+    /// details.
     fn treats_patient(&self, person: PersonId) -> bool {
         let has_case = |records: CaseRecords<'_>| {
             (self.is_case_creator(records) || self.has_booking(records))
@@ -283,7 +284,8 @@ impl<'a> Viewer<'a> {
     }
 
     /// Whether the caller alone created this legal basis, by declaring the emergency or by
-    /// recording a consent with no other evidence. An account that the caller may hold counts too.
+    /// recording a consent with no other evidence. A basis created by a staff account that the
+    /// caller might control also counts as the caller's.
     fn is_self_declared(&self, basis: AccessGrounds, case: CaseRecords<'_>) -> bool {
         // A ward that accepts an offer may be the booking's author, but did not set the triage.
         let was_offered = case.referral.is_some_and(|referral| !referral.offers.is_empty());

@@ -35,7 +35,7 @@ pub(super) async fn search(
         let (actual, max) = (length as i64, FULL_NAME_BYTES_MAX as i64);
         return Err(FieldError::new("query", Problem::OutOfRange { actual, min: 2, max }).into());
     }
-    let query = words(&input.query);
+    let query = normalized_words(&input.query);
     let clues = call.caller.facility;
     let clues = clues.ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
     let mut view = gateway.view_for_access_check(call, None).await?;
@@ -75,7 +75,8 @@ fn find(keys: &Keys, viewer: &Viewer<'_>, facility: FacilityId, query: &[String]
             continue;
         };
         let found = by_person.entry(person).or_insert_with(|| {
-            let words = words(&decrypt_field(keys, viewer.view, person, DetailField::FullName)?);
+            let words =
+                normalized_words(&decrypt_field(keys, viewer.view, person, DetailField::FullName)?);
             matches(&words, query).then_some(Match {
                 person,
                 words,
@@ -109,7 +110,7 @@ fn active_cases(view: &View, facility: FacilityId) -> impl Iterator<Item = (Case
 }
 
 /// Splits a text into lower-case words without accents.
-fn words(text: &str) -> Vec<String> {
+fn normalized_words(text: &str) -> Vec<String> {
     let letters = text.nfd().filter(|letter| !is_combining_mark(*letter));
     let folded: String = letters.flat_map(char::to_lowercase).collect();
     let words = folded.split(|letter: char| !letter.is_alphanumeric());
@@ -127,10 +128,10 @@ mod tests {
 
     #[test]
     fn query_matches_word_starts_in_any_order() {
-        let name = words("María-José Núñez Ejemplo");
+        let name = normalized_words("María-José Núñez Ejemplo");
         let queries = ["nunez MARIA", "jos ejem", "NÚÑ", "ez", "maria prueba"];
         assert_eq!(
-            queries.map(|query| matches(&name, &words(query))),
+            queries.map(|query| matches(&name, &normalized_words(query))),
             [true, true, true, false, false]
         );
     }

@@ -20,7 +20,7 @@ impl Backlog {
         self.overdue += u64::from(now.seconds_since(delivery.queued) >= PHONE_FALLBACK_SECONDS);
     }
 
-    /// Makes these counts the values of the metrics.
+    /// Publishes these counts as the node's metrics of unsent messages.
     pub fn publish(self, monitor: &Monitor) {
         monitor.messages_pending.store(self.pending, Relaxed);
         monitor.messages_overdue.store(self.overdue, Relaxed);

@@ -32,7 +32,8 @@ struct Queue {
     members: BTreeSet<CommitmentId>,
     /// The backoff after an outage, which pauses all messages of this medium.
     backoff: Backoff,
-    /// The backoff of single messages, by visit and sequence number.
+    /// The retry backoff of each message that failed individually, keyed by visit and message
+    /// sequence number.
     deferred: BTreeMap<(CommitmentId, u32), Backoff>,
 }
 

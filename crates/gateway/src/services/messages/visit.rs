@@ -58,7 +58,7 @@ impl<'a> Visit<'a> {
         ledger::record_hash(0, &(self.start, self.facility, self.mode as u8)) as u32
     }
 
-    /// Whether this is a slot that a waiting list offers.
+    /// Whether this visit is only an offer of a slot to a patient on a waiting list.
     pub fn is_offer(&self, view: &View) -> bool {
         let service = view.service_of(self.booking.place);
         let mut entries = service.into_iter().flat_map(|(_, service)| service.waiting_entries());

@@ -172,7 +172,8 @@ fn scan(
 }
 
 /// Returns the message that is due, with the media (phone, e-mail) that can reach the patient. If
-/// none can, only a closure or a later message is queued, so that staff are again asked to call.
+/// no medium can, the message is queued only if it announces a closure or follows an earlier
+/// message, so that staff are asked again to telephone the patient.
 fn message_to_queue(
     gateway: &GatewayState,
     view: &View,

@@ -1,4 +1,4 @@
-//! The current occupancy of a region and its parts.
+//! The current bed occupancy of a region, broken down by state, institution or hospital.
 
 use super::selection::{Selection, beds_message, parse_area, round_percent, sum};
 use crate::admission::CallContext;

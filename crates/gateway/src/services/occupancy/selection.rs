@@ -68,7 +68,7 @@ impl Selection {
         Ok(Self { view, snapshot, region, facility, area })
     }
 
-    /// Returns the region's wards in every area.
+    /// Returns all wards of the region, ignoring the requested bed area.
     pub fn all_wards(&self) -> impl Iterator<Item = &WardRow> {
         self.snapshot.wards.iter().filter(|ward| match &self.region {
             Region::Country => true,

@@ -100,12 +100,12 @@ impl StreamSender {
     }
 
     fn heartbeat(&self, view: &View, input: &v1::Heartbeat) -> Result<Heartbeat, InputError> {
-        const FIELD: &str = "heartbeat.facility";
+        const FACILITY_FIELD: &str = "heartbeat.facility";
         let facility = match self.facility {
             Some(facility) if input.facility.is_empty() => facility,
-            _ => names::facility(view, FIELD, &input.facility)?,
+            _ => names::facility(view, FACILITY_FIELD, &input.facility)?,
         };
-        self.check_facility(FIELD, facility)?;
+        self.check_facility(FACILITY_FIELD, facility)?;
         Ok(Heartbeat { facility, incarnation: input.incarnation })
     }
 

@@ -8,7 +8,7 @@ use wire::v1::operation::Operation as Asked;
 const HOSPITAL: &str = "OCIMB000010";
 /// The place number of the hospital's beds. The first service registered gets ID 0, and its beds
 /// are place 0.
-const WARD: u64 = 0;
+const WARD_PLACE_NUMBER: u64 = 0;
 
 async fn set_up(beds: u32) -> World {
     let world = World::new(1).await;
@@ -32,7 +32,7 @@ fn message(stream: &str, first: u64, operations: Vec<v1::Operation>) -> v1::Stre
 }
 
 /// Sends messages on one stream and collects the responses.
-async fn send(
+async fn send_on_stream(
     world: &World,
     messages: Vec<v1::StreamBookingsRequest>,
 ) -> Result<Vec<v1::StreamBookingsResponse>, tonic::Status> {
@@ -50,8 +50,9 @@ async fn messages_are_answered_in_order_and_applied_once() {
     let world = set_up(100).await;
     let stream = request_id();
     let messages: Vec<_> =
-        (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD); 3])).collect();
-    let responses = send(&world, messages.clone()).await.expect("the stream has no error");
+        (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD_PLACE_NUMBER); 3])).collect();
+    let responses =
+        send_on_stream(&world, messages.clone()).await.expect("the stream has no error");
     assert_eq!(responses.len(), 40);
     let outcomes: Vec<_> = responses.iter().flat_map(|response| &response.outcomes).collect();
     let granted: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.commitment).collect();
@@ -61,7 +62,7 @@ async fn messages_are_answered_in_order_and_applied_once() {
     let firsts: Vec<_> = responses.iter().map(|response| response.first_sequence).collect();
     assert!(firsts.is_sorted());
 
-    let again = send(&world, messages).await.expect("the repeated stream has no error");
+    let again = send_on_stream(&world, messages).await.expect("the repeated stream has no error");
     assert_eq!(again, responses);
 }
 
@@ -69,13 +70,13 @@ async fn messages_are_answered_in_order_and_applied_once() {
 async fn invalid_operation_gets_its_own_outcome() {
     let world = set_up(10).await;
     let operations = vec![
-        book(WARD),
+        book(WARD_PLACE_NUMBER),
         v1::Operation { operation: None },
         book(1 << 60),
         v1::Operation { operation: Some(Asked::Cancel(999)) },
-        book(WARD),
+        book(WARD_PLACE_NUMBER),
     ];
-    let responses = send(&world, vec![message(&request_id(), 1, operations)]).await;
+    let responses = send_on_stream(&world, vec![message(&request_id(), 1, operations)]).await;
     let outcomes = &responses.expect("the stream has no error")[0].outcomes;
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     use v1::ErrorReason::{InvalidArgument, UnknownCommitment, Unspecified};
@@ -91,21 +92,22 @@ async fn invalid_operation_gets_its_own_outcome() {
 async fn invalid_message_ends_the_stream() {
     let world = set_up(1).await;
     let check = async |message, expected: &str| {
-        let ended = send(&world, vec![message]).await.expect_err("the message is invalid");
+        let ended =
+            send_on_stream(&world, vec![message]).await.expect_err("the message is invalid");
         assert_eq!(reason(&ended), expected);
     };
-    check(message("", 1, vec![book(WARD)]), "INVALID_ARGUMENT").await;
-    check(message("no uuid", 1, vec![book(WARD)]), "INVALID_ARGUMENT").await;
-    check(message(&request_id(), 0, vec![book(WARD)]), "INVALID_ARGUMENT").await;
-    check(message(&request_id(), 1, vec![book(WARD); 8_193]), "BATCH_TOO_LARGE").await;
+    check(message("", 1, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
+    check(message("no uuid", 1, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
+    check(message(&request_id(), 0, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
+    check(message(&request_id(), 1, vec![book(WARD_PLACE_NUMBER); 8_193]), "BATCH_TOO_LARGE").await;
     let slow = v1::StreamBookingsRequest {
         timeout_millis: 60_001,
-        ..message(&request_id(), 1, vec![book(WARD)])
+        ..message(&request_id(), 1, vec![book(WARD_PLACE_NUMBER)])
     };
     check(slow, "INVALID_ARGUMENT").await;
     let long = v1::StreamBookingsRequest {
         stream_id: "x".repeat(3 << 20),
-        ..message("", 1, vec![book(WARD)])
+        ..message("", 1, vec![book(WARD_PLACE_NUMBER)])
     };
     check(long, "MESSAGE_TOO_LARGE").await;
 }
@@ -116,7 +118,10 @@ async fn streams_end_first_when_the_node_stops() {
     let (sender, messages) = tokio::sync::mpsc::channel(1);
     let mut desk = world.booking().await;
     let stream = request_id();
-    sender.send(message(&stream, 1, vec![book(WARD)])).await.expect("the stream is open");
+    sender
+        .send(message(&stream, 1, vec![book(WARD_PLACE_NUMBER)]))
+        .await
+        .expect("the stream is open");
     let incoming = desk.stream_bookings(ReceiverStream::new(messages)).await;
     let mut incoming = incoming.expect("open the stream").into_inner();
     let first = incoming

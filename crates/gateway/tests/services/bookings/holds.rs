@@ -156,20 +156,20 @@ async fn extending_a_hold_changes_its_fencing_token() {
 
 #[tokio::test]
 async fn transfer_moves_a_booking_atomically() {
-    const OTHER: &str = "OCIMB000022";
+    const OTHER_HOSPITAL: &str = "OCIMB000022";
     let world = set_up().await;
-    world.hospital(OTHER, 1).await;
-    world.report(OTHER, 1, 1).await;
+    world.hospital(OTHER_HOSPITAL, 1).await;
+    world.report(OTHER_HOSPITAL, 1, 1).await;
     let mut desk = world.booking().await;
     let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let transfer = v1::TransferBookingRequest {
         name: booked.grants[0].name.clone(),
-        candidates: leg(&ward(OTHER)).candidates,
+        candidates: leg(&ward(OTHER_HOSPITAL)).candidates,
         request_id: request_id(),
         ..Default::default()
     };
     let moved = desk.transfer_booking(transfer).await.expect("transfer the booking").into_inner();
-    assert_eq!(moved.grants[0].place, ward(OTHER));
+    assert_eq!(moved.grants[0].place, ward(OTHER_HOSPITAL));
     let get = v1::GetBookingRequest { name: moved.grants[0].name.clone(), ..Default::default() };
     let response = desk.get_booking(get).await.expect("get the booking").into_inner();
     let from = response.commitment.expect("the response has the booking").transferred_from;
@@ -197,12 +197,12 @@ async fn second_bed_needs_opt_in_and_reports_the_conflict() {
 
 #[tokio::test]
 async fn patients_in_full_wards_can_be_exchanged() {
-    const OTHER: &str = "OCIMB000022";
+    const OTHER_HOSPITAL: &str = "OCIMB000022";
     let world = World::new(1).await;
     world.upgrade_to_newest().await;
     let mut desk = world.booking().await;
     let mut names = Vec::new();
-    for clues in [HOSPITAL, OTHER] {
+    for clues in [HOSPITAL, OTHER_HOSPITAL] {
         world.hospital(clues, 1).await;
         world.report(clues, 1, 1).await;
         let booked = desk.book(book(&ward(clues))).await.expect("book a bed").into_inner();
@@ -219,7 +219,7 @@ async fn patients_in_full_wards_can_be_exchanged() {
         ..Default::default()
     };
     desk.exchange_bookings(exchange).await.expect("exchange the bookings");
-    for (name, clues) in names.iter().zip([OTHER, HOSPITAL]) {
+    for (name, clues) in names.iter().zip([OTHER_HOSPITAL, HOSPITAL]) {
         let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
         let response = desk.get_booking(get).await.expect("get the booking").into_inner();
         assert_eq!(response.commitment.expect("the response has the booking").place, ward(clues));

@@ -5,13 +5,13 @@ use calendar::LocalDate;
 use wire::v1;
 
 /// Returns the CLUES codes of `count` hospitals in Oaxaca.
-fn codes(count: usize) -> Vec<String> {
+fn hospital_codes(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("OCIMB{number:05}0")).collect()
 }
 
 async fn world_with_hospitals(count: usize) -> World {
     let world = World::new(1).await;
-    let rows = codes(count).iter().map(|clues| hospital(clues, 3)).collect();
+    let rows = hospital_codes(count).iter().map(|clues| hospital(clues, 3)).collect();
     let outcomes = world.import(rows).await;
     assert!(outcomes.iter().all(|o| o.reason() == v1::ErrorReason::Unspecified), "{outcomes:?}");
     world
@@ -78,7 +78,8 @@ async fn pagination_survives_concurrent_readers_and_changes() {
         readers.push((page.next_page_token, page.facilities));
         world.hospital(&format!("OCIMB{:05}0", 100 + number), 1).await;
     }
-    let expected: Vec<_> = codes(25).iter().map(|clues| format!("facilities/{clues}")).collect();
+    let expected: Vec<_> =
+        hospital_codes(25).iter().map(|clues| format!("facilities/{clues}")).collect();
     for (mut token, mut listed) in readers {
         while !token.is_empty() {
             let next = v1::ListFacilitiesRequest { page_token: token, ..request.clone() };
@@ -117,20 +118,20 @@ async fn facilities_are_filtered_and_found_by_alias() {
     assert_eq!(count(offers(v1::ServiceFilter::Teleconsultation)).await, 0);
 
     let alias = v1::Alias { clues: "OCSSA000999".into(), since_time: None };
-    let renamed = v1::FacilityRecord { aliases: vec![alias], ..hospital(&codes(1)[0], 3) };
+    let renamed = v1::FacilityRecord { aliases: vec![alias], ..hospital(&hospital_codes(1)[0], 3) };
     world.import(vec![renamed]).await;
     let get =
         v1::GetFacilityRequest { name: "facilities/OCSSA000999".into(), ..Default::default() };
     let response = world.catalogue().await.get_facility(get).await.expect("the alias resolves");
     let response = response.into_inner().facility.expect("the response has the facility");
-    assert_eq!(response.name, format!("facilities/{}", codes(1)[0]));
+    assert_eq!(response.name, format!("facilities/{}", hospital_codes(1)[0]));
     assert_eq!(response.services.len(), 2);
 }
 
 #[tokio::test]
 async fn beds_slots_and_bookings_are_listed() {
     let world = world_with_hospitals(3).await;
-    let clues = &codes(3)[1];
+    let clues = &hospital_codes(3)[1];
     world.report(clues, 1, 3).await;
     let mut capacity = world.capacity().await;
     let list = v1::ListCapacitiesRequest { parent: "facilities/-".into(), ..Default::default() };

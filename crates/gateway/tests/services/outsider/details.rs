@@ -16,7 +16,7 @@ use wire::v1::details_service_client::DetailsServiceClient as Details;
 use wire::v1::people_service_client::PeopleServiceClient as People;
 
 const NAME: &str = "Ana Núñez Ejemplo";
-const BETO: &str = "XEXB400413HOCXXX0";
+const BETO_CURP_PREFIX: &str = "XEXB400413HOCXXX0";
 
 fn name(full_name: &str) -> v1::PersonDetails {
     v1::PersonDetails { full_name: full_name.into(), ..Default::default() }
@@ -32,12 +32,12 @@ fn put_request(person: &str, details: v1::PersonDetails) -> v1::PutPersonDetails
 }
 
 /// Changes Ana's details, and returns the error reason.
-async fn put(caller: &Connection, details: v1::PersonDetails) -> String {
+async fn put_details(caller: &Connection, details: v1::PersonDetails) -> String {
     outcome(Details::new(caller.clone()).put_person_details(put_request(ANA, details)).await)
 }
 
 /// Returns Ana's details, or the error reason.
-async fn get(caller: &Connection) -> Result<v1::PersonDetails, String> {
+async fn get_details(caller: &Connection) -> Result<v1::PersonDetails, String> {
     let request = v1::GetPersonDetailsRequest { person: by_curp(&curp(ANA)), ..Default::default() };
     match Details::new(caller.clone()).get_person_details(request).await {
         Ok(response) => Ok(response.into_inner().details.unwrap_or_default()),
@@ -46,7 +46,10 @@ async fn get(caller: &Connection) -> Result<v1::PersonDetails, String> {
 }
 
 /// Returns the name and the summary that a caller sees for a case.
-async fn patient(caller: &Connection, case: &str) -> (Option<String>, Option<v1::CaseSummary>) {
+async fn read_case_patient(
+    caller: &Connection,
+    case: &str,
+) -> (Option<String>, Option<v1::CaseSummary>) {
     let request = v1::GetPatientsRequest { names: vec![case.into()], ..Default::default() };
     let response = Details::new(caller.clone()).get_patients(request).await.expect("a valid name");
     let patient = response.into_inner().patients.remove(case).unwrap_or_default();
@@ -90,9 +93,9 @@ impl Scenario {
     /// Returns the setup with details enabled and Ana's name stored.
     async fn with_name() -> Self {
         let scenario = Self::new().await;
-        assert_eq!(put(&scenario.own, name(NAME)).await, "DETAILS_DISABLED");
+        assert_eq!(put_details(&scenario.own, name(NAME)).await, "DETAILS_DISABLED");
         set_details_days(&scenario.node.world, 90).await;
-        assert_eq!(put(&scenario.own, name(NAME)).await, "");
+        assert_eq!(put_details(&scenario.own, name(NAME)).await, "");
         scenario
     }
 
@@ -114,13 +117,15 @@ async fn updates_change_only_their_fields_and_can_be_retried() {
     let scenario = Scenario::with_name().await;
     let desk = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
     let postcode = v1::PersonDetails { postcode: "68000".into(), ..Default::default() };
-    let both =
-        tokio::join!(put(&desk, phone("951 123 4567")), put(&scenario.own, postcode.clone()));
+    let both = tokio::join!(
+        put_details(&desk, phone("951 123 4567")),
+        put_details(&scenario.own, postcode.clone())
+    );
     assert_eq!(both, (String::new(), String::new()));
     let all =
         v1::PersonDetails { full_name: NAME.into(), phone: "+529511234567".into(), ..postcode };
-    assert_eq!(get(&scenario.own).await, Ok(all.clone()));
-    assert_eq!(put(&desk, phone("123")).await, "INVALID_ARGUMENT");
+    assert_eq!(get_details(&scenario.own).await, Ok(all.clone()));
+    assert_eq!(put_details(&desk, phone("123")).await, "INVALID_ARGUMENT");
 
     let clear = vec!["phone".to_owned()];
     let request = v1::PutPersonDetailsRequest { clear, ..put_request(ANA, name("Ana Muestra")) };
@@ -130,22 +135,22 @@ async fn updates_change_only_their_fields_and_can_be_retried() {
     assert_eq!(first.into_inner(), again.into_inner());
     let changed =
         v1::PersonDetails { full_name: "Ana Muestra".into(), phone: String::new(), ..all };
-    assert_eq!(get(&desk).await, Ok(changed));
+    assert_eq!(get_details(&desk).await, Ok(changed));
 }
 
 #[tokio::test]
 async fn only_the_person_their_representative_and_their_staff_read() {
     let scenario = Scenario::with_name().await;
-    let (_, beto) = citizen(&scenario.node, 9, BETO).await;
+    let (_, beto) = citizen(&scenario.node, 9, BETO_CURP_PREFIX).await;
     let operator = scenario.node.signed_in(&token_claims(1, Role::Operator));
-    assert_eq!(get(&beto).await, Err("NOT_YOURSELF".into()));
-    assert_eq!(put(&beto, name("Otra Prueba")).await, "NOT_YOURSELF");
-    assert_eq!(get(&operator).await, Err("OTHER_ROLE".into()));
-    assert_eq!(get(&scenario.outsider()).await, Err("NEEDS_PERMISSION".into()));
-    assert_eq!(put(&scenario.outsider(), phone("9511234567")).await, "NEEDS_PERMISSION");
-    assert_eq!(patient(&scenario.outsider(), "bookings/0").await, (None, None));
+    assert_eq!(get_details(&beto).await, Err("NOT_YOURSELF".into()));
+    assert_eq!(put_details(&beto, name("Otra Prueba")).await, "NOT_YOURSELF");
+    assert_eq!(get_details(&operator).await, Err("OTHER_ROLE".into()));
+    assert_eq!(get_details(&scenario.outsider()).await, Err("NEEDS_PERMISSION".into()));
+    assert_eq!(put_details(&scenario.outsider(), phone("9511234567")).await, "NEEDS_PERMISSION");
+    assert_eq!(read_case_patient(&scenario.outsider(), "bookings/0").await, (None, None));
     let ward = scenario.staff(31, Role::Facility, PATIENT_HOSPITAL);
-    assert_eq!(patient(&ward, "bookings/0").await.0.as_deref(), Some(NAME));
+    assert_eq!(read_case_patient(&ward, "bookings/0").await.0.as_deref(), Some(NAME));
     assert_eq!(search(&ward, "NUNEZ an").await, [["bookings/0"]]);
     assert!(search(&ward, "prueba").await.is_empty());
     assert!(search(&scenario.outsider(), "nunez").await.is_empty());
@@ -153,16 +158,16 @@ async fn only_the_person_their_representative_and_their_staff_read() {
     let until = ledger::model::Day::of(scenario.node.world.nodes[0].replica.view().moment());
     let represent = v1::AddRepresentativeRequest {
         person: by_curp(&curp(ANA)),
-        representative: by_curp(&curp(BETO)),
+        representative: by_curp(&curp(BETO_CURP_PREFIX)),
         kind: v1::RepresentationKind::Helper.into(),
         until_date: wire::time::day_text(ledger::model::Day(until.0 + 30)),
         request_id: request_id(),
         ..Default::default()
     };
     People::new(operator).add_representative(represent).await.expect("add a helper");
-    assert_eq!(get(&beto).await, Ok(name(NAME)));
-    assert_eq!(put(&beto, phone("9511234567")).await, "");
-    assert_eq!(put(&beto, phone("9517654321")).await, "DETAIL_PROTECTED");
+    assert_eq!(get_details(&beto).await, Ok(name(NAME)));
+    assert_eq!(put_details(&beto, phone("9511234567")).await, "");
+    assert_eq!(put_details(&beto, phone("9517654321")).await, "DETAIL_PROTECTED");
 }
 
 #[tokio::test]
@@ -172,18 +177,22 @@ async fn consent_opens_details_until_it_is_withdrawn() {
     let id = scenario.consent().await;
     Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Green)).await.expect("book a bed");
     let summary = put_summary(&desk, "bookings/1").await;
-    assert_eq!(patient(&ward, "bookings/1").await, (Some(NAME.into()), Some(summary)));
-    assert_eq!(get(&desk).await, Ok(name(NAME)));
-    assert_eq!(put(&desk, phone("9511234567")).await, "");
-    assert_eq!(put(&desk, phone("951 123 4567")).await, "", "the same phone is not a change");
-    assert_eq!(put(&desk, phone("9517654321")).await, "DETAIL_PROTECTED");
+    assert_eq!(read_case_patient(&ward, "bookings/1").await, (Some(NAME.into()), Some(summary)));
+    assert_eq!(get_details(&desk).await, Ok(name(NAME)));
+    assert_eq!(put_details(&desk, phone("9511234567")).await, "");
+    assert_eq!(
+        put_details(&desk, phone("951 123 4567")).await,
+        "",
+        "the same phone is not a change"
+    );
+    assert_eq!(put_details(&desk, phone("9517654321")).await, "DETAIL_PROTECTED");
 
     let given = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
     let (bookings, request_id) = (v1::Disposal::Keep.into(), request_id());
     let revoke = v1::RevokeConsentRequest { id, bookings, given, request_id, ..Default::default() };
     Consents::new(scenario.own.clone()).revoke_consent(revoke).await.expect("withdraw");
-    assert_eq!(patient(&ward, "bookings/1").await, (None, None));
-    assert_eq!(get(&desk).await, Err("NEEDS_PERMISSION".into()));
+    assert_eq!(read_case_patient(&ward, "bookings/1").await, (None, None));
+    assert_eq!(get_details(&desk).await, Err("NEEDS_PERMISSION".into()));
     assert!(search(&ward, "ana").await.is_empty());
 }
 
@@ -197,11 +206,11 @@ async fn ward_with_a_hold_sees_only_the_summary() {
     Bookings::new(desk.clone()).create_hold(hold).await.expect("hold a bed");
     let summary = put_summary(&desk, "holds/1").await;
     let ward = scenario.staff(20, Role::Facility, HOSPITAL);
-    assert_eq!(patient(&ward, "holds/1").await, (None, Some(summary.clone())));
-    assert_eq!(patient(&desk, "holds/1").await, (Some(NAME.into()), Some(summary)));
+    assert_eq!(read_case_patient(&ward, "holds/1").await, (None, Some(summary.clone())));
+    assert_eq!(read_case_patient(&desk, "holds/1").await, (Some(NAME.into()), Some(summary)));
     assert!(search(&ward, "ana").await.is_empty());
     let neighbour = scenario.staff(21, Role::Facility, "OCIMB000020");
-    assert_eq!(patient(&neighbour, "holds/1").await, (None, None));
+    assert_eq!(read_case_patient(&neighbour, "holds/1").await, (None, None));
 }
 
 #[tokio::test]
@@ -212,13 +221,13 @@ async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
         if triage == v1::Triage::Green {
             scenario.record_statement().await;
         }
-        assert_eq!(get(&ward).await, Err("NEEDS_PERMISSION".into()), "no booking yet");
+        assert_eq!(get_details(&ward).await, Err("NEEDS_PERMISSION".into()), "no booking yet");
         Bookings::new(desk.clone()).book(scenario.bed(triage)).await.expect("book a bed");
         let summary = put_summary(&desk, "bookings/1").await;
-        assert_eq!(patient(&desk, "bookings/1").await, (None, Some(summary)));
-        assert_eq!(get(&desk).await, Err("NEEDS_PERMISSION".into()));
-        assert_eq!(put(&desk, name("Otra Prueba")).await, "DETAIL_PROTECTED");
-        assert_eq!(get(&ward).await, Ok(name(NAME)));
+        assert_eq!(read_case_patient(&desk, "bookings/1").await, (None, Some(summary)));
+        assert_eq!(get_details(&desk).await, Err("NEEDS_PERMISSION".into()));
+        assert_eq!(put_details(&desk, name("Otra Prueba")).await, "DETAIL_PROTECTED");
+        assert_eq!(get_details(&ward).await, Ok(name(NAME)));
     }
 }
 
@@ -227,11 +236,11 @@ async fn cancelled_emergency_closes_details_to_the_ward() {
     let scenario = Scenario::with_name().await;
     let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
     Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Red)).await.expect("book a bed");
-    assert_eq!(patient(&ward, "bookings/1").await.0.as_deref(), Some(NAME));
+    assert_eq!(read_case_patient(&ward, "bookings/1").await.0.as_deref(), Some(NAME));
     let (name, request_id) = ("bookings/1".to_owned(), request_id());
     let cancel = v1::CancelBookingRequest { name, request_id, ..Default::default() };
     Bookings::new(desk).cancel_booking(cancel).await.expect("cancel");
-    assert_eq!(patient(&ward, "bookings/1").await, (None, None));
+    assert_eq!(read_case_patient(&ward, "bookings/1").await, (None, None));
 }
 
 #[tokio::test]
@@ -254,10 +263,10 @@ async fn emergency_opens_no_details_to_the_sending_facility() {
     let created = super::Referrals::new(clerk).create_referral(request).await;
     let case = created.expect("any patient may be referred").into_inner().name;
     let ward = scenario.staff(20, Role::Facility, HOSPITAL);
-    assert_eq!(patient(&ward, &case).await.0.as_deref(), Some(NAME));
+    assert_eq!(read_case_patient(&ward, &case).await.0.as_deref(), Some(NAME));
     let colleague = scenario.staff(19, Role::Desk, sender);
-    assert_eq!(patient(&colleague, &case).await.0, None);
-    assert_eq!(get(&colleague).await, Err("NEEDS_PERMISSION".into()));
+    assert_eq!(read_case_patient(&colleague, &case).await.0, None);
+    assert_eq!(get_details(&colleague).await, Err("NEEDS_PERMISSION".into()));
 }
 
 #[tokio::test]
@@ -275,8 +284,8 @@ async fn urgent_referral_without_a_booking_opens_no_details() {
     let case = created.expect("any patient may be referred").into_inner().name;
     let summary = put_summary(&scenario.outsider(), &case).await;
     let colleague = scenario.staff(19, Role::Desk, HOSPITAL);
-    assert_eq!(patient(&colleague, &case).await, (None, Some(summary)));
-    assert_eq!(get(&colleague).await, Err("NEEDS_PERMISSION".into()));
+    assert_eq!(read_case_patient(&colleague, &case).await, (None, Some(summary)));
+    assert_eq!(get_details(&colleague).await, Err("NEEDS_PERMISSION".into()));
 }
 
 #[tokio::test]
@@ -286,9 +295,9 @@ async fn repeated_reads_are_journalled_once_and_reach_no_facility() {
         (scenario.staff(31, Role::Facility, PATIENT_HOSPITAL), scenario.revision());
     let mut watch = scenario.node.world.nodes[0].replica.watch(before).expect("watch");
     for _ in 0..3 {
-        assert!(patient(&ward, "bookings/0").await.0.is_some());
+        assert!(read_case_patient(&ward, "bookings/0").await.0.is_some());
     }
-    assert_eq!(put(&scenario.own, phone("9511234567")).await, "");
+    assert_eq!(put_details(&scenario.own, phone("9511234567")).await, "");
     let mut events = Vec::new();
     while !events.iter().any(|event: &ledger::Event| matches!(event.kind, EventKind::Details(_))) {
         events.extend(watch.next().await.expect("the next batch").events.iter().cloned());
@@ -304,12 +313,12 @@ async fn feed_stores_details_only_for_people_who_need_them() {
     let scenario = Scenario::new().await;
     set_details_days(&scenario.node.world, 90).await;
     let mut request = v1::FeedAffiliationsRequest { sequence: 2, ..feed("IMS", &curp(ANA)) };
-    request.lines.extend(feed("IMS", &curp(BETO)).lines);
+    request.lines.extend(feed("IMS", &curp(BETO_CURP_PREFIX)).lines);
     request.lines.iter_mut().for_each(|line| line.details = Some(name(NAME)));
     let mut people = People::new(scenario.node.signed_in(&token_claims(1, Role::Operator)));
     let response = people.feed_affiliations(request).await.expect("apply the feed").into_inner();
     assert_eq!((response.details_stored, response.details_skipped), (1, 1));
-    assert_eq!(get(&scenario.own).await, Ok(name(NAME)));
+    assert_eq!(get_details(&scenario.own).await, Ok(name(NAME)));
     assert_eq!(scenario.node.world.nodes[0].replica.view().details_count(), 1);
 }
 
@@ -325,7 +334,7 @@ async fn details_follow_a_merge_and_a_key_rotation() {
     let mut ids = Vec::new();
     for (person, details) in [
         (ANA, name(NAME)),
-        (BETO, v1::PersonDetails { full_name: "Otra".into(), ..phone("9511234567") }),
+        (BETO_CURP_PREFIX, v1::PersonDetails { full_name: "Otra".into(), ..phone("9511234567") }),
     ] {
         let registered = old.people().await.register_person(register(&curp(person))).await;
         ids.push(registered.expect("register").into_inner().number);
@@ -333,7 +342,7 @@ async fn details_follow_a_merge_and_a_key_rotation() {
             v1::PutPersonDetailsRequest { author: Some(OPERATOR), ..put_request(person, details) };
         Details::new(old.channel(0).await).put_person_details(request).await.expect("put details");
     }
-    let (duplicate, into) = (by_curp(&curp(BETO)), by_curp(&curp(ANA)));
+    let (duplicate, into) = (by_curp(&curp(BETO_CURP_PREFIX)), by_curp(&curp(ANA)));
     let (author, request_id) = (Some(OPERATOR), request_id());
     let merge =
         v1::MergePersonsRequest { duplicate, into, author, request_id, policy_version: None };

@@ -25,11 +25,11 @@ use tonic::codegen::http;
 use tower::ServiceExt;
 use wire::v1;
 
-const SEEDS: u64 = 6;
+const SEED_COUNT: u64 = 6;
 const CALLS_PER_SEED: usize = 400;
 
 /// Returns every unary method that changes data about people or their care.
-fn methods() -> Vec<MethodDescriptor> {
+fn mutating_methods() -> Vec<MethodDescriptor> {
     let pool = DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET)
         .expect("the generated descriptors are valid");
     let services = ["Booking", "Consent", "People", "Policy", "Referral"];
@@ -130,9 +130,9 @@ fn assert_legal_bases(view: &View, ana: PersonId, justified: bool) -> bool {
 }
 
 /// Makes random calls, and returns the names of the methods that succeeded.
-async fn run(seed: u64, role: Role) -> BTreeSet<String> {
+async fn make_random_calls(seed: u64, role: Role) -> BTreeSet<String> {
     let (scenario, methods, mut rng) =
-        (Scenario::new().await, methods(), StdRng::seed_from_u64(seed));
+        (Scenario::new().await, mutating_methods(), StdRng::seed_from_u64(seed));
     let (outsider, replica) =
         (scenario.staff(17, role, HOSPITAL), &scenario.node.world.nodes[0].replica);
     let ana = wire::convert::request::parse_person_id("", &scenario.patient_id())
@@ -184,9 +184,9 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
 async fn random_calls_never_widen_an_outsiders_access() {
     let mut succeeded = BTreeSet::new();
     let extra = std::env::var("CUPO_SEED").ok().map(|seed| seed.parse().expect("a number"));
-    for seed in (0..SEEDS).chain(extra) {
+    for seed in (0..SEED_COUNT).chain(extra) {
         for role in [Role::Desk, Role::Facility] {
-            succeeded.extend(run(seed, role).await);
+            succeeded.extend(make_random_calls(seed, role).await);
         }
     }
     // Check that each of these methods succeeded at least once. If all random calls failed

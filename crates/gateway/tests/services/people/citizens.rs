@@ -46,7 +46,7 @@ fn start_llave_mx_mock(curp: &str, level: &str) -> String {
 }
 
 /// Returns the day `ahead` days from now.
-fn day(ahead: i32) -> Day {
+fn day_from_now(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
     // Convert the ledger's day to the `identity` crate's `Day` by formatting and parsing the date,
     // as `cupo credential sign` does.
@@ -60,8 +60,9 @@ fn signer(seed: u8) -> Issuer {
 
 /// Returns a verifier that trusts only the key of `signer(1)`.
 pub fn verifier() -> Arc<Verifier> {
-    let key = PublishedKey::from_issuer(&signer(1), day(-2), day(9), day(9))
-        .expect("the dates are in order");
+    let key =
+        PublishedKey::from_issuer(&signer(1), day_from_now(-2), day_from_now(9), day_from_now(9))
+            .expect("the dates are in order");
     Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("a valid key set")))
 }
 
@@ -72,7 +73,8 @@ pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> 
         .ok()
         .flatten()
         .expect("a number");
-    let card = Credential { person, generation, issued: day(-1), expires: day(1) };
+    let card =
+        Credential { person, generation, issued: day_from_now(-1), expires: day_from_now(1) };
     signer(signer_seed).issue(card).expect("the dates are in order").to_text()
 }
 

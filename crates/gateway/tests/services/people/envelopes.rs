@@ -27,7 +27,7 @@ fn key() -> FacilityKey {
 }
 
 /// Publishes an envelope key for the hospital.
-async fn publish(
+async fn publish_key(
     scenario: &Scenario,
     public: &[u8],
     author: v1::Author,
@@ -66,15 +66,19 @@ async fn envelope_must_be_sealed_to_a_published_key() {
     };
     let error = attach(&old).await.expect_err("the key is not published");
     assert_eq!(reason(&error), "WRONG_ENVELOPE_KEY");
-    let error =
-        publish(&scenario, old.as_bytes(), DESK).await.expect_err("a desk may not publish keys");
+    let error = publish_key(&scenario, old.as_bytes(), DESK)
+        .await
+        .expect_err("a desk may not publish keys");
     assert_eq!(reason(&error), "ROLE_MISSING");
     for invalid in [&[7; 31][..], &[0; 32]] {
-        let error = publish(&scenario, invalid, FACILITY).await.expect_err("the key is invalid");
+        let error =
+            publish_key(&scenario, invalid, FACILITY).await.expect_err("the key is invalid");
         assert_eq!(reason(&error), "INVALID_ARGUMENT");
     }
     for key in [&old, &new] {
-        publish(&scenario, key.as_bytes(), FACILITY).await.expect("the facility publishes its key");
+        publish_key(&scenario, key.as_bytes(), FACILITY)
+            .await
+            .expect("the facility publishes its key");
         attach(key).await.expect("the key is published");
     }
     attach(&old).await.expect("the older key is still accepted");
@@ -116,7 +120,7 @@ async fn envelope_is_released_only_to_the_facility_with_consent() {
         .expect_err("there is no consent for documents");
     assert_eq!(reason(&error), "NEEDS_PERMISSION");
     let documents = scenario.grant_document_consent().await;
-    publish(&scenario, key.public().as_bytes(), FACILITY)
+    publish_key(&scenario, key.public().as_bytes(), FACILITY)
         .await
         .expect("the facility publishes its key");
     desk.attach_envelope(attach(sealed.to_bytes())).await.expect("attach the envelope");
@@ -165,7 +169,7 @@ async fn returned_envelope_matches_the_journalled_release() {
     let scenario = scenario().await;
     let ((name, destination), key) = (book_bed(&scenario).await, key().public());
     scenario.grant_document_consent().await;
-    publish(&scenario, key.as_bytes(), FACILITY).await.expect("the facility publishes its key");
+    publish_key(&scenario, key.as_bytes(), FACILITY).await.expect("the facility publishes its key");
     let mut desk = scenario.world.booking().await;
     let mut other = scenario.world.booking().await;
     let mut attach = async |fresh: u8| {

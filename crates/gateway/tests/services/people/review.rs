@@ -13,7 +13,7 @@ const DAY: i64 = 86_400;
 const WORKER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Publishes slots for a consulting room in three days, and returns the first.
-async fn slot(scenario: &Scenario) -> String {
+async fn publish_first_slot(scenario: &Scenario) -> String {
     let shape = v1::AgendaShape {
         start_time: Some(from_now(3 * DAY)),
         step_seconds: 1_200,
@@ -53,7 +53,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
         ..Default::default()
     };
     scenario.world.people().await.feed_affiliations(feed).await.expect("apply the feed");
-    let place = slot(&scenario).await;
+    let place = publish_first_slot(&scenario).await;
     let request =
         v1::BookRequest { person: scenario.number.clone(), author: Some(DESK), ..book(&place) };
     let booked = scenario.world.booking().await.book(request).await.expect("she is covered today");

@@ -22,7 +22,7 @@ async fn make_rejected_bookings(scenario: &Scenario, times: usize) {
     }
 }
 
-async fn summary(
+async fn access_summary(
     client: &mut Client,
     filter: AccessFilter,
 ) -> Result<Vec<v1::ViewerSummary>, Status> {
@@ -57,7 +57,8 @@ async fn summary_counts_what_each_filter_selects() {
         (AccessFilter { role, facility: format!("facilities/{HOSPITAL}"), ..all() }, &[]),
         (AccessFilter { last_day: "2020-01-01".into(), ..all() }, &[]),
     ] {
-        let rows = summary(&mut client, filter.clone()).await.expect("a valid filter").into_iter();
+        let rows =
+            access_summary(&mut client, filter.clone()).await.expect("a valid filter").into_iter();
         let rows =
             rows.map(|it| (it.viewer.and_then(|it| it.login), it.people, it.reads, it.rejected));
         assert_eq!(Vec::from_iter(rows), expected, "{filter:?}");
@@ -68,7 +69,7 @@ async fn summary_counts_what_each_filter_selects() {
         AccessFilter { kind: 77, ..all() },
         AccessFilter { role: v1::Role::Citizen.into(), ..all() },
     ] {
-        let rejected = summary(&mut client, filter).await.expect_err("an invalid filter");
+        let rejected = access_summary(&mut client, filter).await.expect_err("an invalid filter");
         assert_eq!(rejected.code(), Code::InvalidArgument);
     }
 }
@@ -106,7 +107,7 @@ async fn pages_list_each_access_once_and_exports_are_journalled() {
 }
 
 /// Returns the newest finding, as a second auditor sees it.
-async fn finding(client: &mut Client) -> Option<v1::Finding> {
+async fn newest_finding(client: &mut Client) -> Option<v1::Finding> {
     let request = v1::GetFindingsRequest { filter: None, author: auditor(2) };
     let found = client.get_findings(request).await.expect("get the findings").into_inner();
     found.findings.into_iter().max_by_key(|finding| finding.day.clone())
@@ -131,11 +132,11 @@ async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
     scenario.world.upgrade_to_newest().await;
     let client = &mut Client::new(scenario.world.channel(0).await);
     make_rejected_bookings(&scenario, 9).await;
-    assert_eq!(finding(client).await, None);
+    assert_eq!(newest_finding(client).await, None);
     // Add ten more, for 19 in total, so that one day reaches the threshold of ten even if the test
     // runs across midnight.
     make_rejected_bookings(&scenario, 10).await;
-    let found = finding(client).await.expect("the rejections are unusual");
+    let found = newest_finding(client).await.expect("the rejections are unusual");
     assert!(found.open && found.name.ends_with("/desk:5/rejections"), "{found:?}");
 
     let (night, own) =
@@ -147,10 +148,10 @@ async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
     }
     for (note, reopen) in [("Capacitación", false), ("", true), ("Aclarado", false)] {
         review(client, name, note, reopen).await.expect("record the review");
-        let found = finding(client).await.expect("the finding stays");
+        let found = newest_finding(client).await.expect("the finding stays");
         assert_eq!((found.open, &*found.reviews[0].note), (reopen, note));
         assert_eq!(found.reviews[0].auditor.as_ref().and_then(|it| it.login), auditor(1));
     }
     make_rejected_bookings(&scenario, 19).await;
-    assert!(finding(client).await.expect("the finding stays").open);
+    assert!(newest_finding(client).await.expect("the finding stays").open);
 }

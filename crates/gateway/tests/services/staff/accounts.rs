@@ -50,13 +50,13 @@ fn nurse(username: &str) -> NewAccount {
 struct Holder {
     username: String,
     key: AuthenticatorKey,
-    /// The code with which the app was registered.
+    /// The authenticator code that the holder entered to accept the invitation.
     first_code: String,
     token: String,
 }
 
-/// Returns the code that an app shows this many steps from now.
-fn code(key: &AuthenticatorKey, steps: u64) -> String {
+/// Returns the code that an authenticator app shows `steps` TOTP periods from now.
+fn authenticator_code(key: &AuthenticatorKey, steps: u64) -> String {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
     key.code_at(now + 30 * steps)
 }
@@ -132,13 +132,13 @@ impl Cluster {
         }
     }
 
-    /// Opens an account's link on one node, and accepts it on another.
+    /// Opens an account's invitation link on one node, and accepts the invitation on another.
     async fn accept(&self, account: &v1::Account, password: &str) -> Reply<Holder> {
         let secret = account.invitation_link.split_once("?secret=").expect("a link").1.to_owned();
         let request = v1::GetInvitationRequest { secret: secret.clone(), ..Default::default() };
         let invitation = reply(self.client(1).await.get_invitation(request).await)?;
         let key = AuthenticatorKey::parse(&invitation.authenticator_key).expect("a valid key");
-        let first_code = code(&key, 0);
+        let first_code = authenticator_code(&key, 0);
         let request = v1::AcceptInvitationRequest {
             secret,
             authenticator_key: invitation.authenticator_key,
@@ -204,10 +204,10 @@ async fn link_and_code_each_work_once_across_nodes() {
     let ana = cluster.accept(&invited[0], PASSWORD).await.expect("a weak password uses up nothing");
     assert_eq!(error(cluster.accept(&invited[0], PASSWORD).await), "INVITATION_INVALID");
 
-    let next = code(&ana.key, 1);
+    let next = authenticator_code(&ana.key, 1);
     for typed in [
         ["ana", PASSWORD, &ana.first_code],
-        ["ana", PASSWORD, &code(&ana.key, 9)],
+        ["ana", PASSWORD, &authenticator_code(&ana.key, 9)],
         ["ana", "cuatro nopales bailan", &next],
         ["nadie", PASSWORD, &next],
         ["", "", ""],
@@ -231,17 +231,19 @@ async fn only_someone_with_one_factor_can_lock_an_account() {
     let ana = cluster.register(nurse("ana")).await;
     let state = async || cluster.list(&cluster.operator).await.expect("a list")[0].state();
     for attempt in 0..6 {
-        let guess =
-            cluster.sign_in(attempt % 3, ["ana", "una suposición", &code(&ana.key, 9)]).await;
+        let guess = cluster
+            .sign_in(attempt % 3, ["ana", "una suposición", &authenticator_code(&ana.key, 9)])
+            .await;
         assert_eq!(error(guess), "SIGN_IN_REJECTED");
     }
     assert_eq!(state().await, State::Active);
     for attempt in 0..5 {
-        let guess = cluster.sign_in(attempt % 3, ["ana", PASSWORD, &code(&ana.key, 9)]).await;
+        let guess =
+            cluster.sign_in(attempt % 3, ["ana", PASSWORD, &authenticator_code(&ana.key, 9)]).await;
         assert_eq!(error(guess), "SIGN_IN_REJECTED");
     }
     assert_eq!(state().await, State::Locked);
-    let right = cluster.sign_in(0, ["ana", PASSWORD, &code(&ana.key, 1)]).await;
+    let right = cluster.sign_in(0, ["ana", PASSWORD, &authenticator_code(&ana.key, 1)]).await;
     assert_eq!(error(right), "SIGN_IN_REJECTED");
     let callers = cluster.callers(&ana.token, 0).await;
     assert!(callers.iter().all(Result::is_ok), "a lock ends no session");
@@ -254,7 +256,7 @@ async fn new_invitation_and_revocation_end_sessions_everywhere() {
         for caller in cluster.callers(&holder.token, revision).await {
             assert_eq!(error(caller), "LOGIN_UNPROVEN");
         }
-        let typed = [&*holder.username, PASSWORD, &code(&holder.key, 1)];
+        let typed = [&*holder.username, PASSWORD, &authenticator_code(&holder.key, 1)];
         assert_eq!(error(cluster.sign_in(1, typed).await), "SIGN_IN_REJECTED");
     };
     let lost = cluster.register(nurse("ana")).await;

@@ -1,4 +1,4 @@
-//! A facility's staff add its services.
+//! Tests how a facility's staff add services to their own facility.
 
 use super::staff;
 use crate::callers::{AuthenticatedNode, HOSPITAL};

@@ -21,12 +21,12 @@ fn request(name: &str, text: &str, room: &str) -> v1::PutDisplayNameRequest {
     v1::PutDisplayNameRequest { name, display_name, request_id, ..Default::default() }
 }
 
-async fn put(by: &Connection, name: &str, text: &str, room: &str) -> Result<(), Status> {
+async fn put_name(by: &Connection, name: &str, text: &str, room: &str) -> Result<(), Status> {
     StaffServiceClient::new(by.clone()).put_display_name(request(name, text, room)).await.map(drop)
 }
 
 /// Returns `name=text room` for each name that the caller may read, sorted.
-async fn get(by: &Connection, names: &[&str]) -> Vec<String> {
+async fn get_names(by: &Connection, names: &[&str]) -> Vec<String> {
     let names = names.iter().map(ToString::to_string).collect();
     let consistency =
         Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
@@ -55,7 +55,7 @@ async fn each_role_sets_only_its_own_display_names() {
         (&neighbour, DOCTOR),
         (&auditor, DOCTOR),
     ] {
-        let rejected = put(by, name, "Intruso Prueba", "").await.expect_err(name);
+        let rejected = put_name(by, name, "Intruso Prueba", "").await.expect_err(name);
         assert_eq!(rejected.code(), Code::PermissionDenied, "{name}: {rejected:?}");
     }
     for (name, text, room) in [
@@ -65,16 +65,18 @@ async fn each_role_sets_only_its_own_display_names() {
         ("staff/desk:1", &"a".repeat(121), ""),
         ("desk:1", "Ana Ejemplo", ""),
     ] {
-        let rejected = put(&operator, name, text, room).await.expect_err(text);
+        let rejected = put_name(&operator, name, text, room).await.expect_err(text);
         assert_eq!(rejected.code(), Code::InvalidArgument, "{rejected:?}");
     }
-    put(&desk, "staff/desk:1", " Elena Muestra ", "").await.expect("a login names itself");
-    put(&clinic, DOCTOR, "Dra. Prueba", "4").await.expect("a facility names its doctor");
-    put(&operator, "staff/facility:2", "Luis Ejemplo", "").await.expect("an operator names anyone");
-    put(&clinic, "staff/facility:2", "", "").await.expect("a login removes its name");
+    put_name(&desk, "staff/desk:1", " Elena Muestra ", "").await.expect("a login names itself");
+    put_name(&clinic, DOCTOR, "Dra. Prueba", "4").await.expect("a facility names its doctor");
+    put_name(&operator, "staff/facility:2", "Luis Ejemplo", "")
+        .await
+        .expect("an operator names anyone");
+    put_name(&clinic, "staff/facility:2", "", "").await.expect("a login removes its name");
     let names = ["staff/desk:1", "staff/facility:2", "facilities/OCIMB000010"];
     let expected = [format!("{DOCTOR}=Dra. Prueba 4"), "staff/desk:1=Elena Muestra ".into()];
-    assert_eq!(get(&auditor, &names).await, expected);
+    assert_eq!(get_names(&auditor, &names).await, expected);
 
     let caller = AccessServiceClient::new(desk).get_caller(v1::GetCallerRequest {}).await;
     let caller = caller.expect("get the caller").into_inner();
@@ -97,12 +99,12 @@ async fn citizen_reads_practitioners_and_the_staff_in_their_log() {
     let operator = staff(&node, Role::Operator, 1, "");
     let names = [DOCTOR, "staff/operator:1", "staff/desk:1"];
     for name in names {
-        put(&operator, name, "Ejemplo", "").await.expect("set the name");
+        put_name(&operator, name, "Ejemplo", "").await.expect("set the name");
     }
     let log = v1::WhoSawRequest { person: number.as_bytes().to_vec().into(), ..Default::default() };
     AuditServiceClient::new(ana.clone()).who_saw(log).await.expect("read her log");
     let expected = [format!("{DOCTOR}=Ejemplo "), "staff/operator:1=Ejemplo ".into()];
-    assert_eq!(get(&ana, &names).await, expected);
+    assert_eq!(get_names(&ana, &names).await, expected);
 }
 
 #[tokio::test]

@@ -11,12 +11,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Where a fixed clock starts: a Tuesday morning that is not a holiday.
-const START: &str = "2027-02-09T10:00:00-06:00";
+const FIXED_START_TIME: &str = "2027-02-09T10:00:00-06:00";
 
 thread_local! {
     /// The calling test's fixed clock, if it has one. Each test runs on its own thread, so tests do
     /// not share it.
-    static FIXED: Cell<Option<FixedStartClock>> = const { Cell::new(None) };
+    static FIXED_CLOCK: Cell<Option<FixedStartClock>> = const { Cell::new(None) };
 }
 
 /// A clock that starts at a known time and then runs, so that deadlines pass and workers wake up.
@@ -36,15 +36,15 @@ impl Clock for FixedStartClock {
     }
 }
 
-/// Gives the calling test's nodes and request ids a clock that starts at [`START`].
+/// Gives the calling test's nodes and request ids a clock that starts at [`FIXED_START_TIME`].
 pub fn use_fixed_start() {
-    let start = calendar::rfc3339::parse(START).expect("a valid time");
-    FIXED.set(FIXED.get().or(Some(FixedStartClock { start, since: Instant::now() })));
+    let start = calendar::rfc3339::parse(FIXED_START_TIME).expect("a valid time");
+    FIXED_CLOCK.set(FIXED_CLOCK.get().or(Some(FixedStartClock { start, since: Instant::now() })));
 }
 
 /// The calling test's clock: the fixed one after [`use_fixed_start`], otherwise the system's.
 pub fn current() -> Arc<dyn Clock> {
-    match FIXED.get() {
+    match FIXED_CLOCK.get() {
         Some(fixed) => Arc::new(fixed),
         None => Arc::new(SystemClock::default()),
     }

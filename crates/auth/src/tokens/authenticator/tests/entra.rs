@@ -10,7 +10,7 @@ const ISSUER_V1: &str = "https://sts.windows.net/sample-tenant/";
 const API_AUDIENCE: &str = "00000000-0000-4000-8000-00000000c0de";
 
 /// Checks a token that has these claims in addition to those of every Entra token.
-async fn check(extra: Value) -> Result<Role, AuthError> {
+async fn authenticate_entra_token(extra: Value) -> Result<Role, AuthError> {
     let (folder, signer) = (tempfile::tempdir().expect("a temporary directory"), Signer::rsa());
     let [keys, file] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
     let published = json!({ "keys": [signer.public_jwk("1")] });
@@ -49,7 +49,7 @@ async fn user_and_application_access_tokens_are_accepted() {
         json!({ "iss": ISSUER_V1, "aud": format!("api://{API_AUDIENCE}"), "appid": "client", "appidacr": "2" }),
         json!({ "iss": ISSUER_V1, "scp": "access", "appid": "client", "appidacr": "0" }),
     ] {
-        assert_eq!(check(claims.clone()).await, Ok(Role::Facility), "{claims}");
+        assert_eq!(authenticate_entra_token(claims.clone()).await, Ok(Role::Facility), "{claims}");
     }
 }
 
@@ -67,7 +67,7 @@ async fn id_tokens_and_unauthorised_applications_are_rejected() {
         (json!({ "azpacr": "1", "life": 86_701 }), AuthError::Malformed),
         (json!({ "scp": "access", "azpacr": "0", "life": 86_700 }), AuthError::Malformed),
     ] {
-        assert_eq!(check(claims.clone()).await, Err(expected), "{claims}");
+        assert_eq!(authenticate_entra_token(claims.clone()).await, Err(expected), "{claims}");
     }
 }
 
@@ -80,6 +80,6 @@ async fn an_audience_applies_only_to_its_issuer() {
         (other, "three", Ok(Role::Facility)),
     ] {
         let claims = json!({ "iss": issuer, "aud": audience, "scp": "access" });
-        assert_eq!(check(claims).await, expected, "{issuer} {audience}");
+        assert_eq!(authenticate_entra_token(claims).await, expected, "{issuer} {audience}");
     }
 }
