@@ -6,7 +6,7 @@ pub const SIGNS_MAX: usize = 16;
 
 /// The maximum number of rules. A suggestion records which rules matched in a 64-bit mask, one bit
 /// per rule.
-pub const RULES_MAX: usize = 64;
+pub const POLICY_RULES_MAX: usize = 64;
 
 /// The minimum age for the early warning score, in months (NEWS2: 16 years).
 pub const ADULT_AGE_MONTHS: i16 = 16 * 12;

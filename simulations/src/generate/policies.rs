@@ -3,8 +3,8 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::{
-    COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, POLICY_TIMEOUT_SECONDS_MAX,
-    POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX, RULES_MAX,
+    COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX,
+    POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX,
 };
 use ledger::model::{
     Action, Actions, AddedField, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
@@ -28,7 +28,7 @@ impl CommandDraft<'_> {
         let replaces = (replaces > 0).then_some(PolicyVersion(replaces));
         let mut policy = self.policy();
         match self.rng.below(60) {
-            0 => policy.rules = vec![permissive_rule(BasisKind::Consent); RULES_MAX + 1],
+            0 => policy.rules = vec![permissive_rule(BasisKind::Consent); POLICY_RULES_MAX + 1],
             1 => policy.rules.push(permissive_rule(BasisKind::Kept)),
             2 => policy
                 .rules

@@ -391,7 +391,7 @@ pub const REVOCATIONS_MAX: usize = 1 << 20;
 pub const POLICIES_MAX: u64 = 65_536;
 
 /// Maximum rules per policy.
-pub const RULES_MAX: usize = 64;
+pub const POLICY_RULES_MAX: usize = 64;
 
 /// Maximum cohorts (ranges of birth years, each with its own enrolment date) per policy.
 pub const COHORTS_MAX: usize = 128;

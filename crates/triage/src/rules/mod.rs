@@ -1,7 +1,7 @@
 //! The table of rules.
 
 use crate::findings::{Consciousness, Measure, Sign};
-use crate::limits::{ADULT_AGE_MONTHS, RULES_MAX};
+use crate::limits::{ADULT_AGE_MONTHS, POLICY_RULES_MAX};
 use crate::rule::{Condition, PatientGroup, Rule, Source};
 use i18n::{Message, t};
 use ledger::model::Triage;
@@ -217,7 +217,7 @@ pub static RULES: [Rule; 64] = {
     ]
 };
 
-const _: () = assert!(RULES.len() <= RULES_MAX);
+const _: () = assert!(RULES.len() <= POLICY_RULES_MAX);
 
 #[cfg(test)]
 mod tests;

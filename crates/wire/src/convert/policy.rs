@@ -3,7 +3,7 @@
 use crate::convert::{person, referral_times, request};
 use crate::input::{FieldError, Problem};
 use crate::{time, v1};
-use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, RULES_MAX};
+use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, POLICY_RULES_MAX};
 use ledger::model::{
     Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
     InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Text,
@@ -21,7 +21,7 @@ pub fn read(input: Option<&v1::Policy>) -> Result<Policy, FieldError> {
 }
 
 fn parse_policy(input: &v1::Policy) -> Result<Policy, FieldError> {
-    check_max_count("rules", input.rules.len(), RULES_MAX)?;
+    check_max_count("rules", input.rules.len(), POLICY_RULES_MAX)?;
     check_max_count("cohorts", input.cohorts.len(), COHORTS_MAX)?;
     let rules = input.rules.iter().enumerate();
     let rules = rules

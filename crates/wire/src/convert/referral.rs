@@ -13,7 +13,7 @@ use ledger::operations::{
     AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, OfferReply,
     Progress, RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
 };
-use triage::limits::RULES_MAX;
+use triage::limits::POLICY_RULES_MAX;
 
 /// Parses a request for a referral made at `now`.
 ///
@@ -119,7 +119,7 @@ fn parse_suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>
     let read = |input: &v1::Suggestion| {
         let triage = request::parse_triage("triage", input.triage)?;
         let reasons = input.rules.iter().try_fold(0_u64, |bits, rule| {
-            let max = RULES_MAX as i64 - 1;
+            let max = POLICY_RULES_MAX as i64 - 1;
             let problem = Problem::OutOfRange { actual: (*rule).into(), min: 0, max };
             let bit = 1_u64.checked_shl(*rule).ok_or_else(|| FieldError::new("rules", problem))?;
             Ok(bits | bit)

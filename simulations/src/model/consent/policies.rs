@@ -3,8 +3,8 @@
 use crate::model::Model;
 use ledger::limits::{
     BEDS_PER_SERVICE_MAX, COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, HOLD_SECONDS_MAX,
-    HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN,
-    RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX, REFERRAL_INSTITUTIONS_MAX, RULES_MAX,
+    HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX,
+    POLICY_TIMEOUT_SECONDS_MIN, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX, REFERRAL_INSTITUTIONS_MAX,
 };
 use ledger::model::{
     Action, Author, BasisKind, ByTriage, CommitmentId, Justification, JustificationId,
@@ -80,7 +80,7 @@ impl Model {
 fn policy_violation(policy: &Policy) -> Option<Limit> {
     let times = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds];
     let mut times = times.into_iter().chain(policy.overdue_seconds.0);
-    if policy.rules.len() > RULES_MAX || policy.rules.iter().any(is_rule_invalid) {
+    if policy.rules.len() > POLICY_RULES_MAX || policy.rules.iter().any(is_rule_invalid) {
         Some(Limit::Rules)
     } else if policy.cohorts.len() > COHORTS_MAX
         || policy.cohorts.iter().any(|cohort| cohort.born_through < cohort.born_from)

@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
     COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX,
-    POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, RULES_MAX,
+    POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN,
 };
 use crate::model::{Action, Actions, BasisKind, Policy, PolicyVersion};
 use crate::outcome::Done;
@@ -64,7 +64,7 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
     };
     let seconds = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds];
     let mut seconds = seconds.into_iter().chain(policy.overdue_seconds.0);
-    let bound = if policy.rules.len() > RULES_MAX
+    let bound = if policy.rules.len() > POLICY_RULES_MAX
         || !policy.rules.iter().all(is_valid_rule)
         || policy.feeders().len() > FEED_SENDERS_MAX
     {
