@@ -67,7 +67,7 @@ fn working_days_give_one_agenda_per_week() {
 
 #[test]
 fn clock_change_starts_a_new_agenda() {
-    let daily = WeeklyPattern { days: Weekdays::ALL, ..mornings() };
+    let daily = WeeklyPattern { days: Weekdays::ALL, ..weekday_morning_pattern() };
     let split = ["2026-03-02T16:00:00Z 18×6", "2026-03-08T15:00:00Z 18×8"];
     assert_agendas(&daily, "America/Tijuana", "2026-03-02", 14, &split);
     assert_agendas(&daily, "America/Hermosillo", "2026-03-02", 14, &["2026-03-02T15:00:00Z 18×14"]);
@@ -144,7 +144,7 @@ fn invalid_patterns_are_rejected() {
 
 #[test]
 fn day_of_very_short_slots_is_split_into_agendas() {
-    let seconds = WeeklyPattern { step_seconds: 1, length_seconds: 1, ..mornings() };
+    let seconds = WeeklyPattern { step_seconds: 1, length_seconds: 1, ..weekday_morning_pattern() };
     let shapes = seconds.agendas(MEXICAN_ZONES[0], date("2026-01-05"), 1).expect("good");
     assert_eq!(shapes.iter().map(AgendaShape::slot_count).sum::<u32>(), 6 * 3_600);
     assert!(shapes.iter().all(|shape| shape.slot_count() <= SLOTS_PER_AGENDA_MAX));

@@ -191,22 +191,6 @@ impl KeyRing {
         keys.versions().iter().any(|version| *version > current)
             && !Peers::read(replica).confirm_current(current.into())
     }
-}
-
-/// A guard for a person's registration in progress. If it is dropped before the outcome is known,
-/// it records that the registration may still be applied, so that a key switch waits for it.
-struct InFlight<'a> {
-    ring: &'a KeyRing,
-    not_after: Option<Moment>,
-}
-
-impl Drop for InFlight<'_> {
-    fn drop(&mut self) {
-        if self.not_after.is_some() {
-            let mut state = self.ring.state();
-            state.in_doubt_until = state.in_doubt_until.max(self.not_after);
-        }
-    }
 
     /// Runs `work` while the current key cannot change. It waits until `deadline` for a switch to
     /// end. `not_after` is the last time at which a command of `work` can be applied.
@@ -234,5 +218,21 @@ impl Drop for InFlight<'_> {
         }
         drop(in_flight);
         result
+    }
+}
+
+/// A guard for a person's registration in progress. If it is dropped before the outcome is known,
+/// it records that the registration may still be applied, so that a key switch waits for it.
+struct InFlight<'a> {
+    ring: &'a KeyRing,
+    not_after: Option<Moment>,
+}
+
+impl Drop for InFlight<'_> {
+    fn drop(&mut self) {
+        if self.not_after.is_some() {
+            let mut state = self.ring.state();
+            state.in_doubt_until = state.in_doubt_until.max(self.not_after);
+        }
     }
 }

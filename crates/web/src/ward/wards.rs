@@ -229,7 +229,7 @@ fn render_alarms(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 
 /// Renders a ward's beds by state, with the buttons that move, recount or confirm them.
 pub fn render_controls(context: &RequestContext<'_>, ward: &Ward) -> Markup {
-    let Ward { capacity, count, reserved } = ward;
+    let Ward { capacity, count, reserved, .. } = ward;
     let fields = with("ward", &capacity.name);
     let by_state = html! { div.states { @for state in BedState::ALL { div {
         p {
