@@ -224,7 +224,10 @@ impl Nemesis {
 
     /// Waits until the leader is uploading the continuous backup.
     pub async fn wait_for_backup(&self) {
-        self.run("snapshot status").await;
+        // Members' addresses are those of the proxy, which carries no client calls.
+        let addresses: Vec<_> =
+            self.cluster.nodes.iter().map(|node| node.address.as_str()).collect();
+        self.run(&format!("snapshot status --cluster {}", addresses.join(","))).await;
     }
 
     /// Waits until every node is ready, and lists three voters and the read replica.

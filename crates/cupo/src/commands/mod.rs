@@ -32,6 +32,7 @@ mod hold;
 mod keys;
 mod login;
 mod message;
+mod nodes;
 mod occupancy;
 pub(crate) mod options;
 mod order;

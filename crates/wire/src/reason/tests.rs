@@ -118,6 +118,12 @@ fn message_placeholders_exist_in_metadata() {
         for language in [Language::Es, Language::En] {
             let keys = [entry.description, entry.hint].map(|message| message.variables(language));
             for key in keys.concat() {
+                // The gateway adds the username. Without it, the message has a default phrase.
+                if key == "username" {
+                    let phrase = i18n::t!(language, "account-fact-username-none");
+                    assert!(entry.description(&facts, language).contains(phrase), "{}", entry.name);
+                    continue;
+                }
                 assert!(
                     facts.contains_key(key),
                     "{}: {key} is missing from the metadata",

@@ -1,6 +1,6 @@
 //! `cupo debug bundle`: collects the diagnostics of every reachable node in one zip file.
 
-use super::nodes::{NodeResult, call_each};
+use crate::commands::nodes::{NodeResult, call_each};
 use crate::commands::{CommandError, Context};
 use clap::Args;
 use client::call;

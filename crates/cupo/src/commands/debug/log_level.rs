@@ -1,6 +1,6 @@
 //! `cupo debug log-level`: shows or changes the log level of running nodes.
 
-use super::nodes::{NodeResult, call_each};
+use crate::commands::nodes::{NodeResult, call_each};
 use crate::commands::{CommandError, Context};
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;

@@ -2,7 +2,6 @@
 
 mod bundle;
 mod log_level;
-mod nodes;
 
 use super::{CommandError, Context};
 use clap::Subcommand;

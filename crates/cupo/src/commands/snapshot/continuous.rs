@@ -1,6 +1,7 @@
 //! `cupo snapshot status` and `cupo snapshot list`: the state of continuous backups.
 
 use super::error_text;
+use crate::commands::nodes::call_each;
 use crate::commands::{CommandError, Context};
 use client::call;
 use configuration::NodeFlags;
@@ -40,8 +41,10 @@ pub(super) fn time_cell(time: Option<Timestamp>) -> Cell {
 /// Prints each server's upload progress. Returns whether one of them keeps the backup complete.
 pub(super) async fn status(context: &Context) -> Result<bool, CommandError> {
     let request = GetBackupStatusRequest {};
-    let responses =
-        context.session.broadcast(call!(BackupServiceClient::get_backup_status, request)).await;
+    // Only the leader uploads, and it may be a member that is not among the listed servers.
+    let nodes = call_each(context, &[], call!(BackupServiceClient::get_backup_status, request));
+    let responses: Vec<_> =
+        nodes.await?.into_iter().map(|node| (node.address, node.result)).collect();
     let rows = responses.iter().map(|(address, response)| match response {
         Ok(status) if status.enabled => status_row(address, status, &status.last_error),
         Ok(status) => status_row(address, status, t!(context.language, "backup-not-configured")),
