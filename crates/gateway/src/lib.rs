@@ -32,6 +32,7 @@ mod language;
 mod limits;
 mod live;
 mod monitoring;
+mod node_metrics;
 mod ownership;
 mod pagination;
 mod read_audit;

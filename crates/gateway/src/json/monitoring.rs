@@ -3,7 +3,7 @@
 use super::{error, text_response};
 use crate::connections::accept_connections;
 use crate::limits::METRICS_CONNECTIONS_MAX;
-use crate::services::Health;
+use crate::node_metrics;
 use crate::state::GatewayState;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;
 use std::convert::Infallible;
@@ -72,7 +72,7 @@ async fn respond(
         return response;
     }
     if path == METRICS_PATH {
-        return metrics_response(Health::metrics_text(gateway).await);
+        return metrics_response(node_metrics::text(gateway).await);
     }
     let not_found = || text_response(StatusCode::NOT_FOUND, "use /metrics, /livez or /readyz\n");
     probe(gateway, path).unwrap_or_else(not_found)

@@ -9,6 +9,7 @@ use crate::diagnostics::Diagnostics;
 use crate::errors::ApiError;
 use crate::json::message_to_json;
 use crate::limits::LOG_OVERRIDE_DURATION_MAX;
+use crate::node_metrics;
 use crate::state::GatewayState;
 use i18n::{Language, t};
 use ledger::model::Moment;
@@ -109,7 +110,7 @@ async fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
     let files = [
         ("status.json", message_to_json("GetStatusResponse", &status_response(gateway))),
         ("health.json", message_to_json("GetHealthResponse", &health)),
-        ("metrics.txt", Health::metrics_text(gateway).await),
+        ("metrics.txt", node_metrics::text(gateway).await),
     ];
     files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect()
 }

@@ -1,7 +1,5 @@
 //! The health service, and the task that shares this node's problems with its peers.
 
-mod collect;
-
 use super::cluster::member_message;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -9,6 +7,7 @@ use crate::limits::HEALTH_CHECK_INTERVAL;
 use crate::monitoring::check::Report;
 use crate::monitoring::problem_log::ProblemLog;
 use crate::monitoring::samples::Samples;
+use crate::node_metrics;
 use crate::state::GatewayState;
 use i18n::Language;
 use prost::Message;
@@ -28,7 +27,7 @@ impl Health {
     pub async fn run_checks(gateway: Arc<GatewayState>) {
         let mut problem_log = ProblemLog::default();
         loop {
-            let samples = collect::samples(&gateway).await;
+            let samples = node_metrics::samples(&gateway).await;
             gateway.monitor.timeline().record_counters(&samples);
             let report = evaluate(&gateway, &samples);
             problem_log.update(&report);
@@ -39,7 +38,7 @@ impl Health {
 
     /// Returns the problems of this node and of the peers that it hears from, worst first.
     pub async fn report(gateway: &GatewayState, language: Language) -> v1::GetHealthResponse {
-        let samples = collect::samples(gateway).await;
+        let samples = node_metrics::samples(gateway).await;
         let status = gateway.replica.status();
         let mut problems = evaluate(gateway, &samples).problems(status.node, language);
         // The last report of a silent peer is out of date. The silence itself is already a problem.
@@ -57,13 +56,6 @@ impl Health {
             members: status.members.iter().map(member_message).collect(),
             revision: status.revision.0,
         }
-    }
-
-    /// Returns all of the node's metrics in the Prometheus text format.
-    pub async fn metrics_text(gateway: &GatewayState) -> String {
-        let mut samples = collect::samples(gateway).await;
-        gateway.monitor.requests.collect_methods(&mut samples);
-        samples.into_text()
     }
 }
 
@@ -93,5 +85,5 @@ async fn get_metrics(
     _: &v1::GetMetricsRequest,
 ) -> Result<v1::GetMetricsResponse, ApiError> {
     let revision = gateway.replica.with_latest_view(|view| view.revision().0);
-    Ok(v1::GetMetricsResponse { text: Health::metrics_text(gateway).await, revision })
+    Ok(v1::GetMetricsResponse { text: node_metrics::text(gateway).await, revision })
 }

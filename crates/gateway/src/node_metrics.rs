@@ -9,8 +9,15 @@ use replica::{Role, Status};
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, UNIX_EPOCH};
 
+/// Returns all of the node's metrics in the Prometheus text format.
+pub(crate) async fn text(gateway: &GatewayState) -> String {
+    let mut samples = samples(gateway).await;
+    gateway.monitor.requests.collect_methods(&mut samples);
+    samples.into_text()
+}
+
 /// Returns all metrics except the counts of each method, which no health check uses.
-pub(super) async fn samples(gateway: &GatewayState) -> Samples {
+pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     let mut samples = gateway.monitor.process.get(process::measure).await;
     samples.extend(service_samples(gateway).await);
     let status = gateway.replica.status();
