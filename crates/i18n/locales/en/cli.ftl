@@ -181,7 +181,7 @@ cli-session = session
 
 cli-line-not-valid-contexts = line { $line } is not valid in a contexts file
 cli-no-directory-contexts = there is no directory for contexts: set HOME or XDG_CONFIG_HOME
-cli-key-context-error = { $key } of the context: { $error }
+cli-key-context-error = the saved context has an invalid { $key }: { $error }
 
 cli-warning-detail = warning: { $detail }
 

@@ -181,7 +181,7 @@ cli-session = sesión
 
 cli-line-not-valid-contexts = la línea { $line } no es válida en un archivo de contextos
 cli-no-directory-contexts = no hay dónde guardar contextos: define HOME o XDG_CONFIG_HOME
-cli-key-context-error = { $key } del contexto: { $error }
+cli-key-context-error = el contexto guardado tiene un valor no válido en { $key }: { $error }
 
 cli-warning-detail = aviso: { $detail }
 

@@ -98,7 +98,9 @@ const fn commitment_change(event: &v1::Event) -> Option<&v1::CommitmentChange> {
 
 /// Fetches the corrections of the patient's bookings, such as an undone cancellation. The journal
 /// files them under the booking only, so `WhoSaw` does not return them.
-async fn fetch_corrections(context: &RequestContext<'_>) -> Result<Vec<LogEntry>, PageError> {
+async fn fetch_booking_corrections(
+    context: &RequestContext<'_>,
+) -> Result<Vec<LogEntry>, PageError> {
     let by = Some(By::Person(context.caller.person.clone()));
     let histories = rpc_list!(
         context,
@@ -137,7 +139,7 @@ fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
 /// Lists the other people who read the patient's data or made decisions about the patient, from
 /// the page `from` of the log and below the revision `before`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let (log, mut all) = (fetch_log(context).await?, fetch_corrections(context).await?);
+    let (log, mut all) = (fetch_log(context).await?, fetch_booking_corrections(context).await?);
     let is_correction = |event: &v1::Event| {
         commitment_change(event).is_some_and(|change| change.kind() == Kind::Corrected)
     };

@@ -20,7 +20,7 @@ use wire::v1::{self, Purpose};
 const CONSENT_VALID_DAYS: u64 = 30;
 
 /// Renders the form that records a consent for the patient in `case`.
-pub async fn page(context: &RequestContext<'_>) -> PageResult {
+pub async fn record_consent_page(context: &RequestContext<'_>) -> PageResult {
     form(context, &super::case::require_case(context)?, None).await
 }
 

@@ -43,7 +43,7 @@ routes! {
     GET "justify" => reservation::justification_form;
     POST "justify" => reservation::justify;
     POST "answer" => consent::answer;
-    GET "consent" => consents::page;
+    GET "consent" => consents::record_consent_page;
     POST "consent" => consents::record;
     GET "permit" => consents::show;
     POST "countersign" => consents::countersign;

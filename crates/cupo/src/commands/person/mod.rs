@@ -121,7 +121,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
         PersonCommand::Details(command) => return details::run(context, command).await,
         PersonCommand::Verify(args) => return verify::run(context, args).await,
         PersonCommand::Erase(args) => return erase(context, args).await,
-        PersonCommand::Represent(args) => Ok(add_representative(context, args).await?),
+        PersonCommand::Represent(args) => Ok(add_or_remove_representative(context, args).await?),
         PersonCommand::Register(args) => {
             let person = Some(person_reference(args)?);
             let request =
@@ -174,7 +174,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
     Ok(Exit::Success)
 }
 
-async fn add_representative(
+async fn add_or_remove_representative(
     context: &Context,
     args: &RepresentArgs,
 ) -> Result<PersonResponse, CommandError> {
