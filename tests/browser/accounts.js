@@ -54,7 +54,7 @@ export const accountTasks = {
     const clues = (await demo.call("ward", "caller")).facility.split("/")[1];
 
     await operator.open("/web/operator/");
-    await operator.activate("Cuentas del personal");
+    await operator.activate("Personal", "#status");
     await operator.submit(clues);
     await operator.expectText("Invitar a una persona", "accounts-empty");
     if (!(await operator.page.isVisible("#name"))) await operator.expand("Invitar a una persona");

@@ -47,7 +47,7 @@ pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageRe
             a.end href="holidays" { (t!(context, "web-operator-holidays")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
             @if context.caller.manages_accounts {
-                a href="accounts" { (t!(context, "web-account-title")) }
+                a href="accounts" { (t!(context, "web-account-tab")) }
             }
         }
         section.card id="beds" data-live {
