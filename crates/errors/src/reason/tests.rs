@@ -54,7 +54,7 @@ fn metadata_is_substituted_into_messages() {
     };
     assert_eq!(
         message(29, &[("bound", "legs")], Language::En),
-        "A value is out of range: expected 1 to 8 places together. Correct it and try again."
+        "A value is out of range: expected 1 to 8 places in one request. Correct it and try again."
     );
     assert_eq!(
         message(96, &[("hold", "holds/7")], Language::En),
