@@ -58,8 +58,9 @@ fn metadata_is_substituted_into_messages() {
     );
     assert_eq!(
         message(96, &[("hold", "holds/7")], Language::En),
-        "A person can have only one hold of each kind, and already has holds/7. Ask its author to \
-         confirm or release it, wait until it expires, or book directly."
+        "A person can have only one hold of each kind, and already has holds/7. Ask the user who \
+         made the existing hold to confirm or release it, wait until it expires, or book without a \
+         hold."
     );
     assert!(message(96, &[], Language::Es).contains("ya tiene otro en esta solicitud"));
     assert!(message(100, &[("booking", "7,9")], Language::Es).contains("a esa hora: 7,9. Cancela"));
