@@ -280,7 +280,7 @@ fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, fac
 fn record_known_details(entry: &mut Appointment, facts: &VisitDetails) {
     let known = std::mem::replace(&mut entry.known, facts.clone());
     // A message about an ended or closed visit does not mention the facility or modality, so keep
-    // the ones that the patient was told before.
+    // the values from the previous message.
     if facts.state.is_ended() || matches!(facts.state, VisitStatus::Closed | VisitStatus::Lapsed) {
         (entry.known.facility, entry.known.mode) = (known.facility, known.mode);
     }

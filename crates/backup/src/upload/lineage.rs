@@ -1,6 +1,5 @@
 //! Checks that the destination holds this cluster's own history before anything is added to it. A
-//! cluster that was bootstrapped anew, instead of restored, must not displace its predecessor's
-//! backups.
+//! new cluster that was not restored from these backups must not overwrite or expire them.
 
 use super::Uploader;
 use crate::archive::unless_damaged;

@@ -8,7 +8,7 @@ account-fact-username-none = that you gave
 account-reason-not-manager = you may not manage the account with the username { $username }
 account-reason-not-manager-hint = ask an operator; a facility's certificate and its account managers can invite only their own staff, into their own role, and not as managers
 account-reason-invitation-invalid = this invitation was already used, has expired or was replaced
-account-reason-invitation-invalid-hint = if you did not use it, tell whoever invited you and ask for a new one
+account-reason-invitation-invalid-hint = if you did not use it, tell the person who invited you and ask for a new one
 account-reason-sign-in-rejected = the username, password or code is wrong
 account-reason-sign-in-rejected-hint = try again with the app's next code; after five failures, wait a few minutes; if you lost your phone or password, ask for a new invitation
 account-reason-disabled = staff accounts are not turned on here
@@ -72,5 +72,5 @@ account-help-login-user = Sign in to a staff account; the password and the code 
 
 account-prompt-password = Password:
 account-prompt-code = Authenticator code:
-account-notice-send-links = Send each link privately to its owner: whoever opens it first can take the account.
+account-notice-send-links = Send each link privately to its owner: anyone with the link can take the account.
 account-notice-no-link = Existing accounts without a link: { $count }. They are registered or revoked, or someone else invited them. To replace one: cupo account reinvite USERNAME

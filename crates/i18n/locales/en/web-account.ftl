@@ -7,7 +7,7 @@ web-account-password = Password
 web-account-code = Code
 web-account-code-hint = The six digits that your authenticator app shows.
 web-account-sign-in = Sign in with my account
-web-account-lost = Lost your phone or forgot your password? Ask whoever invited you for a new invitation.
+web-account-lost = Lost your phone or forgot your password? Ask the person who invited you for a new invitation.
 
 web-account-register-title = Set up your account
 web-account-register-for = This invitation is for { $name }, at { $facility }.
@@ -45,7 +45,7 @@ web-account-reinvite = Issue a new invitation
 web-account-revoke = Revoke the account
 web-account-revoked = The account is revoked, and its sessions have ended.
 web-account-invitations = Invitations
-web-account-send-links = Send each link privately to its owner: whoever opens it first can take the account. A link works once, for seven days.
+web-account-send-links = Send each link privately to its owner: anyone with the link can take the account. A link works once, for seven days.
 web-account-link-for = Link for { $name } ({ $username })
 web-account-exists = { $name } ({ $username }) already has an account: { $status }.
 web-account-back = Back to the accounts
