@@ -1,4 +1,4 @@
-//! Moves a drained node's clients to other nodes without failing a request.
+//! Moves a drained node's clients to other nodes.
 //!
 //! A drained node still serves the calls that reach it. It marks its responses, for clients that
 //! know other nodes, and gracefully closes its connections, for clients behind a load balancer.
