@@ -83,6 +83,14 @@ pub(crate) const CALLER_SHARE_DIVISOR: usize = 4;
 /// screen.
 pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
+/// The searches or pages that each worker thread may start before it polls its sockets again.
+/// Together they take about a millisecond, and their responses can share one write.
+pub(crate) const LOW_PRIORITY_BATCH: usize = 8;
+
+/// The maximum searches of one kind that wait for the CPU, per worker thread: about a tenth of a
+/// second of work. A caller is better off trying another node than waiting longer.
+pub(crate) const SEARCHES_WAITING_MAX: usize = 512;
+
 /// The number of new commitments that the quota check scans per step. The ledger is locked during
 /// each step.
 pub(crate) const QUOTA_SCAN_BATCH: usize = 1_024;

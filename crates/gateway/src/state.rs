@@ -14,7 +14,7 @@ use ledger::model::{
     AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision,
 };
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
-use replica::{Clock, Consistency, Instant, Replica, Role};
+use replica::{Clock, Consistency, Instant, Priority, Replica, Role};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use tokio::sync::watch;
@@ -129,7 +129,18 @@ impl GatewayState {
     pub async fn propose(
         &self,
         caller: &CallerIdentity,
+        commands: Vec<Command>,
+        deadline: Instant,
+    ) -> Result<Vec<Result<Applied, ApiError>>, ApiError> {
+        self.propose_with_priority(caller, commands, None, deadline).await
+    }
+
+    /// Like `propose`. If `priority` is `None`, the replica derives it from the commands.
+    pub async fn propose_with_priority(
+        &self,
+        caller: &CallerIdentity,
         mut commands: Vec<Command>,
+        priority: Option<Priority>,
         deadline: Instant,
     ) -> Result<Vec<Result<Applied, ApiError>>, ApiError> {
         let mut errors = Vec::new();
@@ -157,9 +168,12 @@ impl GatewayState {
             let mut verdicts = errors.iter();
             commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
         }
-        let applied = match commands.len() {
-            0 => Vec::new(),
-            _ => self.replica.propose(commands, deadline).await?,
+        let applied = match priority {
+            _ if commands.is_empty() => Vec::new(),
+            Some(priority) => {
+                self.replica.propose_with_priority(commands, priority, deadline).await?
+            }
+            None => self.replica.propose(commands, deadline).await?,
         };
         if errors.is_empty() {
             return Ok(applied.into_iter().map(Ok).collect());

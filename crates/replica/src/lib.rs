@@ -55,6 +55,7 @@ pub use histogram::{DurationCounts, DurationHistogram};
 pub use journal::leaves::{LeafBatch, LeafBatches};
 pub use maintenance::integrity::IntegrityReport;
 pub use member::{ClusterIdentity, Member, MemberLevel, NodeId, Residency};
+pub use raft::submission::Priority;
 pub use read::Consistency;
 pub use runtime::background::{
     BackgroundExecutor, Completions, Job, TaskExecutor, TaskFailure, TaskFailures, ThreadExecutor,

@@ -45,6 +45,10 @@ pub const QUEUE_COMMANDS_MAX: usize = 262_144;
 /// The maximum number of bytes queued on a node.
 pub const QUEUE_BYTES_MAX: usize = 64 << 20;
 
+/// Urgent commands may exceed each limit of a node's queue by that limit divided by this number, so
+/// that a queue full of bookings does not reject an emergency. The excess fits the largest call.
+pub const URGENT_RESERVE_DIVISOR: usize = 4;
+
 /// The maximum size of the entries in one append to a follower.
 pub const APPEND_BYTES_MAX: u64 = 4 << 20;
 
@@ -188,7 +192,7 @@ const _: () = {
     assert!(CALL_COMMANDS_MAX <= ledger::limits::COMMANDS_PER_ENTRY_MAX);
     assert!(GROUP_COMMANDS_MAX + CALL_COMMANDS_MAX <= ledger::limits::COMMANDS_PER_ENTRY_MAX);
     assert!(GROUP_COMMANDS_MAX <= QUEUE_COMMANDS_MAX);
-    assert!(CALL_BYTES_MAX <= QUEUE_BYTES_MAX);
+    assert!(CALL_BYTES_MAX <= QUEUE_BYTES_MAX / URGENT_RESERVE_DIVISOR);
     // A single large call is sent as one entry, with several layers of framing.
     assert!(CALL_BYTES_MAX + GROUP_BYTES_MAX + (1 << 20) <= PEER_BODY_BYTES_MAX);
     assert!(JOURNAL_PAGE_BYTES < PEER_BODY_BYTES_MAX);

@@ -1,5 +1,6 @@
 //! The admission layer that wraps all services.
 
+use super::low_priority::LowPriorityQueue;
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
 use super::rate_limiter::RateLimitKey;
@@ -30,6 +31,8 @@ pub(crate) struct Admission {
     pub rate_limiters: ReloadableLimiters,
     /// The limits on how many places (beds or appointment slots) each caller may hold or book.
     pub quotas: Quotas,
+    /// The searches and pages that wait for the CPU.
+    pub low_priority: LowPriorityQueue,
     queue: CallQueue,
     stream_permits: Arc<Semaphore>,
     settings: Settings,
@@ -52,6 +55,7 @@ impl Admission {
         Self {
             rate_limiters: ReloadableLimiters::new(settings),
             quotas: Quotas::new(settings),
+            low_priority: LowPriorityQueue::new(),
             queue: CallQueue::new(settings.calls_max),
             stream_permits: Arc::new(Semaphore::new(
                 settings.streams_max.min(Semaphore::MAX_PERMITS),

@@ -4,13 +4,15 @@
 //! It is a layer over all services, so other protocols follow the same rules as gRPC.
 //! `authentication` identifies the caller, `caller_identity` checks the identity headers against
 //! that, and `origin` finds the client address. `roles` authorises the call. `rate_limiter`,
-//! `queue` and `quotas` keep one caller from crowding out others.
+//! `queue` and `quotas` keep one caller from crowding out others, and `low_priority` keeps searches
+//! from delaying bookings.
 
 mod authentication;
 mod bucket;
 mod caller_identity;
 mod deadline;
 mod layer;
+mod low_priority;
 mod origin;
 mod queue;
 mod quotas;
@@ -23,6 +25,7 @@ pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthentica
 pub(crate) use caller_identity::CallerIdentity;
 pub(crate) use deadline::{AdmissionDelay, CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
+pub(crate) use low_priority::SearchKind;
 pub(crate) use quotas::Quotas;
 pub(crate) use rate_limiter::RateLimitKey;
 pub use reloadable_limiters::ReloadableLimiters;

@@ -114,6 +114,9 @@ impl Service<Request<Body>> for ProtocolRouter {
         Either::Right(Box::pin(async move {
             let site = server.site.as_ref().filter(|site| site.handles(&request));
             if let Some(site) = site.filter(|_| fits) {
+                if request.method() == Method::GET {
+                    server.gateway.admission.low_priority.wait().await;
+                }
                 return Ok(site.respond(server.routes.clone(), request).await);
             }
             let allowed = &server.gateway.settings.allowed_origins;

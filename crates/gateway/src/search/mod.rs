@@ -3,7 +3,7 @@
 pub(crate) mod explain;
 pub(crate) mod slots;
 
-use crate::admission::CallContext;
+use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
 use crate::ownership::check::Resource;
@@ -23,6 +23,23 @@ use wire::convert::{capacity, need, place, request, service};
 use wire::{FieldError, Problem, names, time, v1};
 
 impl GatewayState {
+    /// Waits until the node has time for a search, or rejects the search if too many are waiting.
+    /// Staff who search for a bed do not wait, because their patient may be an emergency.
+    pub async fn admit_search(
+        &self,
+        call: &CallContext,
+        input: &v1::SearchPlacesRequest,
+    ) -> Result<(), ApiError> {
+        let author = call.caller.resolve_author(input.author.as_ref())?;
+        let is_staff = author.is_some_and(|author| author.role != Role::Citizen);
+        let kind = match input.need.as_ref().and_then(|need| need.kind.as_ref()) {
+            Some(v1::need::Kind::Bed(_)) if is_staff => return Ok(()),
+            Some(v1::need::Kind::Bed(_)) => SearchKind::Bed,
+            _ => SearchKind::Appointment,
+        };
+        self.admission.low_priority.admit_search(kind).await
+    }
+
     /// Searches for the caller or the specified patient. A search by staff for a patient is
     /// audited.
     pub async fn search_for_caller(

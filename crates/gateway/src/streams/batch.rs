@@ -6,7 +6,7 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use ledger::model::CommitmentId;
 use ledger::{Applied, Command, Done, Operation, Outcome};
-use replica::Instant;
+use replica::{Instant, Priority};
 use wire::{InputError, outcome, v1};
 
 /// One message's commands.
@@ -57,9 +57,11 @@ impl Batch {
     }
 
     /// Proposes the commands, unless the message was already rejected, and returns each outcome.
+    /// All messages of a stream must have the same `priority`, or they could overtake each other.
     pub async fn propose(
         mut self,
         gateway: &GatewayState,
+        priority: Priority,
         deadline: Instant,
         rejection: Option<ApiError>,
     ) -> BatchResult {
@@ -70,7 +72,11 @@ impl Batch {
         let proposed = match rejection {
             Some(error) => Err(error),
             None if count == 0 => Ok(Vec::new()),
-            None => gateway.propose(&self.caller, commands, deadline).await,
+            None => {
+                gateway
+                    .propose_with_priority(&self.caller, commands, Some(priority), deadline)
+                    .await
+            }
         };
         match proposed {
             Ok(applied) => {

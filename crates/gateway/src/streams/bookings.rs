@@ -12,7 +12,7 @@ use crate::state::GatewayState;
 use futures::{StreamExt, stream};
 use ledger::Command;
 use ledger::model::{Author, CallerContext, Moment, PolicyVersion, RequestId};
-use replica::Instant;
+use replica::{Instant, Priority};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Streaming;
@@ -146,7 +146,8 @@ fn timeout(millis: u32) -> Result<Duration, FieldError> {
 
 impl ParsedMessage {
     async fn propose(self, gateway: &GatewayState) -> v1::StreamBookingsResponse {
-        let result = self.batch.propose(gateway, self.deadline, self.rejection).await;
+        let result =
+            self.batch.propose(gateway, Priority::Normal, self.deadline, self.rejection).await;
         v1::StreamBookingsResponse {
             first_sequence: self.first_sequence,
             outcomes: result.outcomes,

@@ -7,3 +7,4 @@ pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod referrals;
 pub(crate) mod staff;
+mod urgency;

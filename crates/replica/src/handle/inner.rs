@@ -13,7 +13,7 @@ use crate::membership::MembershipManager;
 use crate::membership::gossip::Gossip;
 use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::raft::config::Metrics;
-use crate::raft::submission::{ProposalQueue, Submission, SubmissionResult};
+use crate::raft::submission::{Priority, ProposalQueue, Submission, SubmissionResult};
 use crate::raft::{members, writer};
 use crate::read::Reader;
 use crate::runtime::Instant;
@@ -54,12 +54,13 @@ impl Inner {
         commands: Vec<Bytes>,
         has_request_ids: bool,
         forwarded: bool,
+        priority: Priority,
         deadline: Instant,
     ) -> SubmissionResult {
         self.admit(forwarded)?;
         let bytes = commands.iter().map(Bytes::len).sum();
         let count = commands.len();
-        let permit = self.proposal_queue.reserve(count, bytes)?;
+        let permit = self.proposal_queue.reserve(count, bytes, priority)?;
         let (submission, stage, response) =
             Submission::new(permit, commands, has_request_ids, forwarded, deadline);
         self.core.gate.set_idle(false);

@@ -24,6 +24,7 @@ use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY_DELAY};
 use crate::maintenance::integrity::IntegrityReport;
 use crate::member::{Member, MemberLevel, NodeId};
 use crate::membership::{Change, levels};
+use crate::raft::submission::Priority;
 use crate::read::Consistency;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
@@ -66,7 +67,8 @@ impl Replica {
     }
 
     /// Proposes commands on any node, and waits for their outcomes, which are returned in order.
-    /// The commands of one call stay together and in order.
+    /// The commands of one call stay together and in order. If one is [urgent](View::is_urgent),
+    /// the call overtakes the waiting calls that are not.
     ///
     /// # Errors
     /// Fails if the outcomes are not available. The error tells whether the commands may have been
@@ -74,6 +76,21 @@ impl Replica {
     pub async fn propose(
         &self,
         commands: Vec<Command>,
+        deadline: Instant,
+    ) -> Result<Vec<Applied>, ProposeError> {
+        let has_urgent = |view: &View| commands.iter().any(|command| view.is_urgent(command));
+        let priority = Priority::urgent_if(self.with_latest_view(has_urgent));
+        self.propose_with_priority(commands, priority, deadline).await
+    }
+
+    /// Like [`Self::propose`], but with a given priority.
+    ///
+    /// # Errors
+    /// As for [`Self::propose`].
+    pub async fn propose_with_priority(
+        &self,
+        commands: Vec<Command>,
+        priority: Priority,
         deadline: Instant,
     ) -> Result<Vec<Applied>, ProposeError> {
         let current_level = self.inner.core.published.position().level;
@@ -88,7 +105,7 @@ impl Replica {
             let (count_max, bytes_bound) = (CALL_COMMANDS_MAX, CALL_BYTES_MAX);
             return Err(ProposeError::InvalidCallSize { count, count_max, bytes, bytes_bound });
         }
-        self.inner.submit(commands, has_request_ids, false, deadline).await
+        self.inner.submit(commands, has_request_ids, false, priority, deadline).await
     }
 
     /// Checks that the cluster has reached a feature level, using a linearizable read because this

@@ -18,6 +18,7 @@ use crate::raft::network::{
     ChunkMessage, EmptyMessage, InstallResponseMessage, MissingChunksMessage, OfferMessage,
 };
 use crate::raft::snapshot::SnapshotHandle;
+use crate::raft::submission::Priority;
 use crate::read::{self, ReadIndexMessage};
 use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
@@ -232,7 +233,8 @@ impl Inner {
             return Ok(not_leading());
         };
         let deadline = Instant::now() + forward::leader_time_budget(message.wait_millis);
-        let result = self.submit(message.commands, identified, true, deadline).await;
+        let priority = Priority::urgent_if(message.is_urgent);
+        let result = self.submit(message.commands, identified, true, priority, deadline).await;
         Ok(ForwardResponseMessage::from_result(&result))
     }
 }

@@ -8,7 +8,7 @@ use crate::limits::{
 };
 use crate::member::Member;
 use crate::raft::config::Metrics;
-use crate::raft::submission::{Submission, SubmissionResult};
+use crate::raft::submission::{Priority, Submission, SubmissionResult};
 use crate::runtime::Instant;
 use crate::runtime::dependencies::{PeerCall, Unreachable};
 use bytes::Bytes;
@@ -27,6 +27,9 @@ pub(crate) struct ForwardMessage {
     /// How long the sender waits for their outcomes, in milliseconds.
     #[prost(uint64, tag = "2")]
     pub wait_millis: u64,
+    /// Whether the commands have [`Priority::Urgent`]. A leader of an older release ignores this.
+    #[prost(bool, tag = "3")]
+    pub is_urgent: bool,
 }
 
 /// The leader's response to forwarded commands.
@@ -108,7 +111,8 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
         group.iter().flat_map(|submission| submission.commands.iter().cloned()).collect();
     let count = commands.len();
     let wait_millis = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
-    let message = ForwardMessage { commands, wait_millis };
+    let is_urgent = group.iter().all(|submission| submission.priority() == Priority::Urgent);
+    let message = ForwardMessage { commands, wait_millis, is_urgent };
     let term = core.metrics.borrow().current_term;
     let response: Result<ForwardResponseMessage, _> = tokio::select! {
         biased;

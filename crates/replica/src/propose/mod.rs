@@ -6,17 +6,18 @@
 //! gets a chance to join a group before it is sent.
 
 pub(crate) mod forward;
+mod queue;
 pub(crate) mod timestamper;
 
 use crate::codec;
 use crate::core::Core;
-use crate::error::ProposeError;
 use crate::limits::{
-    FORWARDS_IN_FLIGHT_MAX, GATHER_YIELDS_MAX, GROUP_BYTES_MAX, GROUP_COMMANDS_MAX,
-    GROUPS_IN_FLIGHT_MAX, PIPELINED_GROUP_COMMANDS_MIN, RETRY_DELAY, TICK_INTERVAL_MIN,
+    FORWARDS_IN_FLIGHT_MAX, GATHER_YIELDS_MAX, GROUPS_IN_FLIGHT_MAX, PIPELINED_GROUP_COMMANDS_MIN,
+    RETRY_DELAY, TICK_INTERVAL_MIN,
 };
 use crate::member::{Member, NodeId};
 use crate::propose::forward::ForwardResult;
+use crate::propose::queue::SubmissionQueue;
 use crate::propose::timestamper::Timestamper;
 use crate::raft::config::Proposal;
 use crate::raft::members;
@@ -28,7 +29,6 @@ use futures::future::BoxFuture;
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
 use ledger::{Command, Operation};
-use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
@@ -43,7 +43,7 @@ pub(crate) struct Proposer {
 
 /// The proposer's mutable state.
 struct ProposerState {
-    queue: VecDeque<Submission>,
+    queue: SubmissionQueue,
     /// The groups of commands in flight in this node's current term as leader. Each future yields
     /// the group's ticket (its ID in `PendingProposals`) and whether openraft accepted the group.
     groups_in_flight: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
@@ -176,13 +176,11 @@ impl Proposer {
                 }
                 while state.may_propose() && self.propose_group(voters, state).await {}
             }
-            Role::Leader(..) => state.reject_forwarded(),
+            Role::Leader(..) => state.queue.reject_forwarded(),
             Role::Follower(leader) => {
                 state.stop_leading();
-                while state.forwards_in_flight.len() < FORWARDS_IN_FLIGHT_MAX
-                    && state.retry_at <= Instant::now()
-                {
-                    let group = state.next_group();
+                while state.may_forward() {
+                    let group = state.queue.next_forward();
                     if group.is_empty() {
                         break;
                     }
@@ -201,7 +199,7 @@ impl Proposer {
             return false;
         };
         let moment = timestamper.next_timestamp(&self.core.clocks, voters);
-        let group = state.next_group();
+        let group = state.queue.next_entry();
         let commands: Vec<Bytes> = if group.is_empty() {
             if !self.is_timer_due(moment)
                 || state.next_tick > Instant::now()
@@ -261,7 +259,7 @@ impl Proposer {
 impl ProposerState {
     fn new(now: Instant) -> Self {
         Self {
-            queue: VecDeque::new(),
+            queue: SubmissionQueue::default(),
             groups_in_flight: FuturesUnordered::new(),
             previous_groups: FuturesUnordered::new(),
             forwards_in_flight: FuturesUnordered::new(),
@@ -275,54 +273,23 @@ impl ProposerState {
     /// is in flight. Otherwise enough commands must be queued for a large group, because each group
     /// costs every node a write and a sync regardless of its size.
     fn may_propose(&self) -> bool {
-        let mut commands = 0;
-        let mut is_large = || {
-            self.queue.iter().any(|waiting| {
-                commands += waiting.commands.len();
-                commands >= PIPELINED_GROUP_COMMANDS_MIN
-            })
-        };
         self.groups_in_flight.is_empty()
-            || (self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX && is_large())
+            || (self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX
+                && self.queue.has_commands(PIPELINED_GROUP_COMMANDS_MIN))
     }
 
-    /// Takes the next group (the commands for one log entry) from the queue: as many queued calls
-    /// as fit, in order, and at least one.
-    fn next_group(&mut self) -> Vec<Submission> {
-        let now = Instant::now();
-        let (mut commands, mut bytes) = (0, 0);
-        let mut group: Vec<Submission> = Vec::new();
-        while let Some(next) = self.queue.front() {
-            let fits = commands + next.commands.len() <= GROUP_COMMANDS_MAX
-                && bytes + next.bytes <= GROUP_BYTES_MAX;
-            if !fits && !group.is_empty() {
-                break;
-            }
-            let Some(next) = self.queue.pop_front() else {
-                break;
-            };
-            if next.deadline <= now {
-                // Fail a submission whose deadline has passed. Without this check, a submission
-                // with an unknown outcome could be retried forever.
-                next.respond(Err(ProposeError::NotReady));
-            } else if next.mark_in_flight() {
-                // `mark_in_flight` returns false if the caller has given up meanwhile. That caller
-                // got an error promising that nothing was applied, so its commands must be skipped.
-                commands += next.commands.len();
-                bytes += next.bytes;
-                group.push(next);
-            }
-        }
-        group
+    /// Returns whether a group of commands may be forwarded now. Urgent commands have a higher
+    /// limit, because the groups in flight may be waiting in the leader's queue.
+    fn may_forward(&self) -> bool {
+        let limit = FORWARDS_IN_FLIGHT_MAX * if self.queue.has_urgent() { 2 } else { 1 };
+        self.forwards_in_flight.len() < limit && self.retry_at <= Instant::now()
     }
 
     fn requeue(&mut self, group: Vec<Submission>) {
         if !group.is_empty() {
             self.retry_at = Instant::now() + RETRY_DELAY;
         }
-        for submission in group.into_iter().rev() {
-            self.queue.push_front(submission);
-        }
+        self.queue.requeue(group);
     }
 
     /// Clears the proposer's leader state. Groups of commands still in flight get their result when
@@ -331,50 +298,12 @@ impl ProposerState {
         if self.timestamper.take().is_some() {
             self.previous_groups.extend(std::mem::take(&mut self.groups_in_flight));
         }
-        self.reject_forwarded();
-    }
-
-    /// Returns forwarded commands to the nodes that sent them, which then retry on whichever node
-    /// they know as the leader.
-    fn reject_forwarded(&mut self) {
-        if self.queue.iter().any(|submission| submission.forwarded) {
-            let (forwarded, own): (VecDeque<_>, VecDeque<_>) =
-                std::mem::take(&mut self.queue).into_iter().partition(|s| s.forwarded);
-            self.queue = own;
-            for submission in forwarded {
-                submission.respond(Err(ProposeError::NotReady));
-            }
-        }
+        self.queue.reject_forwarded();
     }
 
     fn is_idle(&self) -> bool {
         self.queue.is_empty()
             && self.groups_in_flight.is_empty()
             && self.forwards_in_flight.is_empty()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::raft::submission::{ProposalQueue, Submission};
-
-    #[tokio::test]
-    async fn expired_submission_is_not_sent_again() {
-        let proposal_queue = Arc::new(ProposalQueue::default());
-        let now = Instant::now();
-        let make = |deadline| {
-            let permit = proposal_queue.reserve(1, 1).unwrap();
-            Submission::new(permit, vec![Bytes::from_static(b"x")], true, false, deadline)
-        };
-        let (mut expired, _stage, response) = make(now);
-        assert!(expired.mark_in_flight());
-        expired.mark_uncertain();
-        let (pending, ..) = make(now + Duration::from_secs(60));
-        let mut state = ProposerState::new(now);
-        state.requeue(vec![expired, pending]);
-        assert_eq!(state.next_group().len(), 1);
-        assert_eq!(response.await, Ok(Err(ProposeError::OutcomeUnknown)));
-        assert!(state.queue.is_empty());
     }
 }

@@ -144,14 +144,14 @@ impl PendingProposals {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::submission::ProposalQueue;
+    use crate::raft::submission::{Priority, ProposalQueue};
     use crate::runtime::Instant;
     use bytes::Bytes;
     use openraft::CommittedLeaderId;
     use std::sync::Arc;
 
     fn group() -> Vec<Submission> {
-        let permit = Arc::new(ProposalQueue::default()).reserve(1, 1).unwrap();
+        let permit = Arc::new(ProposalQueue::default()).reserve(1, 1, Priority::Normal).unwrap();
         let commands = vec![Bytes::from_static(b"x")];
         vec![Submission::new(permit, commands, true, false, Instant::now()).0]
     }
@@ -195,7 +195,7 @@ mod tests {
     #[tokio::test]
     async fn truncated_group_without_ids_has_unknown_outcome() {
         let (pending, mut requeued) = PendingProposals::new();
-        let permit = Arc::new(ProposalQueue::default()).reserve(1, 1).unwrap();
+        let permit = Arc::new(ProposalQueue::default()).reserve(1, 1, Priority::Normal).unwrap();
         let commands = vec![Bytes::from_static(b"x")];
         let (submission, _, response) =
             Submission::new(permit, commands, false, false, Instant::now());

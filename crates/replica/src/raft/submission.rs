@@ -1,7 +1,9 @@
 //! The pending commands of one call, and their share of the proposal queue.
 
 use crate::error::ProposeError;
-use crate::limits::{OVERLOAD_RETRY_DELAY, QUEUE_BYTES_MAX, QUEUE_COMMANDS_MAX};
+use crate::limits::{
+    OVERLOAD_RETRY_DELAY, QUEUE_BYTES_MAX, QUEUE_COMMANDS_MAX, URGENT_RESERVE_DIVISOR,
+};
 use crate::runtime::Instant;
 use bytes::Bytes;
 use ledger::Applied;
@@ -11,6 +13,22 @@ use tokio::sync::oneshot;
 
 /// The result of a call.
 pub(crate) type SubmissionResult = Result<Vec<Applied>, ProposeError>;
+
+/// The order in which waiting calls are proposed. Calls of one priority keep their order, so all
+/// messages of a stream must use the same priority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Priority {
+    /// Emergencies and bed reports, which are proposed first.
+    Urgent,
+    /// All other commands.
+    Normal,
+}
+
+impl Priority {
+    pub(crate) const fn urgent_if(is_urgent: bool) -> Self {
+        if is_urgent { Self::Urgent } else { Self::Normal }
+    }
+}
 
 /// The commands of one call. They stay together and get one response.
 pub(crate) struct Submission {
@@ -28,7 +46,7 @@ pub(crate) struct Submission {
     may_be_applied: bool,
     stage: SubmissionStage,
     response: oneshot::Sender<SubmissionResult>,
-    _permit: QueuePermit,
+    permit: QueuePermit,
 }
 
 /// A call's progress, shared between the waiting caller and the task that sends it.
@@ -72,9 +90,13 @@ impl Submission {
             may_be_applied: false,
             stage: stage.clone(),
             response,
-            _permit: permit,
+            permit,
         };
         (submission, stage, receiver)
+    }
+
+    pub const fn priority(&self) -> Priority {
+        self.permit.priority
     }
 
     /// Marks the call as in flight. Returns false if the caller has abandoned it.
@@ -120,6 +142,7 @@ pub(crate) struct QueuePermit {
     queue: Arc<ProposalQueue>,
     commands: usize,
     bytes: usize,
+    priority: Priority,
 }
 
 impl ProposalQueue {
@@ -131,12 +154,18 @@ impl ProposalQueue {
         self: &Arc<Self>,
         commands: usize,
         bytes: usize,
+        priority: Priority,
     ) -> Result<QueuePermit, ProposeError> {
         let relaxed = Ordering::Relaxed;
         let commands_before = self.commands.fetch_add(commands, relaxed);
         let bytes_before = self.bytes.fetch_add(bytes, relaxed);
-        let permit = QueuePermit { queue: self.clone(), commands, bytes };
-        if commands_before + commands > QUEUE_COMMANDS_MAX || bytes_before + bytes > QUEUE_BYTES_MAX
+        let permit = QueuePermit { queue: self.clone(), commands, bytes, priority };
+        let limit = |max: usize| match priority {
+            Priority::Urgent => max + max / URGENT_RESERVE_DIVISOR,
+            Priority::Normal => max,
+        };
+        if commands_before + commands > limit(QUEUE_COMMANDS_MAX)
+            || bytes_before + bytes > limit(QUEUE_BYTES_MAX)
         {
             return Err(ProposeError::Overloaded { retry_after: OVERLOAD_RETRY_DELAY });
         }
@@ -163,11 +192,14 @@ mod tests {
     #[test]
     fn full_queue_rejects_until_capacity_is_released() {
         let queue = Arc::new(ProposalQueue::default());
-        let all_commands = queue.reserve(QUEUE_COMMANDS_MAX, 1).unwrap();
-        assert!(queue.reserve(1, 1).is_err());
+        let all_commands = queue.reserve(QUEUE_COMMANDS_MAX, 1, Priority::Normal).unwrap();
+        assert!(queue.reserve(1, 1, Priority::Normal).is_err());
+        let reserve = QUEUE_COMMANDS_MAX / URGENT_RESERVE_DIVISOR;
+        assert!(queue.reserve(reserve, 1, Priority::Urgent).is_ok());
+        assert!(queue.reserve(reserve + 1, 1, Priority::Urgent).is_err());
         drop(all_commands);
-        assert!(queue.reserve(1, QUEUE_BYTES_MAX + 1).is_err());
-        assert!(queue.reserve(1, 1).is_ok());
+        assert!(queue.reserve(1, QUEUE_BYTES_MAX + 1, Priority::Normal).is_err());
+        assert!(queue.reserve(1, 1, Priority::Normal).is_ok());
         assert_eq!(queue.commands(), 0);
     }
 
@@ -175,7 +207,7 @@ mod tests {
     async fn abandon_succeeds_only_if_nothing_was_sent() {
         let queue = Arc::new(ProposalQueue::default());
         let make = || {
-            let permit = queue.reserve(1, 1).unwrap();
+            let permit = queue.reserve(1, 1, Priority::Normal).unwrap();
             Submission::new(permit, vec![Bytes::from_static(b"x")], true, false, Instant::now())
         };
         let (submission, stage, _response) = make();

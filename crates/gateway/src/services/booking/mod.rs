@@ -66,6 +66,7 @@ impl BookingService for Booking {
     ) -> Result<Response<v1::SearchPlacesResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = async {
+            self.0.admit_search(&call, &input).await?;
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
             self.0.search_for_caller(&call, &view, input).await
         };

@@ -19,7 +19,7 @@ use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
 use ledger::model::{Author, FacilityId, Moment, PolicyVersion, Revision};
 use ledger::{Command, View};
-use replica::{Consistency, Instant, Watch};
+use replica::{Consistency, Instant, Priority, Watch};
 use std::future::ready;
 use std::sync::Arc;
 use tonic::{Status, Streaming};
@@ -324,7 +324,8 @@ impl InboundParser {
 
 impl ParsedMessage {
     async fn propose(self, gateway: &GatewayState) -> v1::Outcomes {
-        let mut result = self.batch.propose(gateway, self.deadline, self.rejection).await;
+        let mut result =
+            self.batch.propose(gateway, Priority::Urgent, self.deadline, self.rejection).await;
         for (outcome, sequence) in result.outcomes.iter_mut().zip(self.sequences) {
             outcome.sequence = sequence;
         }

@@ -1,0 +1,186 @@
+//! The submissions that wait for the proposer, by priority and then in arrival order.
+
+use crate::error::ProposeError;
+use crate::limits::{GROUP_BYTES_MAX, GROUP_COMMANDS_MAX};
+use crate::raft::submission::{Priority, Submission};
+use crate::runtime::Instant;
+use std::collections::VecDeque;
+
+/// The submissions that have not been proposed or forwarded yet.
+#[derive(Default)]
+pub(super) struct SubmissionQueue {
+    urgent: VecDeque<Submission>,
+    normal: VecDeque<Submission>,
+}
+
+impl SubmissionQueue {
+    pub fn len(&self) -> usize {
+        self.urgent.len() + self.normal.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    pub fn has_urgent(&self) -> bool {
+        !self.urgent.is_empty()
+    }
+
+    /// Returns whether at least `count` commands are waiting.
+    pub fn has_commands(&self, count: usize) -> bool {
+        let mut commands = 0;
+        self.urgent.iter().chain(&self.normal).any(|waiting| {
+            commands += waiting.commands.len();
+            commands >= count
+        })
+    }
+
+    pub fn push_back(&mut self, submission: Submission) {
+        self.of_priority(submission.priority()).push_back(submission);
+    }
+
+    /// Puts a group back, ahead of the later submissions of the same priority.
+    pub fn requeue(&mut self, group: Vec<Submission>) {
+        for submission in group.into_iter().rev() {
+            self.of_priority(submission.priority()).push_front(submission);
+        }
+    }
+
+    /// Takes the submissions for one log entry: the urgent ones, and then as many others as fit.
+    pub fn next_entry(&mut self) -> Vec<Submission> {
+        let mut group = Group::default();
+        if group.fill_from(&mut self.urgent) {
+            group.fill_from(&mut self.normal);
+        }
+        group.submissions
+    }
+
+    /// Takes the submissions for one message to the leader. They all have the same priority,
+    /// because the leader queues the message as one submission.
+    pub fn next_forward(&mut self) -> Vec<Submission> {
+        let mut group = Group::default();
+        group.fill_from(&mut self.urgent);
+        if group.submissions.is_empty() {
+            group.fill_from(&mut self.normal);
+        }
+        group.submissions
+    }
+
+    /// Returns forwarded commands to the nodes that sent them, which then retry on whichever node
+    /// they know as the leader.
+    pub fn reject_forwarded(&mut self) {
+        for queue in [&mut self.urgent, &mut self.normal] {
+            if queue.iter().any(|submission| submission.forwarded) {
+                let (forwarded, own): (VecDeque<_>, VecDeque<_>) =
+                    std::mem::take(queue).into_iter().partition(|submission| submission.forwarded);
+                *queue = own;
+                for submission in forwarded {
+                    submission.respond(Err(ProposeError::NotReady));
+                }
+            }
+        }
+    }
+
+    const fn of_priority(&mut self, priority: Priority) -> &mut VecDeque<Submission> {
+        match priority {
+            Priority::Urgent => &mut self.urgent,
+            Priority::Normal => &mut self.normal,
+        }
+    }
+}
+
+/// Submissions that are sent together, and their total size.
+#[derive(Default)]
+struct Group {
+    submissions: Vec<Submission>,
+    commands: usize,
+    bytes: usize,
+}
+
+impl Group {
+    /// Moves submissions from the front of `queue` while they fit; the group's first one always
+    /// fits. Returns whether the queue was emptied.
+    fn fill_from(&mut self, queue: &mut VecDeque<Submission>) -> bool {
+        let now = Instant::now();
+        while let Some(next) = queue.pop_front_if(|next| self.has_room_for(next)) {
+            if next.deadline <= now {
+                // Fail a submission whose deadline has passed. Without this check, a submission
+                // with an unknown outcome could be retried forever.
+                next.respond(Err(ProposeError::NotReady));
+            } else if next.mark_in_flight() {
+                // `mark_in_flight` returns false if the caller has given up meanwhile. That caller
+                // got an error promising that nothing was applied, so its commands must be skipped.
+                self.commands += next.commands.len();
+                self.bytes += next.bytes;
+                self.submissions.push(next);
+            }
+        }
+        queue.is_empty()
+    }
+
+    fn has_room_for(&self, next: &Submission) -> bool {
+        self.submissions.is_empty()
+            || (self.commands + next.commands.len() <= GROUP_COMMANDS_MAX
+                && self.bytes + next.bytes <= GROUP_BYTES_MAX)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::submission::ProposalQueue;
+    use Priority::{Normal, Urgent};
+    use bytes::Bytes;
+    use std::sync::Arc;
+    use std::time::Duration;
+
+    /// Queues one submission for each priority and number of commands.
+    fn queue_of(submissions: &[(Priority, usize)]) -> SubmissionQueue {
+        let (capacity, mut queue) = (Arc::<ProposalQueue>::default(), SubmissionQueue::default());
+        for &(priority, count) in submissions {
+            let permit = capacity.reserve(count, count, priority).unwrap();
+            let commands = vec![Bytes::from_static(b"x"); count];
+            let deadline = Instant::now() + Duration::from_secs(60);
+            queue.push_back(Submission::new(permit, commands, true, false, deadline).0);
+        }
+        queue
+    }
+
+    fn sizes(group: &[Submission]) -> Vec<usize> {
+        group.iter().map(|submission| submission.commands.len()).collect()
+    }
+
+    #[test]
+    fn urgent_submissions_overtake_a_backlog_and_keep_their_own_order() {
+        let full = GROUP_COMMANDS_MAX;
+        let mut queue = queue_of(&[(Normal, 3), (Normal, full), (Urgent, 1), (Urgent, 2)]);
+        let first = queue.next_entry();
+        assert_eq!(sizes(&first), [1, 2, 3]);
+        queue.requeue(first);
+        assert_eq!(sizes(&queue.next_entry()), [1, 2, 3]);
+        assert_eq!(sizes(&queue.next_entry()), [full]);
+        assert!(queue.is_empty());
+    }
+
+    #[test]
+    fn forwarded_group_has_one_priority() {
+        let mut queue = queue_of(&[(Normal, 3), (Urgent, 1), (Normal, 4), (Urgent, 2)]);
+        assert_eq!(sizes(&queue.next_forward()), [1, 2]);
+        assert_eq!(sizes(&queue.next_forward()), [3, 4]);
+    }
+
+    #[tokio::test]
+    async fn expired_submission_is_not_sent_again() {
+        let permit = Arc::new(ProposalQueue::default()).reserve(1, 1, Normal).unwrap();
+        let commands = vec![Bytes::from_static(b"x")];
+        let (mut expired, _stage, response) =
+            Submission::new(permit, commands, true, false, Instant::now());
+        assert!(expired.mark_in_flight());
+        expired.mark_uncertain();
+        let mut queue = queue_of(&[(Normal, 2)]);
+        queue.requeue(vec![expired]);
+        assert_eq!(sizes(&queue.next_entry()), [2]);
+        assert_eq!(response.await, Ok(Err(ProposeError::OutcomeUnknown)));
+        assert!(queue.is_empty());
+    }
+}
