@@ -22,20 +22,24 @@ demo-killing-leader-node-kill = killing the leader (node { $leader }) with kill 
 demo-requests-bookings-acknowledged = { $asked } requests, { $booked } bookings acknowledged and active, { $unknown } without a response, { $kills } leader kills: { $broken_count } violations
 
 demo-cannot-continue = the demo cannot continue
-demo-check-node-n-log = check the node-N.log files in its directory (--data DIR --keep preserves them)
-demo-another-demo-using-pid = another demo is using it (pid { $process }); nothing was changed
-demo-servers-killed-demo-still = servers of a killed demo are still using it; nothing was changed
-demo-stop-kill-use-another = stop it (kill { $process }) or use another directory with --data
-demo-stop-pgrep-f-lists = stop them (pgrep -f { $directory } lists them) or use another directory with --data
+demo-check-node-n-log = check the node-N.log files in the demo's directory (--data DIR --keep preserves them)
+demo-another-demo-using-pid = another demo is using the directory (pid { $process }); nothing was changed
+demo-servers-killed-demo-still = servers of a killed demo are still using the directory; nothing was changed
+demo-stop-kill-use-another = stop the other demo (kill { $process }) or use another directory with --data
+demo-stop-pgrep-f-lists = stop those servers (pgrep -f { $directory } lists them) or use another directory with --data
 demo-directory-use = { $directory } is in use
 
+# Shown instead of the leader's number when there is no leader.
 demo-none = none
 demo-leader-revision-bookings = leader { $leader } · revision { $revision } · { $booked } bookings/s ({ $total }) · p50 { $p50 } · p99 { $p99 } · { $reported } reports/s · { $free } beds free
 demo-leader = leader
 demo-revision = revision
 demo-bookings = bookings/s
+# Dashboard label: the number of bookings created.
 demo-created = created
+# Dashboard label: the number of requests that found no free place.
 demo-no-capacity = no capacity
+# Dashboard label: the number of requests that got no response.
 demo-no-response = no response
 demo-node-exited = node { $node } exited ({ $how }); restarting it
 demo-node-restarted-pid = node { $node } restarted, pid { $process }

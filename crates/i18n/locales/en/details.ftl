@@ -2,16 +2,20 @@
 
 details-disabled = the policy does not allow storing patient details
 details-disabled-hint = an operator can set details_days in the policy
-details-protected = you may add missing details for this person, but not replace, clear or verify this one
-details-protected-hint = the person can change it with their own account, or at a counter of their institution
+details-protected = you may add missing details for this person, but not replace, clear or verify a detail that is already stored
+details-protected-hint = the person can change that detail with their own account, or at a counter of their institution
 details-phone-changed = the person's phone changed after the code was sent
 details-phone-changed-hint = send a new code to the current phone
 details-key-missing = the person's details are encrypted with an identity key that this node does not have
 details-key-missing-hint = an operator must put that key back in the key file; if it is lost, enter or clear each detail again
-details-bound-count = the number of people with details
-details-bound-days = the retention of patient details, at most 730 days
+# A limit, inserted as $bound into errors such as reason-out-of-bounds.
+details-bound-count = a limited number of people with stored details
+# A limit, inserted as $bound into errors such as reason-out-of-bounds.
+details-bound-days = a retention period for patient details of at most 730 days
 
+# Follows the name of the invalid field.
 details-unknown-field = must list only these fields: { $fields }
+# This and the next five messages follow the name of the invalid field.
 details-invalid-name = must contain letters; enter the person's given names and surnames
 details-invalid-birth-date = must be a date such as 1985-03-27, not in the future and at most { $max } years ago
 details-invalid-phone = must have ten digits, such as 55 1234 5678, or start with + and the country code
@@ -30,15 +34,15 @@ details-invalid-line = line { $line } must have the form FIELD = VALUE, where se
 details-search-truncated = more patients match; type more of the name
 
 details-help-about = Show and change patients' names, contact details and case summaries
-details-help-show = Show a person's details; the person can see this access
+details-help-show = Show a person's details; the person can see that you viewed them
 details-help-set = Set or clear some of a person's details
 details-help-set-from = File with lines such as phone = 55 1234 5678; - for stdin
 details-help-set-clear = Fields to clear, separated by commas
-details-help-summary = Replace the age, sex and reason that a case carries to the receiving ward
+details-help-summary = Replace the age, sex and reason that the receiving ward sees for a case
 details-help-summary-age = Age in whole years
 details-help-summary-sex = The patient's sex
 details-help-summary-reason = Short reason, without names or identifiers
-details-help-list = List the patients of several cases, as far as you may see them
+details-help-list = List the patients of several cases, with the details that you are allowed to see
 details-help-case = A case, such as referrals/7, holds/12 or bookings/12
 details-help-search = Find your facility's current patients by name
 details-help-search-file = File with part of the name; - for stdin

@@ -18,29 +18,34 @@ message-reason-phone-missing = the person has no phone number on record
 message-reason-phone-missing-hint = record their mobile number first
 message-reason-phone-unverified = the person has no verified phone
 message-reason-phone-unverified-hint = they can verify it in their account or at their own clinic; until then, use their credential
+# A limit, inserted as $bound into errors such as reason-out-of-bounds.
 message-bound-codes = at most 10 codes a day per person; try again tomorrow
 message-code-six-digits = enter the 6 digits from the message
 message-code-or-credential = send either the code or the credential, not both
 
 message-settings-invalid = cannot send messages with this value of { $key }
 message-settings-invalid-hint = correct that setting, or remove the [messages] section from cluster.toml
-message-settings-need-keys = messages need the identity keys, which sign their links
-message-settings-need-secret = name the file with the secret; create it with: openssl rand -base64 32
+message-settings-need-keys = sending messages needs the identity keys, which sign the links in them
+message-settings-need-secret = give the path of a file that contains the gateway's secret; generate the secret with: openssl rand -base64 32
 
 message-event-called = patient reached by phone
 message-event-call-unanswered = call not answered
 message-event-link-answered = patient answered by link
 message-evidence-one-time-code = code sent to their phone
+# The message-kind-* labels name the kind of a message to a patient.
 message-kind-none = none
 message-kind-confirmation = confirmation
 message-kind-reminder = reminder
+# A message that offers a slot to a patient on a waiting list.
 message-kind-offer = offer
 message-kind-change = change
 message-kind-cancellation = cancellation
 message-status-pending = pending
 message-status-delivered = delivered
 message-status-failed = failed
+# Delivery status: the patient has no phone number or e-mail address on record.
 message-status-no-contact = no contact
+# Delivery status: staff told the patient by phone.
 message-status-called = called
 
 message-column-booking = booking
@@ -57,16 +62,17 @@ message-help-facility = The facility's CLUES
 message-help-unreached = Only the patients who need a call
 message-help-called = Record that staff spoke to the patient by phone
 message-help-no-answer = Nobody answered: return the patient to the call list
-message-help-show = Show the appointment of a message's link
+message-help-show = Show the appointment that a link in a message refers to
 message-help-confirm = Confirm a link's appointment, or accept its offered slot
 message-help-cancel = Cancel a link's appointment, or decline its offered slot
 message-help-link = The link, or its last segment
 message-help-send-code = Send a one-time code to a person's phone
-message-help-for-consent = For a consent, instead of to verify the phone
+message-help-for-consent = Send a code for giving consent, instead of one for verifying the phone
 message-help-confirm-phone = Verify a person's phone with the code that it received
 message-help-code = The 6 digits from the message
 message-help-consent-code = The code from cupo message send-code --for-consent. It counts as the person's own decision
 
+# Printed by cupo demo: the address of the simulated phone that shows patients' messages.
 message-phone-address = Phone http://{ $address }/
 message-phone-title = Messages
 message-phone-empty = No messages yet. Book an appointment, and its confirmation will appear here.

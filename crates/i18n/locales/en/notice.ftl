@@ -1,7 +1,7 @@
 ### Notices that commands print to stderr.
 
 notice-no-results = no results
-notice-no-triage-rule-applied = no rule applied, which does not rule out an emergency: staff decide the triage level
+notice-no-triage-rule-applied = no triage rule matched, which does not rule out an emergency: staff decide the triage level
 notice-wards-with-free-beds = { $file }: { $rows } wards with free beds
 notice-list-not-updated = { $file } was NOT updated, and the previous list remains: { $why }
 notice-booking-without-referral = that booking does not belong to a referral: its place was chosen directly
@@ -11,23 +11,24 @@ notice-configuration-valid = the configuration is valid; fingerprint { $fingerpr
 notice-warning-no-effect = warning: { $name } has no effect; did you mean { $nearest }?
 notice-bookings-differ = of { $listed } bookings in the list, { $differing } are missing or differ
 notice-active-feature-level = active feature level: { $level }
+# $name is another hold or booking; $at is its place and time in parentheses, or empty.
 notice-conflicting-booking = this person also has { $name }{ $at }, and cannot be at both; if it is not needed: cupo { $command } { $number }
 notice-other-open-referral = this person has another open referral: { $others }; close it if it is not needed: cupo referral close
-notice-could-not-read = could not be read: { $problem }
+notice-could-not-read = part of the data to restore could not be read: { $problem }
 notice-no-such-place-anywhere = no facility in the country offers this type of bed or appointment
-notice-no-place-free-now = no such place is free now
+notice-no-place-free-now = no bed or appointment of this type is free now
 notice-calculation-mismatch = verification failed: the scores cannot be reproduced from the recorded data
 notice-file-intact = the file is complete and unchanged
 notice-file-intact-signer-unchecked = the file is complete and unchanged; use --key to check the signer
 notice-destination-name = destination: { $name }
 notice-destination-telephone = destination: { $name }, telephone { $telephone }
-notice-node-accepts-changes = node { $node } accepts the changes; fingerprint { $fingerprint }
-notice-no-changes-to-accept = there are no changes to accept on node { $node }; fingerprint { $fingerprint }
+notice-node-accepts-changes = node { $node } accepts the configuration changes; fingerprint { $fingerprint }
+notice-no-changes-to-accept = there are no configuration changes to accept on node { $node }; fingerprint { $fingerprint }
 notice-backup-copied = copied the backup of { $address } (revision { $revision }, { $bytes } bytes) to { $directory }
 notice-restore-next-steps = new IDs start at { $first }, so that no lost one is reused; start the node (cupo server run --config { $config }) and add the others with empty data directories (cupo cluster join)
-notice-revocation-not-checked = warning: without --list, revocation is not checked
+notice-revocation-not-checked = warning: without --list, the credential is not checked for revocation
 notice-revocation-list-outdated = warning: the revocation list is out of date, so a credential lost since then would be accepted; get the new one
-notice-kept-after-erasure = their bookings and journal entries remain, under a number that no longer identifies anyone, as do active judicial orders until they end; if an institution's feed includes their CURP again, they are registered under a new number
+notice-kept-after-erasure = the erased person's bookings and journal entries remain, under a number that no longer identifies anyone, as do active judicial orders until they end; if an institution's feed includes their CURP again, they are registered under a new number
 notice-default-policy-active = the default policy is active as version { $version }; it defines the legal bases for serving other institutions' patients; to change it: cupo policy sample > policy.toml, and cupo policy put policy.toml
 notice-session-not-renewed = warning: the session was not renewed: { $detail }
 notice-open-browser-confirm-code = open { $address } in a browser and confirm the code { $code }

@@ -1,6 +1,6 @@
 ### Bed occupancy: the service and `cupo occupancy`.
 
-occupancy-region-unknown = give a state's two letters (OC), facilities/CLUES, or nothing for the whole country
+occupancy-region-unknown = give a state's two-letter code (such as OC) or facilities/CLUES, or leave it empty for the whole country
 
 occupancy-help-about = Show bed occupancy and its history
 occupancy-help-show = Show the current occupancy of the states, or of one state's hospitals
@@ -9,7 +9,7 @@ occupancy-help-by = Show the total, or one row for each institution or area
 occupancy-help-near = Show the hospitals nearest to LAT,LON, even if they are full
 occupancy-help-recent = Show the last 24 hours, every 15 minutes
 occupancy-help-hospital = Only this hospital
-occupancy-help-area = The beds' area [default: intensive]
+occupancy-help-area = The care area whose beds are counted [default: intensive]
 occupancy-help-all-areas = Add up all areas
 
 occupancy-column-region = Code
@@ -18,12 +18,19 @@ occupancy-column-area = Area
 occupancy-column-percent = Occupancy %
 occupancy-column-free = Free
 occupancy-column-reporting = Beds
+# Column: beds in wards without a recent report.
 occupancy-column-stale = Unreported
+# Column: wards whose bed report is late or missing.
 occupancy-column-late = Late wards
+# Column: bookings without a bed.
 occupancy-column-overcommitted = Overcommitted
+# Column: the low end of the occupancy forecast for three days from now.
 occupancy-column-low = In 3 days, from %
+# Column: the high end of the occupancy forecast for three days from now.
 occupancy-column-high = To %
+# Column: the configured limit that the occupancy is just below.
 occupancy-column-near = Near %
+# Column: the highest configured limit that the occupancy has reached.
 occupancy-column-reached = Reached %
 occupancy-column-distance = Distance
 occupancy-column-time = Time

@@ -1,5 +1,6 @@
 ### Reminders for patients. They may appear on a lock screen: never name the service or facility.
 
+# In reminder-text-*, $how, $go, $first, $when, $call and $cost are the fragments at the end of this file.
 reminder-text-reminder = Your appointment is on { $when }.{ $how } Missing it { $cost }. If you cannot { $go }, { $call }.
 reminder-text-confirm = Your appointment is on { $when }.{ $how } Missing it { $cost }. To confirm or cancel, { $call }.
 reminder-text-offer = A slot is available on { $when }.{ $how } Confirm it before { $until }, or { $call }.
@@ -15,17 +16,27 @@ reminder-text-offer-withdrawn = The slot held for you on { $when } is no longer 
 reminder-text-gone = Your appointment on { $was } was moved. { $first }, { $call }.
 reminder-text-cancelled = Your appointment on { $when } was cancelled. To get another, { $call }.
 reminder-text-moved-and-cancelled = Your appointment on { $was }, which had been moved to { $when }, was cancelled. To get another, { $call }.
+# This and the next four messages are $how: the format of the appointment.
 reminder-person = { " " }It is in person.
 reminder-video-call = { " " }It is a video call: do not go to the clinic.
 reminder-video-call-own-clinic = { " " }It is a video call from your own clinic: go there.
 reminder-telephone-call = { " " }It is a telephone call: do not go to the clinic.
 reminder-person-specialist-facility = { " " }It is in person, at the specialist's facility.
+# $go in "If you cannot { $go }", when the patient must travel.
 reminder-go = go
+# $go in "If you cannot { $go }", for a consultation from home.
 reminder-attend = attend
+# $first in "{ $first }, call your clinic", when the patient must travel.
 reminder-before-go = Before you go
+# $first in "{ $first }, call your clinic", for a consultation from home.
 reminder-before = Before then
+# $when: $clocks names the time zone or is empty, and $number is the booking number.
 reminder-day-time-clocks = { $day } at { $time }{ $clocks } (number { $number })
+# $call, which ends a sentence such as "To confirm or cancel, { $call }."
 reminder-call-telephone = call { $telephone }
+# $call, which ends a sentence such as "To confirm or cancel, { $call }."
 reminder-call-clinic = call your clinic
+# $cost in "Missing it { $cost }.", where "it" is the appointment.
 reminder-costs-health-service-pesos = costs the health service { $pesos } pesos
+# $cost in "Missing it { $cost }.", where "it" is the appointment.
 reminder-leaves-another-patient = leaves another patient without one

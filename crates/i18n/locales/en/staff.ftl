@@ -2,16 +2,23 @@
 
 ## Errors and notices.
 
-staff-citizen-has-no-name = names a citizen, who has no display name; name a staff login, such as staff/desk:17
+# Follows the name of the invalid field.
+staff-citizen-has-no-name = refers to a citizen, and citizens have no display name; give a staff login, such as staff/desk:17
+# Follows the name of the invalid field.
 staff-login-has-no-room = is only for practitioners; leave it empty
+# Follows the name of the invalid field.
 staff-invisible-character = contains an invisible character; type the text instead of pasting it
 staff-specify-member = Sign in, or say whose name it is with --login, or with --facility and --practitioner.
 staff-beds-await-confirmation = The beds cannot be booked until an operator confirms them: { $confirm }
-staff-period-reversed = is after the last day; swap them
+# Follows the name of the invalid field.
+staff-period-reversed = is after the period's last day; swap the two dates
+# Follows the name of the invalid field.
 staff-findings-filter = can select findings only by period, role and facility
+# Follows the name of the invalid field.
 staff-own-finding = names a finding about your own access; ask a colleague to review it
+# Follows the name of the invalid field.
 staff-unknown-finding = matches no finding; copy the name from the list of findings
-staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. If that is just now, the server is still indexing; try again shortly. Otherwise, choose a facility or an earlier last day.
+staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. If that is the current time, the server is still indexing; try again shortly. Otherwise, choose a facility or end the period earlier.
 staff-rows-omitted = There are more results than can be shown. Choose a shorter period, a role or a facility.
 
 ## Labels.
@@ -27,9 +34,12 @@ staff-kind-read = read of a person's data
 staff-kind-list-read = read of a list
 staff-kind-booking = booking at another institution
 staff-kind-rejected = rejected attempt
+# A kind of access: a consent recorded with no evidence but the staff member's statement.
 staff-kind-staff-statement = consent stated by staff
 staff-kind-bulk = search or export
+# A legal basis: the access was part of the staff member's duties.
 staff-basis-duties = duties
+# The staff-rule-* labels name the rules that flag a staff member's access as unusual.
 staff-rule-unspecified = unusual access
 staff-rule-many-people = viewed far more people than peers did
 staff-rule-rejections = many rejected attempts
@@ -44,13 +54,16 @@ staff-column-display-name = display name
 staff-column-room = room
 staff-column-people = people
 staff-column-accesses = accesses
+# In access reports: the number of times that personal data was read.
 staff-column-reads = reads
+# In access reports: the number of rejected attempts to access personal data.
 staff-column-rejected = rejected
 staff-column-last-time = last access
 staff-column-finding = finding
 staff-column-rule = rule
 staff-column-count = count
 staff-column-threshold = threshold
+# Column: whether the finding still awaits review.
 staff-column-open = open
 staff-column-auditor = auditor
 staff-column-note = note

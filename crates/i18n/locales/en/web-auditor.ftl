@@ -2,19 +2,23 @@
 
 web-auditor-search-journal = Search the journal
 web-auditor-person-booking-facility = Person, booking, facility or staff member
-web-auditor-curp-credential-booking = A CURP or credential, a booking's number, a CLUES, or desk:17. Searches are logged.
+web-auditor-curp-credential-booking = A CURP or credential, a booking number, a CLUES, or a staff login such as desk:17. Searches are logged.
 web-auditor-search = Search
 web-auditor-not-booking-clues-staff = This is not a booking, a CLUES or a staff member. Nor does it identify a person: { $problem }
 web-auditor-privacy-link-not-identify = For privacy, the link does not identify the person. Search for them again.
 web-auditor-emergencies-awaiting = Emergencies awaiting justification
 web-auditor-disputed-consents = Disputed consents
 web-auditor-consent-recorded = Consent { $id }. Recorded by:
+# Follows "Recorded by:"; $witness identifies the staff member who witnessed the consent.
 web-auditor-witness = witness { $witness }
 web-auditor-countersigned = Countersigned by:
 web-auditor-mark-reviewed = Mark as reviewed
+# The deadline for justifying an emergency booking.
 web-auditor-due-when = due on { $when }
+# Tag on an emergency booking that was not justified by its deadline.
 web-auditor-overdue = overdue
 web-auditor-withdrawn-consents = Withdrawn consents
+# Title of a person's log; $mark is a short identifier shown instead of their name.
 web-auditor-person-mark = Person · { $mark }
 web-auditor-booking-id = Booking { $id }
 web-auditor-newest-first = Newest first
@@ -26,6 +30,7 @@ web-auditor-when = When
 web-auditor-who = Who
 web-auditor-what = What
 web-auditor-legal-basis = Legal basis
+# Column of the event table: the proof that the entry is in the journal.
 web-auditor-proof = Proof
 web-auditor-see-person = See the person
 web-auditor-tab-summary = Summary
@@ -41,22 +46,26 @@ web-auditor-role = Role
 web-auditor-facility = Facility
 web-auditor-facility-clues = Facility (CLUES)
 web-auditor-kind = Kind of access
-web-auditor-login = Login (desk:17)
+web-auditor-login = Login (such as desk:17)
 web-auditor-any = All
 web-auditor-apply = Filter
 web-auditor-today = Today
 web-auditor-last-days = Last { $days } days
 web-auditor-clear = Clear filters
-web-auditor-total-viewers = Staff with access
+web-auditor-total-viewers = Staff who accessed data
+# In access reports: the number of people whose data was accessed.
 web-auditor-people = People
+# In access reports: the number of times that personal data was read.
 web-auditor-reads = Reads
+# In access reports: the number of rejected attempts to access personal data.
 web-auditor-rejected = Rejections
 web-auditor-last-access = Last access
-web-auditor-most-people-first = Staff, by number of people seen
+web-auditor-most-people-first = Staff, by number of people whose data they viewed
 web-auditor-first-rows = The first { $count } are shown. Narrow the filter to see the others.
 web-auditor-export = Download CSV
 web-auditor-export-logged = Downloads are logged.
 web-auditor-export-limit = The file contains up to the { $count } newest accesses; its name shows whether it is incomplete. Downloads are logged.
+# Appended to the name of a downloaded CSV file that omits some accesses.
 web-auditor-file-incomplete = -incomplete
 web-auditor-findings = Unusual access
 web-auditor-open-worklist = Open the worklist
@@ -78,10 +87,11 @@ web-auditor-found-rejections = { $count } requests were rejected for lack of a l
 web-auditor-found-emergencies = Booked for { $count } people at another institution as emergencies.
 web-auditor-found-statements = Recorded the consent of { $count } people with no evidence other than the staff member's own statement.
 web-auditor-found-night = Viewed the data of { $count } people at night.
+# $fact is one of the web-auditor-found-* sentences above.
 web-auditor-found-threshold = { $fact } The threshold is { $threshold }.
 web-auditor-rules = What is flagged
 web-auditor-rules-hint = Each rule is evaluated per login and per day. A finding needs review, but does not prove misuse.
-web-auditor-rule-many-people = At least { $count } people, and { $factor } times the median of others in the same role.
+web-auditor-rule-many-people = Viewed the data of at least { $count } people, and { $factor } times the median of others in the same role.
 web-auditor-rule-rejections = At least { $count } requests without a legal basis.
-web-auditor-rule-people = For at least { $count } people.
-web-auditor-rule-night = At least { $count } people between 0:00 and { $hour }:00, except at facilities with beds.
+web-auditor-rule-people = Flagged when it involves at least { $count } people.
+web-auditor-rule-night = Viewed the data of at least { $count } people between 0:00 and { $hour }:00, except at facilities with beds.

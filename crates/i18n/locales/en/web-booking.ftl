@@ -1,9 +1,11 @@
 ### Web UI: booking pages.
 
+# Label of the booking number on a booking slip.
 web-booking-number = Number
 web-booking-patient = Patient
 web-booking-seen-by = Seen by
 web-booking-room = Room
+# Label of the type of bed or appointment on a booking slip.
 web-booking-what = What
 web-booking-when = When
 web-booking-where = Where
@@ -14,10 +16,10 @@ web-booking-arrive = Arrive by
 web-booking-place-held = Place held
 web-booking-appointment-confirmed = Appointment confirmed
 web-booking-appointment-rescheduled = Appointment to be rescheduled
-web-booking-attending = Attending
+web-booking-attending = Care provided by
 web-booking-bed-booked = Bed booked
 web-booking-booking-cancelled = Booking cancelled
-web-booking-number-id-status = Number { $id }: { $status }
+web-booking-number-id-status = Booking { $id }: { $status }
 web-booking-facility-closed-slot = The facility has closed this slot. The appointment must be rescheduled.
 web-booking-confirm = Confirm
 web-booking-release-place = Release the place
@@ -28,7 +30,7 @@ web-booking-no-keep = No, keep it
 web-booking-cancel-following-visits = Cancel this and the following visits
 web-booking-cancelled-mistake = Cancelled by mistake: restore it
 web-booking-cancelled-mistake-2 = It was cancelled by mistake
-web-booking-visits-series-remain = These visits of the series remain cancelled, numbers: { $numbers }
+web-booking-visits-series-remain = These visits of the series remain cancelled (booking numbers): { $numbers }
 web-booking-booking-restored = Booking restored
 web-booking-view-appointment = View the appointment
 web-booking-see-new-bed = See the new bed
@@ -37,6 +39,7 @@ web-booking-confirming-replaces-appointment = Confirming replaces appointment nu
 web-booking-reschedule-following = Reschedule this and the following visits
 web-booking-practitioner = Practitioner
 web-booking-print = Print
-web-booking-hospital-yet-accept = The hospital has yet to accept.
+web-booking-hospital-yet-accept = The hospital has not accepted the patient yet.
 
+# A purpose of a consent, listed after "For:".
 web-booking-booking-care = booking and care

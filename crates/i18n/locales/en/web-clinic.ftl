@@ -4,9 +4,12 @@ web-clinic-week = Week
 web-clinic-week-range = { $first } to { $last }
 web-clinic-previous-week = Previous week
 web-clinic-next-week = Next week
-web-clinic-close-or-open = Close or open hours
+web-clinic-close-or-open = Close or open consultation hours
+# Follows a number.
 web-clinic-free-this-week = free places in the week
+# Follows a number.
 web-clinic-free-one-this-week = free place in the week
+# Follows a percentage.
 web-clinic-booked = booked
 web-clinic-practitioner-or-service = Practitioner or service
 web-clinic-today-short = today
@@ -17,9 +20,11 @@ web-clinic-booked-of = { $booked } of { $places } booked
 web-clinic-booked-count = Booked: { $booked }
 web-clinic-none-booked = No appointments
 web-clinic-to-reschedule = { $stranded } to reschedule
+# In the week view: the practitioner is absent on that day.
 web-clinic-absent = Away
 web-clinic-holiday = Holiday
-web-clinic-not-open-yet = Not open yet
+web-clinic-not-open-yet = Not bookable yet
+# In the week view: there are no consultation hours on that day.
 web-clinic-no-session = No session
 web-clinic-past-appointments = Past appointments
 web-clinic-week-hint = Choose a day to see its appointments.
@@ -48,6 +53,7 @@ web-clinic-rows-previous = Show earlier ones
 web-clinic-rows-next = Show later ones
 web-clinic-status-expected = Expected
 web-clinic-status-waiting = Waiting
+# Tag on a patient who has not arrived; $age is a duration.
 web-clinic-status-late = { $age } late
 web-clinic-status-stranded = To reschedule
 web-clinic-undo = Undo
@@ -68,7 +74,7 @@ web-clinic-slot-closed = The appointment's slot was closed, so it must be resche
 web-clinic-not-active = There is no active appointment for today. The patient was not checked in.
 web-clinic-choose-patient = Confirm who the patient is, and choose their appointment.
 web-clinic-no-appointment = This person has no appointment at this facility. If they have a booking number, type it.
-web-clinic-no-legal-basis = This person belongs to another institution and has not allowed this one to look them up. If they have a booking number, type it.
+web-clinic-no-legal-basis = This person belongs to another institution and has not authorised yours to view their data. If they have a booking number, type it.
 web-clinic-credential-void = That credential is no longer valid. Ask for identification, and type the CURP or booking number.
 web-clinic-folio-unknown = Booking { $id } is not an appointment at this facility. Check the number, or search by CURP.
 web-clinic-folio-is-bed = Booking { $id } is for a bed. Record that arrival on the beds page.
@@ -94,14 +100,14 @@ web-clinic-calls = Call list
 web-clinic-calls-hint = These patients did not receive the message about their appointment. The soonest appointments are first.
 web-clinic-calls-pending = To call
 web-clinic-calls-empty = There is nobody to call.
-web-clinic-calls-made = Told by phone
+web-clinic-calls-made = Notified by phone
 web-clinic-calls-reached = I told them
 web-clinic-calls-confirmation = Confirm their appointment.
 web-clinic-calls-reminder = Remind them of their appointment.
 web-clinic-calls-offer = Offer them the slot that became free.
 web-clinic-calls-change = Tell them that their appointment changed.
 web-clinic-calls-cancellation = Tell them that their appointment was cancelled.
-web-clinic-not-told = Not told yet
+web-clinic-not-told = Not notified yet
 
 web-clinic-services-hint = Choose a service to change its shifts, close days or open an extra session.
 web-clinic-no-services = This facility has no services with appointments.
@@ -115,8 +121,8 @@ web-clinic-new-shift = New shift
 web-clinic-new-closure = New closure
 web-clinic-add-service = Add a service or ward
 web-clinic-code = Code
-web-clinic-report-beds = Report its beds
-web-clinic-publish-hours = Publish its hours
+web-clinic-report-beds = Report the ward's beds
+web-clinic-publish-hours = Publish the service's schedule
 
 web-clinic-practitioners = Practitioners and rooms
 web-clinic-practitioners-hint = Patients see this name and room on their appointments. Leave both empty to remove them.

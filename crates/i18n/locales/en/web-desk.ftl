@@ -1,25 +1,29 @@
 ### Web UI: desk pages.
 
-web-desk-covered-another = Covered by { $covered }. Another institution needs their consent, except in an emergency.
+web-desk-covered-another = The patient is covered by { $covered }. Any other institution needs the patient's consent, except in an emergency.
 web-desk-neither-covers-nor-consent = { $own } does not cover this patient and does not have their consent. Each search result shows what is needed to book it.
 web-desk-not-cover-but = { $own } does not cover this patient, but has an authorisation. Each search result shows whether that authorisation is sufficient.
 web-desk-credential-no-longer-valid = This credential is no longer valid. Check their identity with another document.
-web-desk-whether-credential-replaced = Whether the credential was replaced cannot be checked here.
+web-desk-whether-credential-replaced = This server cannot check whether the credential has been replaced.
 web-desk-patient-record-no-longer = That patient's record is no longer open on this computer. Scan their credential again.
 web-desk-see-place-already = See the place already requested for this patient
 web-desk-served-earlier-computer = Served earlier at this computer: { $text }
-web-desk-see-bed-already-booked = See the bed already booked for them, number { $id }
+web-desk-see-bed-already-booked = See the bed already booked for this patient, booking { $id }
 web-desk-patient-need = What does the patient need?
 web-desk-example-icu-adult = For example: ICU woman 70 years stroke red · cardiology
 web-desk-search = Search
 web-desk-use-choose-enter-take = Use ↑ ↓ to choose and Enter to take the place.
 web-desk-free = free: { $free }
+# Link under an appointment slot in the search results.
 web-desk-another-day-time = another day or time
+# Link under an appointment slot in the search results.
 web-desk-series-visits = a series of visits
-web-desk-consulting-room-series = with a consulting room here, or as a series
+# Link under an appointment slot in the search results.
+web-desk-consulting-room-series = add a consulting room at this facility, or book a series
 web-desk-no-consent-needed = no consent needed
 web-desk-needs-consent = needs their consent
 web-desk-legal-basis = legal basis: { $basis_kind }
+# Button that reserves a place temporarily, until it is confirmed.
 web-desk-hold = Hold
 web-desk-hold-ask-consent = Hold and ask for consent
 web-desk-book-now = Book now
@@ -28,31 +32,33 @@ web-desk-no-facility-country-offers = No facility in the country offers this.
 web-desk-without-isolation = Without isolation
 web-desk-without-ventilator = Without a ventilator
 web-desk-without-isolation-ventilator = Without isolation or ventilator
-web-desk-later = Later
+# Heading of the alternatives offered when a search finds no place.
+web-desk-later = At a later date
 web-desk-excluded-places = Excluded places
-web-desk-refer-system-searches = Refer: the system searches and contacts hospitals
+web-desk-refer-system-searches = Refer the patient: the system searches for hospitals and contacts them
 web-desk-credential = Patient with a credential
 
 web-desk-record-consent = Record their consent
 web-desk-ask-authorise-book = Ask them: do you authorise { $institution } to book places for you and to see your bookings and documents for { $days } days? You can withdraw your consent at any time.
 web-desk-credential-code = Their credential's code
-web-desk-scan-even-scanned-open = Scan it here, even if you scanned it to open the patient's record. Without it, the consent covers one booking until a colleague countersigns it.
+web-desk-scan-even-scanned-open = Scan the credential here, even if you scanned it to open the patient's record. Without it, the consent covers one booking until a colleague countersigns it.
 web-desk-patient-consents = The patient consents: record it
 web-desk-consent-id = Consent { $id }
 web-desk-countersign-withdraw = Countersign or withdraw a consent
 web-desk-consent-number = Consent number
-web-desk-ask-colleague-recorded = Ask the colleague who recorded it.
+web-desk-ask-colleague-recorded = Get the number from the colleague who recorded the consent.
 web-desk-enter-only-number = Enter only the number.
 web-desk-open = Open
 web-desk-open-bookings-documents = To open the patient's bookings and documents, ask a colleague to sign in and countersign consent { $id }.
-web-desk-countersign-only-also-know = Countersign it only if you also know that the patient gave it.
+web-desk-countersign-only-also-know = Countersign this consent only if you also know that the patient gave it.
 web-desk-countersign = Countersign
-web-desk-patient-withdraws = The patient withdraws it
-web-desk-patient-denies-giving = The patient denies giving it: report it
+web-desk-patient-withdraws = The patient withdraws the consent
+web-desk-patient-denies-giving = The patient denies giving this consent: report it
 web-desk-back-patient = Back to the patient
 
 web-desk-patient-also-booking = This patient also has booking { $other }. Cancel the one they do not need.
 web-desk-next-patient = Next patient
+# Tag on an emergency booking that was not justified by its deadline.
 web-desk-overdue = overdue
 web-desk-patient-life-danger = The patient's life was in danger
 web-desk-patient-unable-consent = The patient was unable to consent
@@ -68,6 +74,7 @@ web-desk-find-another-place-patient = Find another place for this patient
 web-desk-back-referral = Back to the referral
 
 web-desk-credential-curp = Credential or CURP
+# Follows "Credential or CURP:".
 web-desk-scan-type-press-enter = scan or type it in the search box, and press Enter. It also finds a referral, a booking, or the name of one of this facility's patients.
 web-desk-open-2 = Open
 web-desk-unidentified-patient = Unidentified patient
@@ -81,8 +88,11 @@ web-desk-awaiting-transfer-transit = Awaiting transfer or in transit
 web-desk-arrived = Arrived
 
 web-desk-referral-id = Referral { $id }
+# How long ago a referral was requested; $age is a duration.
 web-desk-age = for { $age }
+# Follows a referral's stage: who must act next, such as "receiving facility".
 web-desk-next-step = responsible: { $referral_owner }
+# Tag on a referral that has missed a deadline.
 web-desk-overdue-3 = overdue
 web-desk-ask-patient-consent = Ask for the patient's consent
 web-desk-facilities-contacted = Facilities contacted
@@ -94,7 +104,7 @@ web-desk-expected-arrival = Expected arrival: { $time }
 web-desk-set-triage-level = Set the triage level
 web-desk-close-referral = Close the referral
 web-desk-hospital-accepts = the hospital accepts: the patient's consent is pending
-web-desk-patient-already-another = This patient already has another bed, number { $other }. Have it cancelled if it is not needed.
+web-desk-patient-already-another = This patient already has another bed, booking { $other }. Have it cancelled if it is not needed.
 web-desk-no-place-type-available-within = No place of this type is available within the search radius yet. One will be requested as soon as it is.
 web-desk-referrals-ahead-nationwide = Referrals ahead of this one nationwide: { $before }.
 web-desk-hand-over-colleague-give = Any colleague at this facility can see this referral in their worklists and continue it.
@@ -103,27 +113,28 @@ web-desk-search-paused = The search is paused: this patient's referral { $other 
 web-desk-representatives = Their representatives
 web-desk-record-representative = Record a representative
 web-desk-representative-curp = The representative's CURP or credential
-web-desk-proof-checked-besides = Proof checked, besides their identification
+web-desk-proof-checked-besides = Proof of relationship, besides the representative's identification
 web-desk-choose = Choose one
 web-desk-parent-birth-certificate = Parent: birth certificate
 web-desk-guardian-court-decision = Guardian: court decision
-web-desk-helper-patient-requests = Helper: the patient requests it here
+web-desk-helper-patient-requests = Helper: the patient requests one in person
 web-desk-parent-child-curp = For a parent: the child's CURP again, if they have one
 web-desk-ends-optional = Ends on (optional)
 web-desk-without-date-valid-year = Without an end date, the representation lasts a year or, if you enter the child's CURP, until the child turns 18. Parents and guardians can also give consent; a helper cannot. You are logged as the person who recorded it.
+# Button that records a representative.
 web-desk-record = Record
 web-desk-curp-not-belong-patient = That CURP does not belong to the patient you are serving.
 
 web-desk-book-several-places = Book several places
-web-desk-facility-hour-clocks = From this facility, at { $hour }, { $clocks }
+web-desk-facility-hour-clocks = Teleconsultation from this facility, at { $hour }, { $clocks }
 web-desk-consulting-room = Consulting room
 web-desk-telemedicine-station = Telemedicine station
 web-desk-not-needed = Not needed
-web-desk-nothing-facility-free = Nothing at this facility is free for the length of that consultation. Choose another time.
-web-desk-hold-all-together = Hold all together
+web-desk-nothing-facility-free = No consulting room or telemedicine station at this facility is free for the whole consultation. Choose another time.
+web-desk-hold-all-together = Hold all these places together
 web-desk-series-visits-time = A series of visits at that time
 web-desk-number-visits = Number of visits
-web-desk-days-mon-thu = Days (mon, thu)
+web-desk-days-mon-thu = Days (such as mon, thu)
 web-desk-interval-weeks = Interval in weeks
 web-desk-enter-only-number-visits = If you enter only the number of visits, they are weekly, on the same day.
 web-desk-book-all-none = Book all or none
@@ -140,9 +151,9 @@ web-desk-open-patient-places = Open their record or find another place
 web-desk-name-unavailable = Name not available
 web-desk-booking-id = Booking { $id }
 web-desk-referral = Referral
-web-desk-pending-work = The facility's open work
+web-desk-pending-work = The facility's pending work
 web-desk-no-referrals = This facility has no open referrals.
-web-desk-case-justify = { $number }: justify by { $deadline }
+web-desk-case-justify = { $number }: justify the emergency by { $deadline }
 web-desk-case-why-consent = { $number }: why was consent not requested?
 
 web-desk-new-request = Find a place
@@ -150,12 +161,14 @@ web-desk-see-bed-of-referral = See the bed already booked for them, referral { $
 web-desk-bed-type = Type of bed
 web-desk-bed-requirements = Requirements
 web-desk-icu = ICU
+# A type of bed: labour and delivery.
 web-desk-labour = Labour
 web-desk-ventilator = Ventilator
 web-desk-isolation = Isolation
 web-desk-paediatric = Paediatric
 web-desk-triage = Triage
-web-desk-understood = Understood:
+# Followed by the search terms recognised in what the user typed.
+web-desk-understood = Interpreted as:
 web-desk-reason-is = reason: { $reason }
 web-desk-need-contradicts-details = The age or sex that you typed does not match this patient's record ({ $stored }). Check that this is the right patient. If so, correct it, or choose a place to continue with what you typed.
 web-desk-read-as = “{ $word }” was read as “{ $meant }”
@@ -171,8 +184,9 @@ web-desk-step-booked = Place booked
 web-desk-step-departed = Departure
 web-desk-step-arrived = Arrival
 web-desk-announced-arrival = Announced arrival
+# Followed by a countdown.
 web-desk-time-left = time left:
-web-desk-leaves-now = Leaving now: { $duration } away
+web-desk-leaves-now = Leaving now: arrives in { $duration }
 web-desk-correct-arrival = Correct the arrival time
 web-desk-see-booking = See the booking
 web-desk-requested-by = Requested by { $name }.
@@ -182,7 +196,7 @@ web-desk-correct-summary = Correct the age, sex or reason
 web-desk-age-years = Age in years
 web-desk-age-not-number = Enter the age in whole years, in digits only.
 web-desk-reason = Reason
-web-desk-reason-hint = The receiving facility reads it before it accepts the patient. Do not enter names.
+web-desk-reason-hint = The receiving facility reads the reason before it accepts the patient. Do not enter names.
 web-desk-send-summary = Send to the receiving facility
 web-desk-summary-not-sent = The request was recorded, but the age, sex and reason could not be sent. Send them again below, or telephone the receiving facility.
 
@@ -199,7 +213,7 @@ web-desk-message-language = Language of messages
 web-desk-not-stated = Not stated
 web-desk-save-details = Save the details
 web-desk-phone-verified = Verified
-web-desk-verify-phone-hint = It is not verified yet. With a verified phone, the patient can consent with a code.
+web-desk-verify-phone-hint = The phone is not verified yet. Once it is, the patient can consent with a code.
 web-desk-verify-phone = Verify the phone
 
 web-desk-send-code = Send a code to their phone
@@ -207,6 +221,6 @@ web-desk-send-another-code = Send another code
 web-desk-code-sent = Code sent. Ask the patient to read it out.
 web-desk-code-received = Code that they received
 web-desk-consent-by-code = With a code on their phone
-web-desk-consent-by-code-hint = It counts as the patient's own consent, with no countersignature. Their phone must be verified.
-web-desk-consent-code-given = It was confirmed with a code sent to the patient's phone.
+web-desk-consent-by-code-hint = The code counts as the patient's own consent, with no countersignature. Their phone must be verified.
+web-desk-consent-code-given = The consent was confirmed with a code sent to the patient's phone.
 web-desk-consent-with-code = Consent with the code

@@ -1,16 +1,21 @@
 ### Web UI: the first page, the map and the nearest emergency rooms.
 
+# The home page's slogan. The Spanish plays on the product's name: "there is room".
 web-front-slogan = Room for you.
 web-front-demo = Demo with made-up data
 web-front-emergency = Emergency rooms near me
 web-front-book = Book an appointment
+# Followed by the emergency telephone number.
 web-front-no-sign-in = Find an emergency room without signing in. If a life is at risk, call
-web-front-now = Across the country
+web-front-now = Across the country now
 web-front-age = as of { $age } ago
+# Follows a number on the home page.
 web-front-free-beds = free beds
+# Follows a number on the home page.
 web-front-free-intensive = free in intensive care
+# Follows a number on the home page.
 web-front-clinics = clinics taking appointments
-web-front-intensive-at = Intensive care at { $percent }
+web-front-intensive-at = Intensive care occupancy: { $percent }
 web-front-map = Occupancy by state
 web-front-no-data = No data
 

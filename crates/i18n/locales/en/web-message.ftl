@@ -1,7 +1,7 @@
 ### The pages that messages link to.
 
 web-message-title = Your appointment
-web-message-number = Number { $number }
+web-message-number = Booking number { $number }
 web-message-confirm = Yes, I will attend
 web-message-confirmed = You confirmed that you will attend. See you then.
 web-message-cancel = Cancel the appointment
@@ -13,8 +13,8 @@ web-message-cancelled-title = Appointment cancelled
 web-message-book-again = To get another appointment, open My appointments or call your clinic.
 web-message-portal = Go to My appointments
 web-message-offer-title = A slot is available for you
-web-message-held-until = It is held for you until { $until }.
-web-message-replaces = If you accept it, it replaces the appointment that you already have with this service.
+web-message-held-until = The slot is held for you until { $until }.
+web-message-replaces = If you accept this slot, it replaces the appointment that you already have with this service.
 web-message-accept = Accept this slot
 web-message-decline = It does not suit me
 web-message-decline-title = Decline this slot?
@@ -26,4 +26,4 @@ web-message-moved-title = Your appointment has changed
 web-message-moved = The new date is in your latest message and in My appointments.
 web-message-nothing-to-answer = This appointment no longer needs your answer.
 web-message-expired-title = This link no longer works
-web-message-expired = It may be incomplete, or the appointment has passed, moved or been cancelled. Open your latest message, or go to My appointments.
+web-message-expired = The link may be incomplete, or the appointment has passed, moved or been cancelled. Open your latest message, or go to My appointments.

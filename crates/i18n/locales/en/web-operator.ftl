@@ -38,9 +38,9 @@ web-operator-services = Services
 web-operator-closed = closed
 web-operator-service-added = Service { $code } was added.
 web-operator-new-ward = New ward
-web-operator-beds-offered-once-ward = Its beds are offered once the ward reports how many are free.
+web-operator-beds-offered-once-ward = The ward's beds are offered once it reports how many are free.
 web-operator-new-service-appointments = New service with appointments
-web-operator-appointments-once-facility = It has appointments once the facility publishes its schedule.
+web-operator-appointments-once-facility = The service offers appointments once the facility publishes its schedule.
 web-operator-code-lower-case = Code: lower-case letters, digits, hyphens
 web-operator-number-beds = Number of beds
 web-operator-number-beds-enter = Number of beds: enter a number from 1 to { $beds_per_service_max }.
@@ -50,6 +50,7 @@ web-operator-all = All
 web-operator-isolation = With isolation
 web-operator-ventilator = With a ventilator
 web-operator-specialty = Specialty
+# Yes/no field: whether the service's consultations are remote.
 web-operator-remote = Remote
 web-operator-yes = Yes
 web-operator-no = No
@@ -59,33 +60,40 @@ web-operator-add-service-2 = Add the service
 web-operator-more-areas = More
 web-operator-national = National occupancy
 web-operator-occupancy = Occupancy
+# A change in occupancy, in percentage points.
 web-operator-points = { $change } pp
+# Follows the change in occupancy over the last day.
 web-operator-in-day = in 24 h
 web-operator-of-beds = { $taken } of { $all } beds
 web-operator-free-beds = Free beds
 web-operator-ventilators = { $ventilators } with a ventilator
+# Label of the number of referred patients who are being transferred.
 web-operator-travelling = In transfer
-web-operator-searching = Waiting: { $searching }
+web-operator-searching = Awaiting a place: { $searching }
+# Label of the number of beds in wards without a recent report.
 web-operator-stale = Unreported
 web-operator-stale-count = Unreported beds: { $stale }
 web-operator-stale-hint = Counted as neither free nor taken
 web-operator-last-day = Last 24 hours
 web-operator-last-weeks = Last eight weeks
 web-operator-now = now
-web-operator-chart = Between { $least } and { $most } %; latest: { $last }
+web-operator-chart = Occupancy between { $least } and { $most } %; latest: { $last }
 web-operator-no-history = There is not enough history yet.
 web-operator-fullest-states = Fullest states
 web-operator-all-states = See all ({ $near } near a limit)
 web-operator-state = State
+# Label of the occupancy forecast.
 web-operator-in-three-days = In 3 days
 web-operator-range-hint = 80 % chance of being in this range
 web-operator-warning = Warning
+# Tag on a state; $limit is an occupancy limit.
 web-operator-near-limit = Near { $limit } %
+# Tag on a state; $limit is an occupancy limit.
 web-operator-reached-limit = Reached { $limit } %
-web-operator-track-record = Near-limit warnings in eight weeks: { $warnings }. The state reached the limit within three days after { $right } of them.
+web-operator-track-record = Warnings in the last eight weeks that a state was near an occupancy limit: { $warnings }. In { $right } of those cases, the state reached the limit within three days.
 web-operator-by-area = By area
 web-operator-export = Download figures (CSV)
 web-operator-export-history = Download history (CSV)
 web-operator-none-overdue = Every referral is on time.
 web-operator-referral = Referral { $id }
-web-operator-next-step = Next step: { $owner }
+web-operator-next-step = Responsible for the next step: { $owner }

@@ -10,4 +10,5 @@ web-patient-delivery-failed = Message not delivered
 web-patient-delivery-no-contact = No phone or e-mail
 web-patient-delivery-called = Reached by phone
 web-patient-representative = The patient or their representative
+# Shown as the legal basis of an entry in an access log.
 web-patient-own-institution = the patient's own institution

@@ -8,31 +8,37 @@ web-ward-exchange-two-appointments = Exchange these two appointments?
 web-ward-yes-exchange = Yes, exchange them
 web-ward-change-nothing = Change nothing
 web-ward-appointments-exchanged = Appointments exchanged: notify both patients
-web-ward-number-now = Number { $was } is now { $id }: { $when }
+web-ward-number-now = Booking { $was } is now booking { $id }: { $when }
 web-ward-patients-another-appointment = One of the patients has another appointment at their new time: number { $number }.
 
 web-ward-beds = Beds
+# Button that confirms that the last bed counts are still correct.
 web-ward-all-unchanged = All unchanged
+# Button that confirms that the last bed counts are still correct.
 web-ward-unchanged = Unchanged
 web-ward-count-again = Count again
 web-ward-available-offered = Available: { $offered }
 web-ward-held-incoming-patients = Held for incoming patients: { $kept }
 web-ward-empty-but-not-available = Empty but not available: { $aside }
 web-ward-bookings-without-bed = Bookings without a bed: { $overcommitted }
-web-ward-counted-but-registered = You counted { $claimed } but { $registered } are registered: correct the count, or notify the service operator.
+web-ward-counted-but-registered = You counted { $claimed } beds but { $registered } are registered: correct the count, or notify the service operator.
 web-ward-admission-without-booking = Admission without a booking
 web-ward-discharge-without-booking = Discharge without a booking
 web-ward-start-cleaning = Start cleaning
+# Button that marks a cleaned bed as free.
 web-ward-ready = Ready
+# Button that blocks a free bed for lack of staff or oxygen.
 web-ward-no-staff-oxygen = No staff or oxygen
 web-ward-unblock = Unblock
 web-ward-out-order = Report a fault
+# Button that marks an out-of-order bed as free.
 web-ward-repaired = Repaired
-web-ward-numbers-just-changed = The numbers have just changed. Check them, and tap again if needed.
+web-ward-numbers-just-changed = The bed counts have just changed. Check them, and press the button again if needed.
 web-ward-count-each-bed-once = Count each bed once; { $registered } are registered. If a patient has not arrived yet, count their bed as free: the system holds it for them.
 web-ward-enter-whole-number = { $label }: enter a whole number from 0 to { $beds_per_service_max }.
+# Button that submits the bed counts.
 web-ward-report = Report
-web-ward-arrived-without-free-bed = Arrived without a free bed: { $unplaced }. Count again.
+web-ward-arrived-without-free-bed = Patients who arrived when no bed was free: { $unplaced }. Count the beds again.
 web-ward-arrival-another-count = There was an arrival or another count in the meantime. The current numbers are below; you had entered { $entered }.
 web-ward-patients-booking = Patients with a booking: { $booked }. Count their beds as occupied, or discharge them first.
 web-ward-counted-registered = Counted: { $all } of { $registered } registered
@@ -41,7 +47,9 @@ web-ward-report-often = Confirm or correct the counts every 30 minutes. After 2 
 web-ward-service = Ward
 web-ward-occupancy = Occupancy
 web-ward-last-report = Last report
+# Follows the number of free beds.
 web-ward-free-of-total = free of { $total }
+# Follows a percentage.
 web-ward-of-occupancy = occupancy
 web-ward-not-bookable = Without a recent report, these beds are not offered. Count them, or confirm that they are unchanged.
 web-ward-only-reserved-left = The empty beds are reserved. If you fill or block one, an incoming patient has no bed.
@@ -52,9 +60,11 @@ web-ward-dirty = Dirty
 web-ward-being-cleaned = Being cleaned
 web-ward-blocked = Blocked
 web-ward-out-order-2 = Out of order
+# Label of a field in the bed count form.
 web-ward-empty-beds = Empty, including reserved
 web-ward-reserved = Reserved
 web-ward-cleaning = Cleaning
+# Column for the number of beds that are blocked or out of order.
 web-ward-unusable = Unusable
 
 web-ward-requests-place = Requests for a place
@@ -62,6 +72,7 @@ web-ward-way = On their way
 web-ward-waiting-age = waiting for { $age }
 web-ward-answer-hour = answer by { $hour }
 web-ward-referral-id = Referral { $id }
+# On the Accept button: the ward that would receive the patient.
 web-ward-ward = For: { $ward }
 web-ward-see-requests-place = See requests for a place: { $offers_count }
 web-ward-referred = Referred by:
@@ -69,6 +80,7 @@ web-ward-accept = Accept
 web-ward-decline = Decline
 web-ward-referral-reason-declining = Referral { $id }: reason for declining
 web-ward-no-requests = There are no requests to answer.
+# Followed by a countdown.
 web-ward-time-left = time left
 web-ward-place-held = place already held
 web-ward-decline-is-final = Declining cannot be undone: the search moves on to another facility at once.
@@ -89,21 +101,23 @@ web-ward-withdraw-booking = The place is freed, and no new search starts. Tell t
 web-ward-yes-withdraw = Yes, cancel their place
 
 web-ward-undo = Undo
-web-ward-recent-endings = Recent departures recorded on this computer
+web-ward-recent-endings = Recent discharges, no-shows and cancellations on this computer
 web-ward-no-bed-to-return-to = Undoing a discharge needs a free bed. If the patient is still in their bed, mark that bed as ready, then undo the discharge straight away from “Patients with a booking”.
 web-ward-dismiss = Dismiss
 web-ward-done-accepted = { $case }: accepted. The place is booked.
 web-ward-done-agreed = { $case }: accepted. The place is held until the patient consents.
 web-ward-done-declined = { $case }: declined. If that was a mistake, call the sender, who can book here.
+# $what is one of the web-ward-step-* phrases.
 web-ward-done-recorded = { $case }: { $what } was recorded.
 web-ward-done-undone = { $case }: { $what } was undone.
-web-ward-done-before = That had already been done, so it was not repeated.
+web-ward-done-before = That action had already been recorded, so it was not repeated.
 web-ward-done-moved = “{ $action }” was recorded for one bed.
 web-ward-done-counted = The count was reported.
 web-ward-done-restored = The previous numbers were restored.
 web-ward-done-same = The numbers were confirmed. If anything has changed, count again.
-web-ward-recount-to-correct = To correct it, count again.
-web-ward-recount-after-undo = The last count may include that mistake: check the bed and count again.
+web-ward-recount-to-correct = To correct the numbers, count the beds again.
+web-ward-recount-after-undo = The last bed count may include the mistake that you undid: check the bed and count again.
+# The web-ward-step-* phrases are $what in messages such as "Undo { $what } again".
 web-ward-step-arrival = the arrival
 web-ward-step-no-show = the no-show
 web-ward-step-seen = the visit
@@ -111,6 +125,7 @@ web-ward-step-discharge = the discharge
 web-ward-step-withdrawal = the cancellation
 web-ward-recorded-by-mistake = Recorded by mistake
 web-ward-form-already-used = This form was already submitted, and the booking has changed since then. Nothing changed this time.
+# $what is one of the web-ward-step-* phrases.
 web-ward-record-again = Record { $what } again
 web-ward-undo-again = Undo { $what } again
 
@@ -122,6 +137,7 @@ web-ward-overdue = overdue
 web-ward-emergency = Emergency
 web-ward-arrived = Arrived
 web-ward-no-show = No-show
+# Says that the patient had their consultation.
 web-ward-seen = Seen
 web-ward-discharge-correction = Discharge or correction
 web-ward-discharged-bed-needs = Discharged: their bed needs cleaning
@@ -152,31 +168,35 @@ web-ward-reopen = Reopen
 web-ward-remove = Remove
 web-ward-closures-extra-sessions = Closures and extra sessions
 web-ward-appointments-lose-slot = Some appointments would lose their slot
-web-ward-not-cancelled = They are not cancelled: they will be listed here, each with an alternative slot.
+web-ward-not-cancelled = The affected appointments are not cancelled: they will be listed here, each with an alternative slot.
 web-ward-change-also-applies-new = Saving any change also applies newly added holidays to the schedule.
 web-ward-yes-make-change = Yes, make the change
 web-ward-change-nothing-2 = Change nothing
 web-ward-time-zone-rules-system = The time zone, its rules or the software have changed since the slots were computed: recompute the schedule.
 web-ward-first-shift-replaces-all = This service has no shifts yet. Adding one replaces all its existing slots.
 
-web-ward-days-mon-fri = Days (mon-fri)
+web-ward-days-mon-fri = Days (such as mon-fri)
+# Label of a shift's start time, with an example.
 web-ward-8-00 = From (8:00)
+# Label of a shift's end time, with an example.
 web-ward-14-00 = To (14:00)
 web-ward-minutes-per-visit = Minutes per visit
 web-ward-practitioner-number = Practitioner's number (optional)
 web-ward-capacity-breaks-weeks = Capacity, breaks and weeks
-web-ward-patients-per-slot-1 = Patients per slot (1)
-web-ward-minutes-between-visits-0 = Minutes between visits (0)
-web-ward-interval-weeks-first-day = Interval in weeks, from the first day (1)
-web-ward-only-weeks-month-1 = Only these weeks of a month (1, 3, last)
+web-ward-patients-per-slot-1 = Patients per slot (default: 1)
+web-ward-minutes-between-visits-0 = Minutes between visits (default: 0)
+web-ward-interval-weeks-first-day = Interval in weeks, from the first day (default: 1)
+web-ward-only-weeks-month-1 = Only these weeks of the month (such as 1, 3, last)
 web-ward-first-day = First day
 web-ward-last-day-optional = Last day (optional)
 web-ward-holidays-2 = On holidays
 web-ward-closed = Closed
 web-ward-open = Open
 web-ward-quotas-slots-reserved = Quotas: slots reserved in the shift
+# Label of the quota of slots kept for patients who come without an appointment.
 web-ward-walk = Walk-in
 web-ward-referral-desk = Referral desk
+# Label of the quota of slots kept for patients who book online.
 web-ward-online = Online
 web-ward-first-visits = First visits
 web-ward-follow-ups = Follow-ups
@@ -191,11 +211,13 @@ web-ward-add-session = Add the session
 web-ward-field-required = { $label }: this field is required.
 
 web-ward-appointments-reschedule = Appointments to reschedule: notify each patient
-web-ward-remaining-total = Remaining in total: { $total }.
+web-ward-remaining-total = Total appointments left to reschedule: { $total }.
 web-ward-move-time = Move to { $time }
-web-ward-reschedule-slot-facility = Reschedule those with a slot at this facility ({ $count })
+web-ward-reschedule-slot-facility = Reschedule all that have an alternative slot at this facility ({ $count })
 web-ward-appointments-rescheduled = Appointments rescheduled: notify each patient
-web-ward-now-number = is now number { $id }, { $when }
+# Follows an appointment in the list of rescheduled appointments.
+web-ward-now-number = is now booking { $id }, { $when }
+# Follows an appointment in the list of rescheduled appointments.
 web-ward-keeps-slot-reopened = keeps its slot, which has reopened
 web-ward-list-changed-nothing = The list has changed and nothing was applied: check it again.
 web-ward-back-schedule = Back to the schedule
@@ -203,4 +225,5 @@ web-ward-recompute-schedule = Recompute the schedule
 web-ward-applies-current-holidays = Applies the current holidays and time zone to the days that are already open.
 web-ward-slots-opened = Slots to open: { $opened }. Slots to remove: { $removed }.
 web-ward-patients-notify = Patients to notify: keep this list
+# Follows an appointment whose local time changed with the time zone rules.
 web-ward-time-given-now = the time that the patient was told now corresponds to { $when }

@@ -10,14 +10,14 @@ web-consent-place-belongs = This place belongs to { $institutions }. Do you auth
 web-consent-witness-consent-covers = You are the witness, and the consent covers this booking only. The patient can also answer on their phone, in “My appointments”.
 web-consent-all-institutions = All institutions
 web-consent-purposes-until = For: { $purposes }. Until { $until }.
-web-consent-staff-recorded = Staff recorded it on { $granted }.
-web-consent-staff-recorded-2 = Staff of { $display_name } recorded it on { $granted }.
+web-consent-staff-recorded = Staff recorded this consent on { $granted }.
+web-consent-staff-recorded-2 = Staff of { $display_name } recorded this consent on { $granted }.
 web-consent-credential-presented = The credential was presented.
-web-consent-second-staff-member = A second staff member countersigned it.
-web-consent-covers-booking-only = It covers one booking only.
-web-consent-disputed-day = It was disputed on { $day }.
+web-consent-second-staff-member = A second staff member countersigned this consent.
+web-consent-covers-booking-only = This consent covers one booking only.
+web-consent-disputed-day = This consent was disputed on { $day }.
 web-consent-withdrawn-day = Withdrawn on { $day }.
-web-consent-no-longer-valid = It is no longer valid.
+web-consent-no-longer-valid = This consent is no longer valid.
 web-consent-yes-i-consent = Yes, I consent
 web-consent-i-not-consent = I do not consent
 web-consent-patient-consents = The patient consents: confirm
@@ -31,8 +31,11 @@ web-auditor = Auditor
 web-system = The system
 web-viewed-data = Viewed data
 web-denied-access = Was denied access
+# Shown as the legal basis of an entry in an access log.
 web-own-data-person-represent = their own data, or that of a person they represent
+# Shown as the legal basis of an entry in an access log.
 web-duties = their duties
+# A log entry: $text says what happened to a consent, and $purposes lists what it covers.
 web-text-purposes = { $text } for: { $purposes }
 
 web-request-could-not = The request could not be completed
@@ -41,20 +44,22 @@ web-page-not-exist = This page does not exist. Go back to the home page.
 web-form-came-another-site = This form came from another site. Nothing was changed.
 web-list-too-long-page = The list is too long for a page. Use the command line.
 web-try-again-few-seconds = Try again in a few seconds.
-web-succeeded-already = It may have succeeded already. It is safe to retry: it will not be done twice.
+web-succeeded-already = The operation may have succeeded already. It is safe to retry: it will not be done twice.
 web-place-taken-moment-ago = That place was taken a moment ago. Choose another.
 web-another-booking-conflicts = Another booking conflicts with this one. Choose another time, or cancel that one first.
 web-place-type-already-held = A place of this type is already held for this patient. Confirm or release that one first.
-web-ended-time-ago-no = This ended some time ago, and is no longer shown here.
+web-ended-time-ago-no = This hold or booking ended some time ago, and is no longer shown here.
 web-try-again = Try again
 web-go-back = Go back
 web-go-home-page = Go to the home page
 
 web-skip-content = Skip to content
+# The name of this file's language, in that language, for language selectors.
 web-english = English
 web-sign-out = Sign out
 web-screen-not-updating = This screen is not updating: the information may be out of date.
 web-refresh = Refresh
+# In the page footer, followed by the emergency telephone number.
 web-emergency-call = In an emergency call
 web-help = Help:
 
@@ -64,12 +69,15 @@ web-afternoon-14-00 = In the afternoon, from 14:00
 web-weekend = At the weekend
 web-day = Which day?
 web-time = At what time?
+# A choice of day or time, with its number of free slots.
 web-1-free = { $name } · 1 free
+# A choice of day or time, with its number of free slots.
 web-name-free = { $name } · { $free } free
-web-later = Later
+web-later = Later times
 web-choose-another-day = Choose another day
 web-no-slots-left = No slots are left here.
-web-clocks-own = { $clocks } (here: { $own })
+# Follows a time: $clocks names its time zone, and $own is the same moment in the viewer's zone.
+web-clocks-own = { $clocks } (at this facility: { $own })
 web-time-no-longer-available = That time is no longer available. Choose another.
 web-previous-appointment = Your previous appointment is unchanged.
 web-following-visits-series = The following visits of the series are shifted too.
@@ -87,8 +95,11 @@ web-appointment-must = Appointment { $id } must be rescheduled
 web-time-away-distance = { $time } away ({ $distance })
 web-title-remote = { $title }, remote
 web-not-triaged = not triaged
+# Says when a ward last reported its beds.
 web-reported-ago = reported { $age } ago
+# Says when a ward last reported its beds.
 web-never-reported = has never reported
+# Replaces the travel time in a search result for a remote consultation.
 web-no-travel = no travel
 
 web-sign-failed-not-responding = Sign-in with { $name } failed, or it is not responding. Try again from the start.
@@ -103,25 +114,31 @@ web-signed-receipt = A signed receipt. Keep it; to verify it, paste this text in
 web-not-receipt-incomplete = This is not a receipt, or it is incomplete. Paste the whole file.
 web-receipt-not-valid = The receipt is NOT valid: it was altered, or does not belong to this journal.
 web-receipt-valid = The receipt is valid: entry { $revision } is still in the journal, unchanged.
-web-number-id-when = Number { $id }, { $when }: { $status }.
+web-number-id-when = Booking { $id }, { $when }: { $status }.
 
+# $modality is a phrase such as "by telephone".
 web-consultation-modality = The consultation is { $modality }
 web-join-video-call = Join the video call
 web-telephone = By telephone:
 web-page-show-how-connect = This page will show how to connect on that day, from { $from } to { $until }, { $clocks }.
 web-time-connect-passed = The time to connect has passed.
 web-call-facility-find-out = Call the facility to find out how to connect.
-web-takes-place = It takes place at { $facility }.
+web-takes-place = Go to { $facility } for the consultation.
+# $modality is a phrase such as "by telephone".
 web-switch-consultation = Switch to a consultation { $modality }
 
+# Names a person whom the user represents.
 web-child = Your child
+# Names a person whom the user represents.
 web-person-under-guardianship = The person under your guardianship
+# Names a person whom the user represents.
 web-person-help = The person you help
 web-care-until = { $who }, in your care until { $date }
+# $who is a represented person, and $mark is a short identifier that tells such people apart.
 web-code-mark = { $who } (code { $mark })
 web-valid-until = Valid until { $until }.
 web-end-representation = End the representation
-web-yes-end = Yes, end it. It can only be resumed at the counter
+web-yes-end = Yes, end the representation. It can only be resumed at the counter
 
 web-login-find-bed-appointment = Find a bed or an appointment
 web-login-beds-appointments-teleconsultations = Beds, appointments and teleconsultations in public hospitals and clinics.
@@ -137,12 +154,12 @@ web-login-account-not-role = This account does not have the role “{ $workplace
 web-login-token-more-characters-too = The token has more than { $cookie_bytes_max } characters, too many for a browser. Get a shorter one.
 web-login-facility-working-today = Which facility are you working at today?
 web-login-facility-clues = The facility's CLUES
-web-login-eleven-characters = Eleven characters: OCIMB000011.
+web-login-eleven-characters = Eleven letters and digits, such as OCIMB000011.
 
 web-appointments-calendar = Appointments in your calendar
 web-appointments = Appointments
 web-phone-calendar-show = Your phone's calendar can show the appointments and update automatically.
-web-anyone-link-see-times = Anyone with the link can see times, numbers and modality. Keep it private.
+web-anyone-link-see-times = Anyone with the link can see the appointments' times, booking numbers and format, but nothing else. Keep it private.
 web-creating-new-link-disables = Creating a new link disables the previous one.
 web-create-link = Create a link
 web-disable-link = Disable the link
@@ -152,12 +169,17 @@ web-paste-link-into-calendar = Or paste this link into your calendar. It is show
 
 web-form-incomplete-exceeds = The form was incomplete, or exceeds { $form_bytes_max } bytes. Shorten it and send it again.
 
+# The twelve month names, separated by spaces.
 web-january-february-march = January February March April May June July August September October November December
+# A date, such as "Monday 4 January".
 web-weekday-day-month = { $weekday } { $day } { $month }
+# Adds the year to a date; $day is the date without it.
 web-day-year = { $day } { $year }
 
 web-workplace-citizen = My appointments
 web-workplace-desk = Referral desk
+# The name of the hospital staff's section of the site.
 web-workplace-ward = Ward
+# The name of the operators' section of the site, which shows national occupancy.
 web-workplace-operations = Operations room
 web-workplace-auditor = Audit

@@ -22,11 +22,11 @@ demo-killing-leader-node-kill = deteniendo al líder (nodo { $leader }) con kill
 demo-requests-bookings-acknowledged = { $asked } solicitudes, { $booked } reservas confirmadas y vigentes, { $unknown } sin respuesta, { $kills } caídas del líder: { $broken_count } inconsistencias
 
 demo-cannot-continue = la demostración no puede continuar
-demo-check-node-n-log = revisa los archivos node-N.log de su directorio (--data DIR --keep los conserva)
-demo-another-demo-using-pid = lo está usando otra demostración (pid { $process }); no se modificó nada
-demo-servers-killed-demo-still = lo siguen usando los servidores de una demostración interrumpida; no se modificó nada
-demo-stop-kill-use-another = detenla (kill { $process }) o usa otro directorio con --data
-demo-stop-pgrep-f-lists = detenlos (pgrep -f { $directory } los muestra) o usa otro directorio con --data
+demo-check-node-n-log = revisa los archivos node-N.log del directorio de la demostración (--data DIR --keep los conserva)
+demo-another-demo-using-pid = otra demostración está usando el directorio (pid { $process }); no se modificó nada
+demo-servers-killed-demo-still = los servidores de una demostración interrumpida siguen usando el directorio; no se modificó nada
+demo-stop-kill-use-another = detén la otra demostración (kill { $process }) o usa otro directorio con --data
+demo-stop-pgrep-f-lists = detén esos servidores (pgrep -f { $directory } los muestra) o usa otro directorio con --data
 demo-directory-use = { $directory } está en uso
 
 demo-none = ninguno

@@ -2,14 +2,14 @@
 
 details-disabled = la política no permite guardar datos de pacientes
 details-disabled-hint = un operador puede definir details_days en la política
-details-protected = puedes agregar los datos que le faltan a esta persona, pero no reemplazar, borrar ni verificar este
-details-protected-hint = la persona puede cambiarlo con su cuenta o en una ventanilla de su institución
+details-protected = puedes agregar los datos que le faltan a esta persona, pero no reemplazar, borrar ni verificar un dato ya guardado
+details-protected-hint = la persona puede cambiar ese dato con su cuenta o en una ventanilla de su institución
 details-phone-changed = el teléfono de la persona cambió después de enviar el código
 details-phone-changed-hint = envía otro código al teléfono actual
 details-key-missing = los datos de la persona están cifrados con una llave de identidad que este nodo no tiene
 details-key-missing-hint = un operador debe devolver esa llave al archivo de llaves; si se perdió, captura o borra cada dato de nuevo
-details-bound-count = el número de personas con datos guardados
-details-bound-days = la conservación de los datos de pacientes, de 730 días como máximo
+details-bound-count = datos guardados de un número limitado de personas
+details-bound-days = un plazo de conservación de los datos de pacientes de 730 días como máximo
 
 details-unknown-field = solo admite estos campos: { $fields }
 details-invalid-name = debe tener letras; escribe el nombre y los apellidos de la persona
@@ -30,7 +30,7 @@ details-invalid-line = la línea { $line } debe tener la forma CAMPO = VALOR, do
 details-search-truncated = hay más pacientes que coinciden; escribe más letras del nombre
 
 details-help-about = Muestra y cambia nombres, datos de contacto y resúmenes de casos
-details-help-show = Muestra los datos de una persona, que podrá ver esta consulta
+details-help-show = Muestra los datos de una persona; ella podrá ver que los consultaste
 details-help-set = Guarda o borra algunos datos de una persona
 details-help-set-from = Archivo con líneas como phone = 55 1234 5678; - para stdin
 details-help-set-clear = Campos por borrar, separados por comas
@@ -38,7 +38,7 @@ details-help-summary = Reemplaza la edad, el sexo y el motivo que ve la sala rec
 details-help-summary-age = Edad en años cumplidos
 details-help-summary-sex = Sexo del paciente
 details-help-summary-reason = Motivo breve, sin nombres ni identificadores
-details-help-list = Lista los pacientes de varios casos, hasta donde puedes verlos
+details-help-list = Lista los pacientes de varios casos, con los datos que tienes permiso de ver
 details-help-case = Un caso, como referrals/7, holds/12 o bookings/12
 details-help-search = Busca por nombre entre los pacientes actuales de tu unidad
 details-help-search-file = Archivo con parte del nombre; - para stdin

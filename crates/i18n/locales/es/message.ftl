@@ -24,8 +24,8 @@ message-code-or-credential = envía el código o la credencial, no ambos
 
 message-settings-invalid = no se pueden enviar mensajes con este valor de { $key }
 message-settings-invalid-hint = corrige ese ajuste, o quita la sección [messages] de cluster.toml
-message-settings-need-keys = los mensajes necesitan las llaves de identidad, que firman sus enlaces
-message-settings-need-secret = indica el archivo con el secreto; créalo con: openssl rand -base64 32
+message-settings-need-keys = para enviar mensajes se necesitan las llaves de identidad, con las que se firman sus enlaces
+message-settings-need-secret = indica la ruta de un archivo con el secreto del servicio de mensajes; genera el secreto con: openssl rand -base64 32
 
 message-event-called = se habló con el paciente
 message-event-call-unanswered = llamada sin respuesta
@@ -56,13 +56,13 @@ message-help-list = Lista el último mensaje de cada cita de una unidad
 message-help-facility = La CLUES de la unidad
 message-help-unreached = Solo los pacientes a quienes hay que llamar
 message-help-called = Registra que se habló por teléfono con el paciente
-message-help-no-answer = No contestó: vuelve a la lista de llamadas
-message-help-show = Muestra la cita del enlace de un mensaje
+message-help-no-answer = Nadie contestó: devuelve al paciente a la lista de llamadas
+message-help-show = Muestra la cita a la que corresponde el enlace de un mensaje
 message-help-confirm = Confirma la cita de un enlace, o acepta el lugar ofrecido
 message-help-cancel = Cancela la cita de un enlace, o rechaza el lugar ofrecido
 message-help-link = El enlace, o su último segmento
 message-help-send-code = Envía un código de un solo uso al teléfono de una persona
-message-help-for-consent = Para un consentimiento, en vez de para verificar el teléfono
+message-help-for-consent = Envía un código para dar el consentimiento, en vez de uno para verificar el teléfono
 message-help-confirm-phone = Verifica el teléfono de una persona con el código que recibió
 message-help-code = Los 6 dígitos del mensaje
 message-help-consent-code = El código de cupo message send-code --for-consent. Cuenta como decisión de la propia persona

@@ -1,7 +1,7 @@
 ### Notices that commands print to stderr.
 
 notice-no-results = no hay resultados
-notice-no-triage-rule-applied = ninguna regla aplicó, lo que no descarta una urgencia: el nivel de triage lo decide el personal
+notice-no-triage-rule-applied = no se cumplió ninguna regla de triage, lo que no descarta una urgencia: el nivel de triage lo decide el personal
 notice-wards-with-free-beds = { $file }: { $rows } servicios con camas libres
 notice-list-not-updated = { $file } NO se actualizó; se conserva la lista anterior: { $why }
 notice-booking-without-referral = esa reserva no proviene de una referencia: el lugar se eligió al reservar
@@ -13,21 +13,21 @@ notice-bookings-differ = de { $listed } reservas de la lista, { $differing } fal
 notice-active-feature-level = nivel de funciones activo: { $level }
 notice-conflicting-booking = esta persona también tiene { $name }{ $at }, y no puede estar en los dos lugares; si ya no se necesita: cupo { $command } { $number }
 notice-other-open-referral = esta persona ya tiene otra referencia abierta: { $others }; si ya no se necesita, ciérrala: cupo referral close
-notice-could-not-read = no se pudo leer: { $problem }
-notice-no-such-place-anywhere = ninguna unidad médica del país tiene este tipo de lugar, ni libre ni ocupado
-notice-no-place-free-now = por ahora no hay un lugar libre de este tipo
+notice-could-not-read = no se pudo leer parte de los datos por restaurar: { $problem }
+notice-no-such-place-anywhere = ninguna unidad médica del país ofrece este tipo de cama o de cita
+notice-no-place-free-now = por ahora no hay camas ni citas libres de este tipo
 notice-calculation-mismatch = falló la verificación: los puntajes no se pueden reproducir con los datos registrados
 notice-file-intact = el archivo está completo y sin cambios
 notice-file-intact-signer-unchecked = el archivo está completo y sin cambios; usa --key para comprobar quién lo firmó
 notice-destination-name = destino: { $name }
 notice-destination-telephone = destino: { $name }, tel. { $telephone }
-notice-node-accepts-changes = el nodo { $node } acepta los cambios; huella { $fingerprint }
-notice-no-changes-to-accept = no hay cambios que aceptar en el nodo { $node }; huella { $fingerprint }
+notice-node-accepts-changes = el nodo { $node } acepta los cambios de configuración; huella { $fingerprint }
+notice-no-changes-to-accept = no hay cambios de configuración que aceptar en el nodo { $node }; huella { $fingerprint }
 notice-backup-copied = se copió el respaldo de { $address } (revisión { $revision }, { $bytes } bytes) a { $directory }
 notice-restore-next-steps = los identificadores nuevos empiezan en { $first }, para no repetir ninguno de los perdidos; inicia el nodo (cupo server run --config { $config }) y agrega los demás nodos con el directorio de datos vacío (cupo cluster join)
 notice-revocation-not-checked = aviso: sin --list no se revisa si la credencial fue revocada
 notice-revocation-list-outdated = aviso: la lista de credenciales revocadas está vencida, así que se aceptaría una extraviada después; obtén la nueva
-notice-kept-after-erasure = se conservan sus reservas y su bitácora, con un número que ya no identifica a nadie, y las órdenes judiciales vigentes hasta que venzan; si una institución vuelve a enviar su CURP en sus afiliaciones, se registrará de nuevo con otro número
+notice-kept-after-erasure = se conservan las reservas y la bitácora de la persona eliminada, con un número que ya no identifica a nadie, y las órdenes judiciales vigentes hasta que venzan; si una institución vuelve a enviar su CURP en sus afiliaciones, se registrará de nuevo con otro número
 notice-default-policy-active = se aplicó la política predeterminada, versión { $version }, que define con qué fundamento se atiende a pacientes de otras instituciones; para cambiarla: cupo policy sample > policy.toml, y cupo policy put policy.toml
 notice-session-not-renewed = aviso: no se renovó la sesión: { $detail }
 notice-open-browser-confirm-code = abre { $address } en un navegador y confirma el código { $code }

@@ -1,6 +1,6 @@
 ### Bed occupancy: the service and `cupo occupancy`.
 
-occupancy-region-unknown = escribe las dos letras de un estado (OC), facilities/CLUES, o nada para todo el país
+occupancy-region-unknown = escribe la clave de dos letras de un estado (como OC) o facilities/CLUES, o déjalo vacío para todo el país
 
 occupancy-help-about = Consulta la ocupación de camas y su historial
 occupancy-help-show = Muestra la ocupación actual de los estados, o de los hospitales de un estado
@@ -9,7 +9,7 @@ occupancy-help-by = Muestra el total, o una fila por institución o por área
 occupancy-help-near = Muestra los hospitales más cercanos a LAT,LON, aunque estén llenos
 occupancy-help-recent = Muestra las últimas 24 horas, cada 15 minutos
 occupancy-help-hospital = Solo este hospital
-occupancy-help-area = El área de las camas [predeterminado: intensive]
+occupancy-help-area = El área de atención cuyas camas se cuentan [predeterminado: intensive]
 occupancy-help-all-areas = Suma todas las áreas
 
 occupancy-column-region = Clave

@@ -2,16 +2,16 @@
 
 ## Errors and notices.
 
-staff-citizen-has-no-name = indica a un ciudadano, que no lleva nombre visible; indica una cuenta del personal, como staff/desk:17
+staff-citizen-has-no-name = corresponde a un ciudadano, y los ciudadanos no tienen nombre visible; indica una cuenta del personal, como staff/desk:17
 staff-login-has-no-room = es solo para profesionales; déjalo vacío
 staff-invisible-character = contiene un carácter invisible; escribe el texto en vez de pegarlo
 staff-specify-member = Inicia sesión, o indica de quién es el nombre con --login, o con --facility y --practitioner.
 staff-beds-await-confirmation = Las camas no se podrán reservar hasta que un operador las confirme: { $confirm }
-staff-period-reversed = es posterior al último día; intercámbialos
+staff-period-reversed = es posterior al último día del periodo; intercambia las dos fechas
 staff-findings-filter = solo admite periodo, rol y unidad médica para los hallazgos
 staff-own-finding = indica un hallazgo sobre tus propios accesos; pide a un colega que lo revise
 staff-unknown-finding = no corresponde a ningún hallazgo; copia el nombre de la lista de hallazgos
-staff-report-incomplete = Este informe está incompleto: pueden faltar accesos hasta { $until }. Si esa hora es la actual, el servidor sigue indexando; inténtalo en un momento. Si no, elige una unidad médica o un último día anterior.
+staff-report-incomplete = Este informe está incompleto: pueden faltar accesos hasta { $until }. Si esa hora es la actual, el servidor sigue indexando; inténtalo en un momento. Si no, elige una unidad médica o un periodo que termine antes.
 staff-rows-omitted = Hay más resultados de los que se pueden mostrar. Elige un periodo más corto, un rol o una unidad médica.
 
 ## Labels.

@@ -37,6 +37,6 @@ web-booking-confirming-replaces-appointment = Al confirmar, sustituye a la cita 
 web-booking-reschedule-following = Reprogramar esta y las siguientes de la serie
 web-booking-practitioner = Matrícula
 web-booking-print = Imprimir
-web-booking-hospital-yet-accept = Falta que el hospital acepte.
+web-booking-hospital-yet-accept = Falta que el hospital acepte al paciente.
 
 web-booking-booking-care = reservar y atender

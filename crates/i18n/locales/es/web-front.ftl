@@ -10,7 +10,7 @@ web-front-age = datos de hace { $age }
 web-front-free-beds = camas libres
 web-front-free-intensive = libres en cuidados intensivos
 web-front-clinics = unidades con agenda abierta
-web-front-intensive-at = Cuidados intensivos al { $percent }
+web-front-intensive-at = Ocupación de cuidados intensivos: { $percent }
 web-front-map = Ocupación por estado
 web-front-no-data = Sin datos
 
