@@ -7,6 +7,7 @@ fact-why-algorithm = the token's signature algorithm is not accepted; sign in ag
 fact-why-forged = the token's signature is invalid, or the token was modified; sign in again
 fact-why-other-kind = the token only identifies you and grants no access; use the access token
 fact-why-other-audience = the token is for another service; sign in to this one
+# Follows "your session is not valid:".
 fact-why-expired = it has expired; sign in again
 fact-why-early = the token is not valid yet; check your computer's clock
 fact-why-other-certificate = the token is bound to a certificate that was not presented; use it from the machine it was issued for
@@ -15,14 +16,16 @@ fact-why-bad-proof = the DPoP proof is missing, incomplete or has an invalid sig
 fact-why-other-request = the DPoP proof is for another request; check htm, htu and ath
 fact-why-stale-proof = the time of the DPoP proof is off by more than a minute; check your clock
 fact-why-replayed = the DPoP proof was already used; create one for each request
-fact-why-no-role = it has no role; ask to be assigned one
+fact-why-no-role = your account has no role; ask to be assigned one
 fact-why-bad-claim = the token names a facility, institution or person that does not exist; ask to have it corrected
 fact-why-other-caller = the certificate and the token identify different callers; use only one
 fact-why-code = the Llave MX code was already used or is more than a minute old; sign in again
 fact-why-no-curp = your Llave MX account has no CURP; call by phone or go to a counter
 fact-why-credential = the credential has expired, or was suspended or replaced; ask for another one
+# Follows "your session is not valid:".
 fact-why-ended = it was revoked; sign in again
 
+# fact-bound-*: A limit; follows "a value is out of range: expected" or "the catalogue is full: it allows".
 fact-bound-referral-times = referral time limits that do not decrease from red to blue, 5 s to 2 h to answer, 1 to 8 invitations, other limits of 1 minute to 90 days, and at most 64 sorted institutions
 fact-bound-need = the location to search from and, for an appointment, a latest time that is not before the earliest time
 fact-bound-referrals = at most 8 open referrals per person, except in an emergency; close one
@@ -37,8 +40,8 @@ fact-bound-municipality = a municipality code from 1001 to 32999
 fact-bound-beds = 1 to 10,000 beds per service; if none is left, close the service
 fact-bound-sequence = a report number (sequence) of at most 4,611,686,018,427,387,903; the last one plus one is enough
 fact-bound-exceptions = at most 256 exceptions (holds or bookings left out of the report), each numbered from 1 to accounted_through
-fact-bound-bed-totals = the same total of beds by physical state and by use
-fact-bound-available = no more available beds than free beds or open beds
+fact-bound-bed-totals = the same total of beds by physical state (free, occupied…) and by use (open, blocked…)
+fact-bound-available = a number of available beds that exceeds neither the free beds nor the beds in service
 fact-bound-slots = 1 to 4,096 slots per agenda
 fact-bound-slot-length = a slot length of at least 1 s and at most the step between slots
 fact-bound-row-length = rows that do not overlap: row_seconds of at least columns × step_seconds
@@ -72,35 +75,40 @@ fact-bound-policy-seconds = time limits of 60 s to 7,776,000 s (90 days)
 fact-bound-credential-days = a validity of 1 to 65,535 days
 fact-bound-generations = at most 65,535 credentials per person
 fact-bound-envelopes = at most 262,144 envelopes and 1 GiB in total
-fact-bound-weights = factors of 1000 to 10000 thousandths, increasing speeds of 1 to 200 km/h, sorted states, and weights of at most a day
+fact-bound-weights = ranking settings with factors of 1000 to 10000 thousandths, increasing speeds of 1 to 200 km/h, sorted state codes, and weights of at most a day
 fact-bound-display-names = at most 2,048 named practitioners per facility, and 2,097,152 names in all; remove those who have left
 fact-bound-logins-ended = session revocations for at most 1,048,576 users a day; try again in an hour
 fact-bound-journal-days = a journal retention of 1,827 days (5 years) or more, or 0 for no limit
 fact-bound-schedule = at most 64 shifts, 256 exceptions and 65,536 open slots per service
 fact-bound-waiters = at most 1,000 people on the waiting list of a service
-fact-bound-waiting-time = a period that starts within a year and ends after its start, more than 2 hours from now
+fact-bound-waiting-time = a waiting period that starts within a year, and whose end is after its start and more than 2 hours from now
 fact-bound-visits = 1 to 64 visits in a series
 
-fact-booking-none = another one in this request
+# Replaces a booking's number in an error when the conflicting booking is in the same request.
+fact-booking-none = another booking in this request
+# fact-cause-*: Follows "the visit at … is not possible because".
 fact-cause-none = that time is not available
 fact-cause-past = that time has passed
 fact-cause-beyond-horizon = that day is beyond the booking horizon and not open yet
 fact-cause-holiday = it is a holiday
 fact-cause-closed = the service is closed or the practitioner is absent
-fact-cause-no-slot = the schedule has no slot then
+fact-cause-no-slot = the schedule has no slot at that time
 fact-cause-full = the slot is full
 fact-cause-other-quota = the slot is reserved for another channel or kind of visit
 fact-cause-practitioner-busy = the practitioner has a patient in another service
 fact-cause-patient-busy = the patient has another visit then
 fact-cause-too-many-visits = the patient already has two visits to the service that day
-fact-hold-none = another one in this request
+# Follows "a person can have only one hold of each kind, and already has".
+fact-hold-none = another hold in this request
+# Follows "enrolment for that age group has not opened; opening date:".
 fact-opens-none = not set yet
+# fact-purpose-*: Follows "… is not the person's institution and has no legal basis".
 fact-purpose-availability = to look up places
 fact-purpose-booking = to book
 fact-purpose-teleconsultation = to book a teleconsultation
 fact-purpose-referral-documents = to see their documents
 fact-purpose-prescription = to prescribe
-fact-status-unspecified = there is none; issue one first
-fact-status-active = it is valid; renew or replace it
-fact-status-suspended = it is suspended; reinstate it first
-fact-status-revoked = it is revoked; issue another one
+fact-status-unspecified = the person has no credential; issue one first
+fact-status-active = the credential is already valid; renew or replace it
+fact-status-suspended = the credential is suspended; reinstate it first
+fact-status-revoked = the credential is revoked; issue a new one

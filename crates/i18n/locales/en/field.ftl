@@ -5,7 +5,9 @@ field-contains-personal-id = appears to contain a CURP or an NSS, and this text 
 field-required = is required
 field-pattern-mismatch = must have the form { $pattern }
 field-clues-length = has { $bytes } characters, but a CLUES has 11; enter all of it
+# Inserted as $kind in field-clues-character.
 field-uppercase-letter = a letter A-Z
+# Inserted as $kind in field-clues-character.
 field-digit = a digit
 field-clues-character = must have { $kind } as character { $position } to be a valid CLUES
 field-invalid-institution-code = must be a three-letter institution code, such as IMS
@@ -21,7 +23,7 @@ field-invalid-time = must be a time from 1970 to 9999
 field-invalid-duration = must be a duration from 0 s to 10,000 years
 field-invalid-date = must be a date as YYYY-MM-DD, from 2000-01-01 to 2179-06-05
 field-contains-biometric-data = contains biometric data, which cupo does not use; omit it
-field-disclose-in-emergency = includes disclose, but an emergency only justifies care; remove it
+field-disclose-in-emergency = includes the action disclose, but an emergency justifies only care, not disclosing data; remove that action
 field-invalid-coordinates = must be valid coordinates in degrees: latitude -90 to 90, longitude -180 to 180
 field-invalid-time-zone = must be the IANA name of a time zone, such as America/Tijuana
 field-other-facility = belongs to a facility other than the one this stream was opened for

@@ -9,7 +9,7 @@ help-facility-get = Show a facility and its services
 help-facility-watch = Stream changes in a facility's availability
 help-facility-add = Add a ward, or an outpatient or teleconsultation service
 help-facility-confirm = Confirm how many beds a service has
-help-facility-confirm-beds = How many beds
+help-facility-confirm-beds = Number of beds
 help-facility-merge = Merge a duplicate into the surviving record, which takes over its codes
 help-facility-merge-duplicate = CLUES of the duplicate
 help-facility-merge-into = CLUES of the surviving record
@@ -17,22 +17,22 @@ help-facility-close = Close a facility or a service, if it has no bookings
 help-facility-reopen = Reopen a facility or a service
 help-facility-intake = Set a service's admission criteria
 help-facility-intake-sex = Only patients of this sex
-help-facility-intake-reserved = Beds reserved for its own institution's patients
+help-facility-intake-reserved = Number of beds reserved for patients covered by the facility's own institution
 help-facility-intake-automatic = Accept matching patients automatically
 
 help-facility-part-service = Only this service, by its code
-help-facility-new-service-service = Its code: lower-case letters, digits and hyphens
+help-facility-new-service-service = The new service's code: lower-case letters, digits and hyphens
 help-facility-new-service-specialty = Specialty, by name or number
-help-facility-new-service-teleconsultation = A teleconsultation service: a specialist's schedule or a station
+help-facility-new-service-teleconsultation = Create a teleconsultation service: a specialist's schedule, or a station that patients call from
 help-facility-new-service-beds = Create a ward with this many beds
 help-facility-new-service-area = The ward's area [default: general]
 help-facility-new-service-age = The ward's age group [default: all]
-help-facility-new-service-isolation = Its beds have isolation
-help-facility-new-service-ventilator = Its beds have ventilators
+help-facility-new-service-isolation = The ward's beds are isolation beds
+help-facility-new-service-ventilator = The ward's beds have ventilators
 
 help-facility-import-file = The sheet or catalogue, .xlsx or CSV; - for stdin
-help-facility-import-dry-run = Check without changing anything
+help-facility-import-dry-run = Validate the file without changing anything
 
-help-facility-list-closed = Include closed and merged ones
+help-facility-list-closed = Include closed and merged facilities
 
 help-facility-about = Facilities

@@ -2,7 +2,7 @@
 
 help-schedule-about = Schedules of appointment services
 
-help-schedule-close = Close a day's existing slots; to record a closure in the schedule, use except
+help-schedule-close = Close a day's existing slots; to record a closure in the schedule itself, use `schedule except`
 help-schedule-close-preview = Change nothing: only show the affected bookings
 help-schedule-open = Reopen a closed day or time range
 help-schedule-hours-day = The day (YYYY-MM-DD)
@@ -17,7 +17,7 @@ help-schedule-calendar-recompute = Recompute slots after a change of time zone o
 help-schedule-recompute-service = The service's code [default: all that have a schedule]
 help-schedule-recompute-all = At all facilities
 
-help-schedule-standing-publish = Publish a service's schedule, or those in a table; replaces the previous one
+help-schedule-standing-publish = Publish a service's schedule, or several from a table; replaces the previous schedule
 help-schedule-standing-show = Show a facility's schedules
 help-schedule-show-exceptions = Show closures, extra sessions and holidays
 help-schedule-show-no-shows = Show no-shows, and the overbooking that they allow
@@ -33,7 +33,7 @@ help-schedule-publish-minutes = Slot length in minutes
 help-schedule-publish-buffer = Minutes between two slots
 help-schedule-publish-capacity = Patients per slot [default: 1]
 help-schedule-publish-every-weeks = Every N weeks, from --first-date
-help-schedule-publish-month-weeks = Only the first, third, last… of those days in a month
+help-schedule-publish-month-weeks = Only the first, third, last… occurrence of each weekday in the month
 help-schedule-publish-first-date = The first day [default: today]
 help-schedule-publish-last-date = The last day [default: no end]
 help-schedule-publish-on-holidays = Also on public holidays
@@ -53,7 +53,7 @@ help-schedule-except-practitioner = The staff number of the practitioner who is 
 help-schedule-except-remove = Remove the exception for these days and hours
 
 help-schedule-quotas-walk-in = Slots of the shift for walk-in tickets, given out when the counter opens
-help-schedule-quotas-desk = Slots of the shift for staff and referrals
+help-schedule-quotas-desk = Slots of the shift reserved for bookings by staff and for referrals
 help-schedule-quotas-app = Slots of the shift for patients who book for themselves
 help-schedule-quotas-first-visit = Slots of the shift for first visits
 help-schedule-quotas-follow-up = Slots of the shift for follow-up visits

@@ -1,6 +1,8 @@
 ### Errors in command-line arguments.
 
+# Placeholder in the usage line of --help.
 usage-options = [OPTIONS]
+# Opens an option's default value in --help: "[default: 10s]".
 usage-default = [default:{ " " }
 usage-cannot-used = { $option } cannot be used with { $beside }
 usage-option-no-effect = the option would have no effect
@@ -9,7 +11,7 @@ usage-dead-node-same = --dead and --node are the same node { $node }
 usage-node-lost-data-also = a node that lost its data also lost the record of its votes, so its ID cannot be reused
 usage-give-new-node-id = give the new node an ID that has never been used
 usage-time-until-ambiguous = the time of --from or --until is ambiguous
-usage-write-shown-pass-near = write it as shown, or pass --near
+usage-write-shown-pass-near = include the time zone as shown above, or pass --near to use that location's time zone
 usage-until-not-after = --until { $until } is not after --from { $from }
 usage-pass-later-until-omit = pass a later --until, or omit it to use 30 days after --from
 usage-unknown-argument = unknown argument { $argument }

@@ -3,11 +3,11 @@
 cli-place = { $what } ({ $place })
 cli-cannot-use = no se puede usar { $file }
 cli-check-path-permissions = revisa la ruta, los permisos y el espacio en disco
-cli-not-match-signed = { $file } no coincide con lo que se firmó
+cli-not-match-signed = el contenido de { $file } no coincide con su firma
 cli-not-trust-part-indicated = no confíes en la parte del archivo que no pasó la verificación; exporta otra copia desde otro nodo: cupo audit export
 
-cli-replaces-released = sustituye a { $old }, que ya quedó libre
-cli-slot-closed = su horario se cerró; hay que reprogramarla: cupo booking transfer { $id }
+cli-replaces-released = esta reserva sustituye a { $old }, que ya se liberó
+cli-slot-closed = el horario de esta reserva se cerró; reprográmala: cupo booking transfer { $id }
 cli-warning-visits-series = aviso: estas citas de la serie siguen canceladas: { $names }
 
 cli-missing = falta
@@ -15,13 +15,13 @@ cli-ended = terminó
 cli-differs = no coincide
 cli-record-detail = registro { $at }: { $detail }
 cli-not-booking = { $name } no es una reserva; usa bookings/N o N
-cli-none-fields-name-id = no tiene name, id ni request_id
-cli-not-record = { $other } no es un registro
+cli-none-fields-name-id = se requiere uno de los campos name, id o request_id
+cli-not-record = { $other } no es un objeto JSON
 cli-file-empty-nothing = el archivo está vacío, así que no se compara nada
 
-cli-booking-not-active-slot = la reserva no está vigente o su horario se cerró: cupo booking history { $id }
+cli-booking-not-active-slot = la reserva no está vigente o su horario se cerró; consulta qué pasó: cupo booking history { $id }
 
-cli-practitioner-no-shift = el profesional con matrícula { $practitioner } no tiene turno el { $date }: cupo schedule show
+cli-practitioner-no-shift = el profesional con matrícula { $practitioner } no tiene turno el { $date }; consulta los turnos: cupo schedule show
 
 cli-holds-facility-no-slot = las citas restantes son apartados sin confirmar o no tienen lugar en esta unidad; acuerda otro horario con cada paciente y usa cupo booking transfer
 cli-appointments-still-need = citas que siguen pendientes de reprogramar: { $total }
@@ -39,7 +39,7 @@ cli-outside-years-0-9999 = { $date } está fuera de los años 0-9999
 
 cli-person-id-cannot-zero = el identificador de la persona no puede ser cero
 
-cli-specify-1234-referrals = indica 1234, referrals/1234 o bookings/1234
+cli-specify-1234-referrals = indica una referencia (1234 o referrals/1234) o una reserva (bookings/1234)
 
 cli-warned = advertida
 cli-skipped = omitida
@@ -50,17 +50,17 @@ cli-unchanged = { $unchanged } sin cambios,{ " " }
 cli-rows-skipped-rejected = { $rows } filas: { $verb } { $imported }, { $unchanged }{ $skipped } omitidas, { $refused } rechazadas; { $warned } con advertencias
 cli-report-more-lines = el informe tiene { $left } líneas más: usa -o csv para verlas
 
-cli-availability-search-more = hay lugar en { $places }; o busca otro: cupo place find
+cli-availability-search-more = prueba con uno de estos lugares disponibles: { $places }; o busca de nuevo: cupo place find
 cli-resume-repeat-command = { $detail }; para continuar, repite el comando con --from-part { $first }
 cli-data-could-not-written = no se pudieron escribir los datos
 cli-check-where-stdout = revisa el destino de stdout
 
-cli-corrupt-characters = tiene caracteres dañados: guárdalo como UTF-8
+cli-corrupt-characters = el archivo tiene caracteres no válidos: guárdalo como UTF-8
 
 cli-token-expired = el token ya venció
-cli-not-token-jwt = no es un token (JWT)
+cli-not-token-jwt = el archivo no contiene un token (JWT)
 
-cli-write-newborn-ocimb000123 = escríbelo como newborn:OCIMB000123:PULSERA (o foreigner, unidentified), con hasta 32 caracteres y sin el nombre
+cli-write-newborn-ocimb000123 = escribe el identificador temporal como newborn:OCIMB000123:PULSERA (o foreigner:…, unidentified:…); la pulsera lleva hasta 32 caracteres y no debe incluir el nombre del paciente
 
 cli-cannot-read = no se puede leer { $file }
 cli-cannot-written = no se puede escribir { $file }
@@ -68,10 +68,10 @@ cli-more-bytes = { $file } tiene más de { $bytes_max } bytes
 cli-not-valid = { $file } no es válido
 cli-credential-not-valid = la credencial no es válida
 cli-no-credential-sign = no hay credencial que firmar
-cli-published-no-key = { $facility } no ha publicado su llave
+cli-published-no-key = la unidad { $facility } no ha publicado su llave de cifrado
 cli-booking-another-person = la reserva { $booking } es de otra persona
 cli-operation-not-possible = no se puede realizar la operación
-cli-policy-needs-operator = el autor de la política debe ser un operador; no se hizo ningún cambio
+cli-policy-needs-operator = solo un operador puede instalar la política de acceso; no se hizo ningún cambio
 cli-no-context = no existe el contexto { $name }
 cli-no-identity-provider = no hay un proveedor de identidad configurado
 cli-sign-failed = no se pudo iniciar sesión
@@ -83,8 +83,8 @@ cli-check-directory = revisa el directorio
 cli-check-right-file = revisa que sea el archivo correcto
 cli-correct-file = corrige el archivo
 cli-not-accept = no aceptes la credencial; verifícala en línea con un servidor
-cli-issue-first = expídela antes: cupo credential issue
-cli-ask-facility-publish-cupo = pide a la unidad que la publique con cupo envelope key publish, o indica su llave con --key
+cli-issue-first = primero expide la credencial: cupo credential issue
+cli-ask-facility-publish-cupo = pide a la unidad que publique su llave con cupo envelope key publish, o indícala con --key
 cli-check-booking-number = revisa el número de la reserva y el de la persona: cupo booking get
 cli-correct-problem-shown = corrige el problema indicado
 cli-specify-operator-author = indica el operador con --author operator:NÚMERO o con CUPO_AUTHOR
@@ -100,9 +100,9 @@ cli-check-path-permissions-free = revisa la ruta, los permisos y el espacio en d
 cli-no-facility-beds = ninguna unidad médica de { $state } tiene camas
 cli-check-state-code = revisa la clave de la entidad: son las dos primeras letras de sus CLUES
 
-cli-next-date-free-slot = la siguiente fecha con lugar es el { $date }: --day { $date }
-cli-no-later-date-free = no hay lugar en fechas posteriores; la primera fecha con lugar es el { $date }: --day { $date }
-cli-no-date-free-slot = no hay lugar en ninguna fecha
+cli-next-date-free-slot = la siguiente fecha con citas libres es el { $date }; para verla, usa --day { $date }
+cli-no-later-date-free = no hay citas libres después de la fecha solicitada; la más próxima es el { $date }; para verla, usa --day { $date }
+cli-no-date-free-slot = no hay citas libres en ninguna fecha
 
 cli-warning-not = aviso: { $name } no coincide con la hora de la teleconsulta; revisa la zona horaria
 
@@ -120,20 +120,20 @@ cli-cupo-remind-not-create = el archivo no lo creó cupo remind con el mismo --f
 cli-another-cupo-remind = otro proceso de cupo remind está usando { $file }; espera a que termine
 
 cli-delivery-paused-until = los envíos están en pausa hasta { $until } porque el receptor falló
-cli-stays-outbox = queda pendiente
+cli-stays-outbox = queda pendiente para reintentarlo
 cli-not-retried = no se reintentará
 cli-reminder-not-delivered = no se entregó el recordatorio { $id } ({ $detail }); { $outcome }
 
 cli-write-21-00-8 = escribe el horario sin envíos como 21:00-8:00, con una duración de un minuto a 23 horas, o `none` para enviar a cualquier hora
 
-cli-services-appointments = Servicios: { $answers_count }. Citas por avisar: { $appointments }.
-cli-closure-absence = el { $day } tiene un cierre o una ausencia; se quita con { $except } --remove
-cli-slots-open-until = hay citas abiertas hasta el { $last }; para cerrar un día posterior usa { $except }
+cli-services-appointments = Servicios revisados: { $answers_count }. Citas a cuyos pacientes hay que avisar: { $appointments }.
+cli-closure-absence = el horario tiene un cierre o la ausencia de un profesional el { $day }; se quita con { $except } --remove
+cli-slots-open-until = la agenda solo está abierta hasta el { $last }; para cerrar un día posterior usa { $except }
 cli-day-holiday-name = el { $day } es día festivo: { $name }
 cli-no-institution = no existe la institución { $code }; las registradas son: { $codes }
 cli-holidays-apply-days = días festivos: { $count }. Para aplicarlos a los días ya abiertos, recalcula: { $command }
 
-cli-warning-clues-column = aviso: se usa la columna clues, que indica otra unidad: { $other }
+cli-warning-clues-column = aviso: la columna clues del archivo indica otra unidad, { $other }, y tiene prioridad
 
 cli-practitioner-no-shift-check = el profesional con matrícula { $number } no tiene turnos aquí; revisa la matrícula
 cli-stopped-services-changed = Se detuvo en { $service }. Servicios cambiados: { $done_count } de { $all }.
@@ -152,7 +152,7 @@ cli-writes-acknowledged-after = pueden perderse los cambios confirmados después
 cli-another-disk-newer-backup = si hay otro disco o un respaldo más reciente, agrégalo con --from; si no, repite el comando con --accept-loss
 
 cli-citizen-token-must = el token de un ciudadano debe identificar a la persona: --person UUID
-cli-contains-neither-pem = no contiene un certificado PEM ni una llave JWK
+cli-contains-neither-pem = el archivo no contiene un certificado PEM ni una llave JWK
 
 cli-not-serve-person-now = { $institution } no tiene autorización para atender a esta persona ahora ({ $facts }); una urgencia siempre se atiende: { $remedy }
 cli-credential-valid = ; la credencial está vigente
@@ -166,13 +166,13 @@ cli-under-policy = por { $name } { $reference }{ $since } (política { $policy }
 
 cli-only-before-allowed = aquí solo se admite «igual»; los conteos se indican con --free y --occupied
 cli-clues-service-missing = falta la CLUES o el servicio
-cli-before-applies-whole = «igual» aplica a todo el hospital: quita los conteos o indica su servicio
+cli-before-applies-whole = «igual» reporta todo el hospital sin cambios, así que no lleva conteos; quítalos o indica un servicio en su lugar
 cli-accepted = aceptada
 cli-rejected-2 = rechazada
 cli-no-bed-booked-until = no se puede reservar hasta que se confirme el número de camas: { $confirm }
 cli-beds-registered = solo hay { $registered } camas registradas, y las que exceden ese número no se ofrecen; para registrar más: { $confirm }
-cli-incoming-patients-no-bed = hay { $by } pacientes en camino sin cama disponible: cupo booking list
-cli-reserved-incoming-patients = apartadas o reservadas para pacientes en camino: { $kept }
+cli-incoming-patients-no-bed = hay { $by } pacientes en camino sin cama disponible; revisa sus reservas: cupo booking list
+cli-reserved-incoming-patients = camas apartadas o reservadas para pacientes en camino: { $kept }
 
 cli-none-not-signed = ninguna: sin sesión
 cli-self-declared-not-verified = identidad declarada, sin verificar

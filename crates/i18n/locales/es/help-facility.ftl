@@ -9,7 +9,7 @@ help-facility-get = Muestra una unidad médica y sus servicios
 help-facility-watch = Muestra los cambios de disponibilidad de una unidad médica
 help-facility-add = Agrega una sala con camas, o un servicio de consulta o de teleconsulta
 help-facility-confirm = Confirma cuántas camas tiene un servicio
-help-facility-confirm-beds = Cuántas camas
+help-facility-confirm-beds = Número de camas
 help-facility-merge = Fusiona un registro duplicado con el que se conserva, que recibe sus claves
 help-facility-merge-duplicate = CLUES del registro duplicado
 help-facility-merge-into = CLUES del registro que se conserva
@@ -17,21 +17,21 @@ help-facility-close = Cierra una unidad médica o un servicio, si no tiene reser
 help-facility-reopen = Reabre una unidad médica o un servicio
 help-facility-intake = Define los criterios de admisión de un servicio
 help-facility-intake-sex = Solo pacientes de este sexo
-help-facility-intake-reserved = Camas reservadas para derechohabientes de su institución
+help-facility-intake-reserved = Número de camas reservadas para derechohabientes de la institución de la unidad
 help-facility-intake-automatic = Acepta automáticamente a los pacientes que cumplen los criterios
 
 help-facility-part-service = Solo este servicio, por su clave
-help-facility-new-service-service = Su clave: minúsculas, dígitos y guiones
+help-facility-new-service-service = Clave del servicio nuevo: minúsculas, dígitos y guiones
 help-facility-new-service-specialty = Especialidad, por nombre o número
-help-facility-new-service-teleconsultation = Servicio de teleconsulta: la agenda de un especialista o una estación
+help-facility-new-service-teleconsultation = Crea un servicio de teleconsulta: la agenda de un especialista o una estación desde la que se conectan los pacientes
 help-facility-new-service-beds = Crea una sala con este número de camas
 help-facility-new-service-area = Área de la sala [predeterminado: general]
 help-facility-new-service-age = Grupo de edad de la sala [predeterminado: todos]
-help-facility-new-service-isolation = Sus camas tienen aislamiento
-help-facility-new-service-ventilator = Sus camas tienen ventilador
+help-facility-new-service-isolation = Las camas de la sala son de aislamiento
+help-facility-new-service-ventilator = Las camas de la sala tienen ventilador
 
 help-facility-import-file = La hoja o el catálogo, .xlsx o CSV; - para stdin
-help-facility-import-dry-run = Revisa sin cambiar nada
+help-facility-import-dry-run = Valida el archivo sin cambiar nada
 
 help-facility-list-closed = Incluye las unidades cerradas y las fusionadas
 

@@ -2,12 +2,12 @@
 
 help-schedule-about = Horarios de los servicios con citas
 
-help-schedule-close = Cierra los horarios de cita ya generados de un día; para registrar un cierre en el horario usa except
+help-schedule-close = Cierra las citas ya generadas de un día; para registrar un cierre en el horario del servicio, usa `schedule except`
 help-schedule-close-preview = No cambia nada: solo muestra las citas afectadas
 help-schedule-open = Reabre un día o un horario que se cerró
 help-schedule-hours-day = El día (AAAA-MM-DD)
 help-schedule-hours-from = Las citas que empiezan a partir de esta hora [predeterminado: todo el día]
-help-schedule-hours-to = Las que empiezan antes de esta hora [predeterminado: hasta medianoche]
+help-schedule-hours-to = Las citas que empiezan antes de esta hora [predeterminado: hasta medianoche]
 
 help-schedule-calendar-holidays = Muestra o sustituye los días festivos propios de una institución
 help-schedule-holidays-institution = La institución
@@ -17,7 +17,7 @@ help-schedule-calendar-recompute = Recalcula las citas tras un cambio de zona ho
 help-schedule-recompute-service = Clave del servicio [predeterminado: todos los que tienen horario]
 help-schedule-recompute-all = En todas las unidades médicas
 
-help-schedule-standing-publish = Publica el horario de un servicio, o los de una tabla; sustituye al anterior
+help-schedule-standing-publish = Publica el horario de un servicio, o varios desde una tabla; sustituye al horario anterior
 help-schedule-standing-show = Muestra los horarios de una unidad médica
 help-schedule-show-exceptions = Muestra cierres, jornadas extra y días festivos
 help-schedule-show-no-shows = Muestra las inasistencias y el sobrecupo que permiten
@@ -33,7 +33,7 @@ help-schedule-publish-minutes = Minutos por cita
 help-schedule-publish-buffer = Minutos entre dos citas
 help-schedule-publish-capacity = Pacientes por cita [predeterminado: 1]
 help-schedule-publish-every-weeks = Cada N semanas, a partir de --first-date
-help-schedule-publish-month-weeks = Solo el primero, tercero, último… de esos días en el mes
+help-schedule-publish-month-weeks = Solo la primera, tercera, última… vez que cae cada día de la semana en el mes
 help-schedule-publish-first-date = Primer día [predeterminado: hoy]
 help-schedule-publish-last-date = Último día [predeterminado: sin fin]
 help-schedule-publish-on-holidays = También en días festivos oficiales
@@ -53,7 +53,7 @@ help-schedule-except-practitioner = Matrícula del profesional que se ausenta o 
 help-schedule-except-remove = Quita la excepción de esos días y horas
 
 help-schedule-quotas-walk-in = Citas del turno reservadas para las fichas que entrega la ventanilla al abrir
-help-schedule-quotas-desk = Citas del turno para el personal y las referencias
+help-schedule-quotas-desk = Citas del turno reservadas para las que agenda el personal y para referencias
 help-schedule-quotas-app = Citas del turno para pacientes que reservan por su cuenta
 help-schedule-quotas-first-visit = Citas del turno para consultas de primera vez
 help-schedule-quotas-follow-up = Citas del turno para consultas subsecuentes

@@ -1,6 +1,6 @@
 ### Phrases inside tables and error reports.
 
-output-no-cluster-yet = aún no hay clúster: cupo cluster init
+output-no-cluster-yet = aún no hay clúster; créalo: cupo cluster init
 output-disk-nearly-full = disco casi lleno
 output-clock-skew = reloj desajustado
 output-state-diverged = estado distinto al de otro nodo
@@ -9,8 +9,8 @@ output-stalled = está bloqueada
 output-failed = falló
 output-failed-item = falló en { $item }
 output-task-failures = la tarea { $task } { $state } (fallas: { $count })
-output-removed-cluster = fue retirado del clúster: detenlo
-output-not-member = no es miembro: cupo cluster join
+output-removed-cluster = fue retirado del clúster: detén este nodo
+output-not-member = no es miembro del clúster; agrégalo: cupo cluster join
 
 output-person-consent = consentimiento de la persona
 output-larger-radius = un radio mayor
