@@ -1,9 +1,10 @@
 ### Staff accounts: invitations and sign-in with an authenticator code.
 
-account-reason-unknown = you manage no account with this username
+account-reason-unknown = none of the accounts that you manage has this username
 account-reason-unknown-hint = check the username
 account-reason-username-taken = the username { $username } belongs to an account with another name, role or facility
 account-reason-username-taken-hint = choose another username, or re-invite that account if it is the same person
+# Replaces the username in "the username …" when it is not known.
 account-fact-username-none = that you gave
 account-reason-not-manager = you may not manage the account with the username { $username }
 account-reason-not-manager-hint = ask an operator; a facility's certificate and its account managers can invite only their own staff, into their own role, and not as managers
@@ -11,18 +12,26 @@ account-reason-invitation-invalid = this invitation was already used, has expire
 account-reason-invitation-invalid-hint = if you did not use it, tell the person who invited you and ask for a new one
 account-reason-sign-in-rejected = the username, password or code is wrong
 account-reason-sign-in-rejected-hint = try again with the app's next code; after five failures, wait a few minutes; if you lost your phone or password, ask for a new invitation
-account-reason-disabled = staff accounts are not turned on here
+account-reason-disabled = staff accounts are not enabled on this server
 account-reason-disabled-hint = ask an operator to add [accounts] to the callers file
+# Follows "it allows" or "expected" in an error about a limit.
 account-bound-count = at most 4,096 accounts per facility, and 1,048,576 in all; a revoked account frees its place after 90 days
 
 account-iterations-out-of-range = password_iterations must be from { $min } to { $max }
 account-url-must-be-origin = url must be an HTTPS address without a path, like https://cupo.example.mx
+# Follows the name of the invalid field.
 account-username-format = must have { $min } to { $max } letters without accents, digits, or the signs . _ - @, and start with a letter or digit, like ana.lopez
+# Follows the name of the invalid field.
 account-username-repeated = repeats { $username }; give each person their own username
+# Follows the name of the invalid field.
 account-role-format = must be desk or facility
+# Follows the name of the invalid field.
 account-password-length = must have { $min } to { $max } characters; a few unrelated words work well
+# Follows the name of the invalid field.
 account-password-guessable = is too easy to guess; use a few unrelated words, without your name or runs like 1234
+# Follows the name of the invalid field.
 account-first-code-wrong = does not match; type the six digits that the app shows now, and check that the phone sets its time automatically
+# Follows the name of the invalid field.
 account-authenticator-key-format = must be the 32 characters that GetInvitation returned
 
 account-event-invited = account invited
@@ -45,19 +54,22 @@ account-column-username = username
 account-column-name = name
 account-column-role = role
 account-column-clues = CLUES
+# Column header: whether the person manages the facility's accounts.
 account-column-manager = manager
 account-column-status = status
+# Column header: the login (role and number) of the account.
 account-column-login = login
 account-column-inviter = invited by
 account-column-last-sign-in = last sign-in
 account-column-expires = expires
+# Column header: the single-use invitation link.
 account-column-link = link
 
 account-help-about = Invite, list and revoke staff accounts
 account-help-invite = Create an account, and print its single-use link
 account-help-import = Create the accounts in a table, and print their links; safe to repeat
 account-help-list = List accounts and their status
-account-help-reinvite = Replace an account's password and authenticator with a new link, and end its sessions
+account-help-reinvite = Print a new invitation link that resets an account's password and authenticator, and end its sessions
 account-help-revoke = Revoke an account, and end its sessions
 account-help-username = The username, like ana.lopez
 account-help-name = The person's name

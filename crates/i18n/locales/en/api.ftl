@@ -1,6 +1,6 @@
 ### Errors of the API that have no reason of their own.
 
-api-format-desk-17 = the format is desk:17; the role is desk, facility, citizen, operator or auditor
+api-format-desk-17 = the format is ROLE:NUMBER, such as desk:17; the role is desk, facility, citizen, operator or auditor
 
 api-cluster-already = this cluster is already initialized: join the node to it instead
 api-node-already-member = node { $id } at { $address } is already a member
@@ -15,59 +15,94 @@ api-node-different-identity = node { $id } has a different identity key { $versi
 api-cannot-initialize-cluster = cannot initialize a cluster with these members: { $reason }
 api-change-not-complete = the change is not complete ({ $reason }): retry to resume it
 
+# Follows the name of the invalid field.
 api-truncated-send-again = is truncated; send it again
+# Follows the name of the invalid field.
 api-not-valid-json = is not valid JSON; fix the error at line { $line }, column { $column }
 
+# Follows the name of the invalid field.
 api-must-1-bytes = must have 1 to { $idempotency_key_bytes_max } bytes; use a random UUID
 
 api-cupo-available-beds = cupo: available beds, appointments and teleconsultations in public hospitals and clinics.{ "\u000A" }Served over gRPC, gRPC-Web or JSON; see /openapi.json.{ "\u000A" }
 
+# Completes "the field … must be".
 api-object-braces = an object in braces
+# Completes "the field … must be".
 api-list-brackets = a list in brackets
+# Completes "the field … must be".
 api-string-quotes = a string in quotes
+# Completes "the field … must be".
 api-true-false = true or false
+# Completes "the field … must be".
 api-number = a number
+# Completes "the field … must be".
 api-whole-number-within-range = a whole number within its range
+# Completes "the field … must be".
 api-values-openapi-json-lists = one of the values that /openapi.json lists
+# Completes "the field … must be".
 api-uuid-3f2c1a5e-0b7d-4c1e = a UUID, such as 3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90
+# Completes "the field … must be".
 api-bytes-base64 = bytes in base64
+# Completes "the field … must be".
 api-time-2026-04-13t09 = a time such as 2026-04-13T09:00:00-06:00
+# Completes "the field … must be".
 api-time-offset-utc-2026 = a time with its offset from UTC, such as 2026-04-13T09:00:00-06:00 (or Z for UTC)
+# Completes "the field … must be".
 api-duration-seconds-1-5s = a duration in seconds, such as 1.5s
-api-only-set-group-mutually = the only one set in its group of mutually exclusive fields
+# Completes "the field … must be".
+api-only-set-group-mutually = the only field that is set in its group of mutually exclusive fields
+# Completes "the field … must be".
 api-field-request-see-openapi = a field of this request (see /openapi.json)
+# Completes "the field … must be".
 api-simple-field = a scalar field; send other fields in the request body
+# Completes "the field … must be".
 api-same-path-header-omitted = the same as in the path or header, or omitted
+# Follows the name of the invalid field.
 api-must-form = must be { $form }
 
 api-headers-exceed-bytes = the headers exceed { $max } bytes: remove cookies or use a shorter token
 
+# Follows the name of the invalid field.
 api-applies-only-person = applies only to in-person consultations, and cannot be used with the basic view; leave it out
 
+# Follows the name of the invalid field.
 api-citizen-search-person = specifies a citizen, but this filter accepts only staff; search by person instead
 
-api-field-person-required-but = or the field person is required, but not both
+# Follows the name of the invalid field.
+api-field-person-required-but = is required unless the field person is set; set exactly one of the two
 
 api-new-node-needs-id = the new node needs an ID that has never been used; it cannot be { $dead }
 api-node-only-voter = node { $id } is the only voter; add another before removing it
 
+# Follows the name of the invalid field.
 api-staff-only = is for staff only; leave it out
-api-server-cannot-verify = this server cannot verify credentials; have a colleague countersign instead
+api-server-cannot-verify = this server cannot verify credentials; ask a colleague to countersign the consent instead
 api-credential-misread-no = the credential was misread or is no longer valid; scan it again or leave it out
 api-credential-belongs-another = the credential belongs to another person; scan the credential of the person who gives consent
 
+# Follows the name of the invalid field.
 api-not-32-byte-x25519 = is not a 32-byte X25519 public key; generate one with cupo envelope key new
+# Follows the name of the invalid field.
 api-not-sealed-envelope = is not a sealed envelope; seal it with the facility's public key
 
+# Follows the name of the invalid field.
 api-minor-specify-adult = is a minor; specify an adult
+# Follows the name of the invalid field.
 api-must-child-curp-shows = must be the child's CURP, which shows their age
+# Follows the name of the invalid field.
 api-18-month = is already 18 or turns 18 this month, so a parent cannot represent them; they can choose a helper instead
 
 api-all-shifts-already-ended = all shifts have already ended; check their last date
+# Follows the name of the invalid field.
 api-falls-within-closure-no = falls within a closure and would have no slots; remove the closure first
+# Follows the name of the invalid field.
 api-specifies-practitioner-no = specifies a practitioner who has no shift here; check their staff number
+# Follows the name of the invalid field.
 api-not-exist = matches no closure or extra session; specify the days, hours and practitioner exactly as in the schedule
+# Follows the name of the invalid field.
 api-only-teleconsultation = is only for teleconsultation services; leave it out
+# Follows the name of the invalid field.
 api-shifts-overlap = has shifts starting at { $one } and { $other } that overlap on { $date }; separate them, use one with more capacity, or specify a different practitioner in each (needs feature level 9)
 
+# Follows the name of the invalid field.
 api-must-key-sha-256 = must be the key's SHA-256 thumbprint: 43 characters of base64url

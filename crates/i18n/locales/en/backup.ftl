@@ -1,19 +1,25 @@
 ### Continuous backups, point-in-time restores and drills.
 
+# Follows "allowed values:" in an error about a setting.
 backup-setting-to = a folder, or s3://BUCKET/PREFIX with letters, digits and - _ .
+# Follows "allowed values:" in an error about a setting.
 backup-setting-key = a file of 64 hexadecimal digits; create it with: (umask 077; openssl rand -hex 32 > backup.key)
+# Follows "allowed values:" in an error about a setting.
 backup-setting-jurisdiction = { $allowed }; store the backups in a country that jurisdictions allows
+# Follows "allowed values:" in an error about a setting.
 backup-setting-endpoint = the store's URL, such as https://s3.example.mx
+# Follows "allowed values:" in an error about a setting.
 backup-setting-region = the store's region, such as mx-central-1
+# Follows "allowed values:" in an error about a setting.
 backup-setting-credentials = a file that contains ACCESS_KEY_ID:SECRET_ACCESS_KEY
 
 backup-setting-invalid = { $key } is not valid: { $problem }
 backup-setting-invalid-hint = fix [backup] in cluster.toml, or the file that it names; see cluster/docs/backup.md
-backup-jurisdiction-removed = cupo settings apply removed { $jurisdiction } from jurisdictions
+backup-jurisdiction-removed = { $jurisdiction } is no longer allowed: cupo settings apply removed it from jurisdictions
 backup-key-invalid = { $file } must contain exactly 64 hexadecimal digits
 backup-credentials-invalid = { $file } must contain one line: ACCESS_KEY_ID:SECRET_ACCESS_KEY
 backup-not-configured = continuous backups are not configured
-backup-not-configured-hint = set to and key under [backup] in cluster.toml, and restart the nodes one at a time
+backup-not-configured-hint = set `to` and `key` under [backup] in cluster.toml, and restart the nodes one at a time
 backup-not-uploading = none of these servers is keeping the backup up to date; only the leader uploads
 
 backup-reason-unreadable = the backups cannot be listed: { $problem }
@@ -29,48 +35,65 @@ backup-damage-hint = put the object back from a copy, or restore what is left wi
 backup-wrong-key = the backup's object { $object } was encrypted with another key
 backup-wrong-key-hint = set backup.key to the key that this backup was made with; a new key needs a new destination
 backup-other-cluster = the backup's object { $object } belongs to a cluster with another name
-backup-other-history = the backup's object { $object } is from an earlier cluster of this name, and this one was not restored from it
+backup-other-history = the backup's object { $object } is from an earlier cluster with the same name, from which this cluster was not restored
 backup-superseded = the backup's object { $object } is from a later restore of this cluster
 backup-other-cluster-hint = check name and backup.to in cluster.toml; each cluster needs its own destination
 backup-newer-format = the backup's object { $object } was written by a newer version of the program
 backup-local = the backup failed on this machine: { $problem }
 backup-local-hint = check the free space and the permissions on this machine, and try again
-backup-nothing-that-old = there is no backup from before that time
+backup-nothing-that-old = there is no backup from before the requested time
 backup-nothing-that-old-hint = choose a time after the oldest snapshot in cupo snapshot list --config FILE, or add an older backup with --from
-backup-withdrawals-unknown = the erasures and withdrawals after that time cannot be applied again
-backup-withdrawals-unknown-hint = add a node's data with --from, for its journal, or choose a later time
-backup-member-still-running = warning: { $address } is running but does not tell its status; stop every node of the old cluster before you start the restored one
+backup-withdrawals-unknown = the data erasures and withdrawals (such as of consent) made after the requested time cannot be reapplied to the restored data
+backup-withdrawals-unknown-hint = add a node's data directory with --from, so that its journal can be read, or choose a later time
+backup-member-still-running = warning: { $address } is running but does not report its status; stop every node of the old cluster before you start the restored one
 backup-drill-not-compared = warning: the backup was not compared with the cluster: { $problem }
 
-backup-reapplied = not undone: { $kind }: { $count }
+# After a restore to an earlier time; $kind is one of the kinds of later change below.
+backup-reapplied = kept in force after the restore: { $kind }: { $count }
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-erasures = erasures
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-consents = withdrawn, disputed or refused consents
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-orders = ended judicial orders
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-logins = ended logins
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-representations = ended representations
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-calendars = removed or replaced calendar subscriptions
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-credentials = changes to credentials
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-identifiers = unlinked identifiers
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-personal-data = corrections and removals of personal data
+# A kind of change that a restore to an earlier time does not undo.
 backup-reapplied-deaths = records of deaths
 
 backup-help-status = Show how current the continuous backup is
 backup-help-list = List the continuous backup's snapshots
-backup-help-list-config = Read the destination directly, with this node's file, instead of asking the cluster
+backup-help-list-config = Read the backup destination directly, using this node configuration file, instead of asking the cluster
 backup-help-drill = Restore the newest backup in a temporary folder, check it, and report the time taken
-backup-help-drill-in = Where to create the temporary folder; by default, the system's place for them
+backup-help-drill-in = Where to create the temporary folder; by default, the system's temporary directory
 backup-help-restore-at = Restore the state at this time, such as 2027-01-05T09:00:00-06:00; later erasures and withdrawals stay in force
 backup-help-restore-skip-continuous = Use only the sources in --from, not the continuous backup
 backup-help-restore-accept-damage = Go on without the continuous backup's missing or corrupt objects
 
+# Column header: whether this node is the one that uploads the backup.
 backup-column-uploader = uploads
 backup-column-snapshot-time = newest snapshot
+# Column header: the backup has every change up to this time.
 backup-column-complete-until = complete until
+# Column header: when the snapshot was taken.
 backup-column-create-time = taken
 backup-column-size = bytes
+# Column header: whether the restore drill succeeded.
 backup-column-passed = passed
 backup-column-seconds = seconds to restore
 backup-column-journal-first = journal from revision
 backup-column-matches-cluster = matches the cluster
+# Column header: the time of the last change that a restore to an earlier time undid.
 backup-column-undone-until = changes undone until
+# Column header: the later erasures and withdrawals that a restore kept in force.
 backup-column-reapplied = applied again

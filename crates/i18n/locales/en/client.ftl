@@ -1,8 +1,9 @@
 ### Errors in reaching a cluster.
 
-client-service-already-exists = this service already exists and is closed: { $reopen }
-client-ward-already-exists = this ward already exists; use another code, or change its beds: { $confirm }
+client-service-already-exists = this service already exists and is closed; to reopen it: { $reopen }
+client-ward-already-exists = this ward already exists; use another code, or change its number of beds: { $confirm }
 
+# Said of a server, after its name or address.
 client-not-respond = does not respond
 client-names-no-server = { $setting } names no server
 client-not-valid-address = { $address } is not a valid address
@@ -12,7 +13,7 @@ client-connection-not-encrypted = the connection is not encrypted, so the token 
 client-use-server-machine-sign = use a server on this machine, or sign out: cupo logout
 client-response-missing = the response is missing { $what }
 client-versions-server-program = the versions of the server and this program are incompatible
-client-compare-cupo-version-both = compare `cupo version` on both sides
+client-compare-cupo-version-both = compare the output of `cupo version` on this machine and on the server
 client-sign-again = sign in again: cupo login
 client-cannot-use-file = cannot use the file { $file }
 client-fix-problem-above = fix the problem above; cupo certificate --help explains how to create the files
@@ -33,4 +34,5 @@ client-cluster-no-quorum = the cluster has no quorum: the outcome is unknown
 
 client-connection-refused = connection refused
 client-connection-lost = the connection was lost: { $message }
+# Said of a server, after its name or address.
 client-not-respond-time-2 = did not respond in time

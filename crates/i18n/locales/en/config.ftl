@@ -1,13 +1,16 @@
 ### Errors in configuration files.
 
-config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, sorted, no duplicates
-config-node-1-each-once = node ≥ 1, each once
-config-address-other-nodes-reach = the address at which other nodes reach it
+# Follows "allowed values:" in an error about a setting.
+config-mx-iso-3166 = a list of upper-case ISO 3166-1 country codes, sorted and without duplicates, such as ["MX"]
+# Follows "allowed values:" in an error about a setting.
+config-node-1-each-once = node IDs of 1 or more, without duplicates
+# Follows "allowed values:" in an error about a setting.
+config-address-other-nodes-reach = an address at which the other nodes can reach this member
 
 config-cannot-read = cannot read { $file }
-config-check-path-permissions = check the path and its permissions; cluster/three has an example
+config-check-path-permissions = check the path and its permissions; the folder cluster/three has an example
 config-syntax-error = { $file } has a syntax error
-config-fix-file = fix the file; it is TOML, and cluster/three has an example
+config-fix-file = fix the file; it is TOML, and the folder cluster/three has an example
 config-unknown-key = unknown key { $key } ({ $origin })
 config-unknown-variable = unknown variable { $name }
 config-not-accept = { $key } ({ $origin }) does not accept { $found }
@@ -30,16 +33,18 @@ config-not-set = { $missing } is not set: anyone on another machine could read a
 config-set-node-file-cluster = set { $missing } in the node's file, as cupo setup does, or use 127.0.0.1
 config-fix-value = fix the value; cupo config check shows where each one comes from
 
-config-file-pem = a file (PEM)
+# Follows "allowed values:" in an error about a setting.
+config-file-pem = the path of a PEM file
+# Follows "allowed values:" in an error about a setting.
 config-directory = a directory
 
 config-web-ui-cannot-use = the web UI cannot use { $file }
-config-fix-see-crates = fix it; see crates/cupo/docs/guides/web-ui.md
+config-fix-see-crates = fix the file; see crates/cupo/docs/guides/web-ui.md
 config-colour-must-dark-like = colour must be a dark colour like #1f3a4d, with a contrast of 5 or more with white
 config-logo-must-svg-most = logo must be an SVG of at most { $logo_bytes_max } bytes
 
 config-tag-must-bcp-47 = tag must be a BCP 47 code like nah, other than es or en, and name must not be empty
-config-translation-empty-different = the translation of “{ $text }” is empty, or has a different number of { "{" }{ "}" }
+config-translation-empty-different = the translation of “{ $text }” is empty, or has a different number of { "{" }{ "}" } placeholders
 config-months-must-twelve-words = the month names must be twelve words separated by spaces; if a name has several words, join them with hyphens
 config-message-no-variable = the message { $id } has no variable ${ $name }
 config-line-not-valid-fluent = line { $line } is not valid Fluent

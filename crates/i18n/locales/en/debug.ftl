@@ -2,7 +2,9 @@
 
 ## Errors and notices.
 
+# Follows the name of the invalid field.
 debug-filter-invalid = is not a log filter; write a level ({ $levels }) or TARGET=LEVEL, separated by commas, as in warn,replica=debug
+# Follows the name of the invalid field.
 debug-duration-out-of-range = must be longer than zero and at most { $hours } hours; omit it for no limit
 debug-unknown-node = there is no node { $node }; the nodes are { $known }
 debug-bundle-exists = { $file } already exists; choose another name with --to
@@ -11,8 +13,11 @@ debug-bundle-written = Wrote { $file }. Nodes included: { $included } of { $tota
 ## Columns.
 
 debug-column-filter = level
+# Column header: the log level in the node's configuration.
 debug-column-configured = configured
+# Column header: when the node returns to its configured log level.
 debug-column-revert-time = reverts at
+# Column header: whether the node is in the support bundle.
 debug-column-included = included
 
 ## Help.

@@ -16,7 +16,7 @@ health-node-lagging = The node is { $lag } behind the leader
 health-node-lagging-remedy = Wait if it has just started. Otherwise check its disk, its CPU and its link to the leader.
 health-state-diverged = The nodes differ in state or identity keys, so this node rejects changes
 health-state-diverged-remedy = Start every node so that a majority decides, and give all of them the same identity keys.
-health-clock-skew = The clock is off by { $skew }, so the node does not lead
+health-clock-skew = The clock is off by { $skew }, so the node cannot be the leader
 health-clock-skew-remedy = Repair the time synchronisation (NTP) of its machine.
 health-disk-full = Only { $free } of disk space is left, so the node rejects changes
 health-disk-low = Only { $free } of disk space is left
@@ -46,7 +46,7 @@ health-internal-errors = Calls that failed with an internal error in { $minutes 
 health-internal-errors-remedy = Find the error in the log of the node, and report it.
 health-descriptors-low = The node uses { $share } of its file descriptors
 health-descriptors-low-remedy = Raise its limit on open files, or find the client that leaves connections open.
-health-wards-stale = Wards in state { $state } that stopped reporting, so that their beds are not offered: { $count }
+health-wards-stale = Wards in the Mexican state { $state } that stopped reporting, so their beds are not offered: { $count }
 health-wards-stale-remedy = Ask those hospitals to report their beds, or close the services that no longer exist.
 health-referrals-overdue = Overdue referrals with triage level { $urgency }: { $count }
 health-referrals-overdue-remedy = Call the facilities that the operations wall lists under overdue referrals.
@@ -62,7 +62,7 @@ health-node-not-member = The node responds, but is not a member of the cluster
 health-node-not-member-remedy = Run `cupo cluster join --node { $node } --address { $address }`. If it was removed on purpose, stop it instead.
 health-node-drained = The node is drained
 health-node-drained-remedy = Run `cupo cluster undrain --node { $node }` once its maintenance is over.
-health-other-node-responds = another node is at its address
+health-other-node-responds = a different node responds at this node's address
 
 ## The command.
 
@@ -72,6 +72,7 @@ health-cluster-healthy = The cluster is healthy. Nodes: { $nodes }.
 health-column-severity = severity
 health-column-node = node
 health-column-condition = condition
+# Column header: what the problem is about, such as a peer, a certificate or a task.
 health-column-subject = subject
 health-column-cause = cause
 health-column-remedy = what to do
@@ -89,4 +90,5 @@ health-page-node = Server { $id }
 
 ## Settings.
 
+# Follows "allowed values:" in an error about a setting.
 health-metrics-address = an IP address with a free port, such as 10.0.0.1:7601

@@ -1,10 +1,12 @@
 ### Errors and warnings of table imports.
 
+# Follows the name of the column whose cell is invalid.
 import-too-far-ahead = is too far ahead; check the year
-import-before = is before `from`
+# Follows the name of the column whose cell is invalid.
+import-before = is earlier than the start date in the column `from`
 import-corrupt-characters-enter = { $column }: has corrupt characters; enter it again
-import-neither-curp-nor-number = it has neither a CURP nor a number
-import-gives-both-curp-number = it gives both a CURP and a number: keep only one
+import-neither-curp-nor-number = the row has neither a CURP nor a person number
+import-gives-both-curp-number = the row has both a CURP and a person number: keep only one
 
 import-check-digit-clues-should = the check digit of the CLUES should be { $expected }
 import-check-digit-former-code = the check digit of the former code { $code } does not match
@@ -13,8 +15,8 @@ import-former-code-belongs-line = the former code { $code } belongs to line { $l
 import-clues-column-name = the state in the CLUES differs from the state column; the column's value is used
 import-municipality-missing = the municipality is missing; the state's time zone is used
 import-coordinates-missing = the coordinates are missing; those of { $town } are used
-import-latitude-longitude-swapped = latitude and longitude were swapped
-import-longitude-minus-sign = the longitude's minus sign was missing
+import-latitude-longitude-swapped = latitude and longitude were swapped; this was corrected
+import-longitude-minus-sign = the longitude's minus sign was missing; it was added
 import-far-every-main-town = the coordinates are far from every main town of the facility's state; check them
 import-unknown-level-care = unknown level of care: `{ $text }`
 import-unknown-status = unknown status: `{ $text }`; assumed to be operating
@@ -22,20 +24,25 @@ import-number-beds-invalid = the number of beds `{ $text }` is invalid and is ig
 import-address-ignored = the address is ignored: it must be text of up to { $address_bytes_max } bytes
 import-telephone-number-not-ten = the telephone number `{ $text }` does not have ten digits and is ignored
 import-closed-stays = { $name } is closed and stays closed; reopen it with cupo facility reopen
+# Why a row of a facility import is skipped.
 import-out-operation = out of operation
+# Why a row of a facility import is skipped.
 import-not-yet-open = not yet open
+# Why a row of a facility import is skipped.
 import-not-care-facility = not a care facility: { $what }
-import-closed-cupo-stays = it was closed in cupo and stays closed; reopen it with cupo facility reopen
+import-closed-cupo-stays = the facility was closed in cupo and stays closed; reopen it with cupo facility reopen
 import-former-code = this is a former code: the facility's current code is { $present }
-import-empty = it is empty
+import-empty = the cell is empty
 import-not-number = `{ $text }` is not a number
 import-no-state = there is no state `{ $text }`
 import-not-state = `{ $text }` is not in state { $state }
 import-coordinates-not-mexico = the coordinates are not in Mexico
 import-same-code-line = the same code is on line { $line }
-import-cluster-rejected = the cluster rejected it, { $name }: { $what }; { $detail }
+import-cluster-rejected = the cluster rejected the row ({ $name }): { $what }; { $detail }
 import-clues-11-characters-not = a CLUES has 11 characters, not { $bytes }
+# Completes "character N of a CLUES must be".
 import-letter-z = a letter A-Z
+# Completes "character N of a CLUES must be".
 import-digit = a digit
 import-character-clues-must = character { $position } of a CLUES must be { $what }
 import-text-bytes = the text has { $bytes } bytes; at most { $bytes_max } are allowed
@@ -53,10 +60,10 @@ import-only-hidden-sheet-table = only the hidden sheet { $sheet } has the table,
 import-file-compressed = the file is compressed
 import-workbook-cannot-opened = the workbook cannot be opened: { $problem }
 import-no-column = there is no column `{ $column }`; the header has: { $seen }
-import-table-no-days-erase = the table has no days, so it would erase the institution's list
-import-file-expand-times-size = a file may expand to { $expansion_max } times its size; save only the table, as uncompressed CSV
+import-table-no-days-erase = the table has no days, so it would erase the institution's list of holidays
+import-file-expand-times-size = a compressed file may expand to at most { $expansion_max } times its size; save only the table, as uncompressed CSV
 import-delete-whatever-not-part = delete whatever is not part of the table, or save the table as CSV
-import-copy-compress-again = copy or compress it again
+import-copy-compress-again = copy or compress the file again
 import-write-day-each-row = write one day in each row; to erase the list, use --clear instead of --file
 import-right-sheet-unhide-save = if it is the right sheet, unhide it and save the workbook
 import-unpack-first = unpack it first: { $with } FILE > tabla.csv
@@ -64,17 +71,19 @@ import-correct-lines-run-command = correct these lines and run the command again
 import-provide-whole-table-header = provide the whole table, with its header row, as .xlsx without a password or as CSV
 import-lines-not-valid = some lines are not valid
 import-file-cannot-imported = the file cannot be imported
-import-fields-but-header = it has { $found } fields but the header has { $expected }
+import-fields-but-header = the row has { $found } fields but the header has { $expected }
 import-line-quotation-mark-opened = on line { $line } a quotation mark is opened and not closed; remove it
 import-corrupt-characters = { $column } has corrupt characters, `{ $text }`; retype it
 import-formula-error = { $column } has the formula error { $text }; fix the formula or type the value
 import-line-problem = line { $line }: { $problem }
+# Ends a shortened list.
 import-others-more = and { $others } more
 
 import-workbook-hidden-filtered = the workbook has hidden or filtered rows, which are read too; delete those that no longer apply
 
 import-line-detail = line { $line }: { $detail }
 import-columns-not-read = the columns { $columns } are not read; check their names
-import-only-first-visible-sheet = only the first visible sheet with the table is read, { $chosen }; not { $others }
+import-only-first-visible-sheet = only the first visible sheet with the table is read, { $chosen }; skipped sheets: { $others }
+# Ends a shortened list.
 import-omitted-more = and { $omitted } more
 import-shown-more = { $shown } and { $more } more

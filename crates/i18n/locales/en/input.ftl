@@ -1,13 +1,16 @@
 ### Errors in values that people type.
 
 input-counts-not-add-up = the counts do not add up to the total number of beds; check them
-input-total-shows-others = the total shows that the others are unusable
+# Follows "N of M free beds are offered:".
+input-total-shows-others = according to the total number of beds, the other free beds are unusable
+# Follows "N of M free beds are offered:".
 input-unusable-beds-subtracted = unusable beds were subtracted from the free beds; if your count already excludes them, also specify the total number of beds
 input-free-beds-offered = { $usable } of { $vacant } free beds are offered: { $detail }
 
+# Joins alternatives in a list.
 input-or = { " " }or{ " " }
 input-text-could-choices = `{ $text }` could be { $choices }
-input-must-parent-guardian = it must be parent, guardian or helper
+input-must-parent-guardian = the kind of representative must be parent, guardian or helper
 input-purpose-must-availability = the purpose must be availability, booking, teleconsultation, referral-documents or prescription
 input-action-must-hold-book = the action must be hold, book, receive or disclose
 input-legal-basis-must-consent = the legal basis must be consent, judicial-order, emergency, consent-request or kept
@@ -15,7 +18,7 @@ input-triage-level-must-red = the triage level must be red, orange, yellow, gree
 input-level-must-first-second = the level must be first, second or third
 input-sex-must-female-male = the sex must be female or male
 input-channel-must-app-counter = the channel must be app, counter, kiosk, telephone or paper
-input-must-keep-release = it must be keep or release
+input-must-keep-release = the decision about the booking must be keep or release
 input-role-must-desk-facility = the role must be desk, facility, citizen, operator or auditor
 input-coverage-must-active = the coverage must be active or suspended
 input-stage-must-requested = the stage must be requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned or closed
@@ -26,21 +29,29 @@ input-reason-must-no-bed = the reason must be no-bed, no-staff, no-specialist, n
 input-reason-must-life-danger = the reason must be life-in-danger, unable-to-consent, none-nearer, own-institution-full or declared-in-error
 input-institution-code-three = an institution code has three letters, such as IMS
 
+# Follows the name of the column whose cell is invalid.
 input-missing-enter-0 = is missing; enter 0 if there are none
-input-missing-specify-how = is missing: specify how many of the free beds can take a patient, since some are blocked, surge or closed
+# Follows the name of the column whose cell is invalid.
+input-missing-specify-how = is missing: specify how many of the free beds can take a patient, since some are blocked, closed or surge beds
 input-field-problem = { $field }: { $problem }
+# Said of a row of a bed report, after its line number.
 input-no-counts-skipped = has no counts and is skipped
 input-same-service-line = the same service is on line { $line }
 input-before-cannot-combined = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
+# Follows the name of the column whose cell is invalid.
 input-must-number-beds-before = must be a number of beds, or `as-before` if nothing has changed
+# Follows the name of the column whose cell is invalid.
 input-merged-row-above = is merged with the row above; give each service its own count
 input-table-date-but-no = the table has a date but no time, so the count is dated now; add the column `counted`
+# Follows the name of the column whose cell is invalid.
 input-missing-specify-column = is missing; specify it in this column, or in the command for all rows
+# Follows the name of the column whose cell is invalid.
 input-must-service-code-name = must be a service's code or name, as in cupo facility get CLUES
 input-facility-no-ward = that facility has no such ward; see cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
 input-write-date-2026-11 = write the date as 2026-11-22
+# Follows the name of the column whose cell is invalid.
 input-looks-like-serial-number = looks like the serial number of a date; format the cell as a date, or write 2026-11-22
 input-date-not-fall-weekday = that date does not fall on that weekday; correct one of them
 
@@ -55,7 +66,7 @@ input-weekday-must-monday = the weekday must be monday, tuesday, …
 
 input-use-120-characters-fewer = use 120 characters or fewer
 input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
-input-red-orange-cannot-wait = red and orange cannot wait for an appointment: request a bed, like “emergency red”
+input-red-orange-cannot-wait = a patient with red or orange triage cannot wait for an appointment: request a bed, like “emergency red”
 input-labour-bed-for-male = a labour bed does not fit a male patient; correct the sex or the type of bed
 input-specify-only-triage-colour = specify only one triage colour, one age and one sex
 input-not-recognised = “{ $words }” is not recognised:{ " " }
@@ -64,21 +75,24 @@ input-triage-misspelt = “{ $word }” looks like { $level }, but a triage leve
 input-age-too-high = the age must be { $max } years or less
 
 input-file-not-valid-policy = the file is not a valid policy
-input-compare-output = compare it with the output of: cupo policy sample
+input-compare-output = compare the file with the output of: cupo policy sample
 
 input-read-service = `{ $wanted }` is read as the service { $code }
 
 input-write-time-9-00 = write the time as 9:00, 14:30 or 2:30 pm
 input-write-hours-8-00 = write the hours as "8:00 to 14:00", one range per row
-input-afternoon-night = may be in the afternoon or at night; write it like 14:00 or 02:00 (in a workbook, as text: '02:00)
+input-afternoon-night = the time could be a.m. or p.m.; write it like 14:00 or 02:00 (in a workbook, as text: '02:00)
 
 input-weeks-month-1-2 = the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas
 input-no-shifts = there are no shifts; enter one per row
 input-field-problem-2 = { $field }: { $problem }
+# Follows the name of the column whose cell is invalid.
 input-differs-columns = does not match the columns `from` and `to`; enter the hours either here or in those columns
+# Follows the name of the column whose cell is invalid.
 input-must-yes-no = must be yes or no
 
 input-specify-state-name-inegi = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC
+# Joins alternatives in a list.
 input-or-2 = { " " }or{ " " }
 input-use-two-letter = `{ $text }` may be { $names }: use its two-letter code
 
@@ -93,8 +107,8 @@ input-request-id-must-uuidv7 = a request ID must be a UUIDv7
 input-person-id-random-non = a person's ID is a random non-zero UUID, not their CURP
 input-clues-five-letters-six = a CLUES has five letters and six digits, like OCIMB000123
 input-write-position-19-4326 = write the position as 19.4326,-99.1332: latitude and longitude in degrees
-input-not-mexico = it is not in Mexico; write latitude and longitude with a decimal point, like 19.4326,-99.1332
-input-not-mexico-perhaps = it is not in Mexico; perhaps you meant { $probably }
+input-not-mexico = the position is not in Mexico; write latitude and longitude with a decimal point, like 19.4326,-99.1332
+input-not-mexico-perhaps = the position is not in Mexico; perhaps you meant { $probably }
 input-write-each-member-1 = write each member as 1=127.0.0.1:7401
 input-distance-kilometres-more-0 = a distance is in kilometres, more than 0 and up to 20100
 input-specify-hold-booking-1234 = specify a hold or booking as 1234, holds/1234 or bookings/1234
@@ -109,6 +123,6 @@ input-write-author-desk-17 = write the author as desk:17; the role is desk, faci
 input-days-written-like-mon = days are written like mon-fri, "Monday to Friday" or "tuesday, thursday"
 input-write-only-weekdays = write only weekdays here; holidays have their own column or option
 
-input-date-ambiguous-write = { $day_first } or { $month_first }: the date is ambiguous; write it in one of these forms
+input-date-ambiguous-write = the date is ambiguous; write it as { $day_first } or { $month_first }
 
 input-must-whole-number-more = must be a whole number, { $min } or more

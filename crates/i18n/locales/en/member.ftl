@@ -17,9 +17,9 @@ member-notice-leader = node { $leader } is the leader
 member-notice-drained = node { $node } is drained, even if it restarts; to return it to service: cupo cluster undrain --node { $node }
 member-notice-drained-still-leads = node { $node } is drained, but still leads because no other node can; see cupo cluster status before you stop it
 
-member-quorum-at-risk = it would cost the quorum: { $left } of { $voters } voters would be available, and the minimum is { $needed } (down, far behind or drained: { $nodes }); start or undrain a node, or add a voter first
+member-quorum-at-risk = the cluster would lose its quorum: { $left } of { $voters } voters would be available, and the minimum is { $needed } (down, far behind or drained: { $nodes }); start or undrain a node, or add a voter first
 member-not-voter = node { $id } does not vote, so it cannot lead; promote it first
 member-already-voter = node { $id } is a voter; a read replica must be a new node with an unused ID
 member-drained-cannot-lead = node { $id } is drained; undrain it first
 member-unfit-to-lead = node { $id } cannot lead: it is down or far behind, its disk is nearly full, or its clock is skewed
-member-no-successor = no other node can lead: that takes a healthy voter that is not drained
+member-no-successor = no other node can lead: the next leader must be a healthy voter that is not drained

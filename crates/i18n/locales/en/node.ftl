@@ -41,13 +41,13 @@ node-other-node-hint = each node has its own ID and directory: fix the node or d
 node-cluster-config-differs = cluster.toml differs from the one the data was created with
 node-cluster-config-differs-hint = use the same cluster.toml on all nodes; to change it on purpose, use cupo settings apply while the nodes run, or stop all nodes and run on each: cupo config adopt
 node-other-version = the data was written by another version of the program
-node-other-version-hint = use the version that wrote it
+node-other-version-hint = use the version of the program that wrote the data
 node-directory-in-use = another process is using { $directory }
 node-directory-in-use-hint = stop the other server, or use another directory with --data
 node-disk-full = the disk is full
 node-disk-full-hint = free up space and restart the node: no data was lost
 node-disk-read-only = the disk is read-only
-node-disk-read-only-hint = mount it read-write and restart the node
+node-disk-read-only-hint = mount the disk read-write and restart the node
 node-data-corrupt = the data is corrupt
 node-data-corrupt-hint = this node must no longer vote: rejoin it with a new ID and an empty directory (cupo cluster replace)
 node-sync-failed = syncing data to the disk failed
@@ -74,17 +74,17 @@ node-stopping = node { $node } is stopping; timeout: { $seconds } s
 node-has-stopped = node { $node } has stopped
 
 node-restore-has-data = the node already has data; it was not modified
-node-restore-has-data-hint = move it (mv { $directory } OTHER) and pass the new path with --from
+node-restore-has-data-hint = move the data directory (mv { $directory } OTHER) and pass the new path with --from
 node-restore-source-empty = there is nothing to restore in that directory
 node-restore-source-empty-hint = specify the directory of a backup (cupo snapshot save --to) or of a node's data
 node-restore-incarnation = a restored cluster needs a new incarnation number
 node-restore-incarnation-hint = set incarnation = { $found } in cluster.toml, on every node
 node-restore-other-cluster = the data belongs to another cluster
-node-restore-other-cluster-hint = leave it out of --from, or use the cluster.toml of that cluster
+node-restore-other-cluster-hint = leave that directory out of --from, or use the cluster.toml of the cluster that it belongs to
 node-backup-corrupt = the backup is corrupt
 node-backup-corrupt-hint = use another backup, or leave it out of --from if a node's disk survives
 node-restore-newer-version = the data was written by a newer version of the program
-node-restore-newer-version-hint = use that version or a later one
+node-restore-newer-version-hint = use the version of the program that wrote the data, or a later one
 node-restore-incomplete = none of the sources contains a complete state
 node-restore-incomplete-hint = add a backup with --from (cupo snapshot save --to creates one)
 

@@ -3,16 +3,20 @@
 ## Errors.
 
 settings-reason-rejected = the settings were rejected: { $problem }
-settings-reason-rejected-hint = correct that and repeat the command
-settings-reason-member-needed = the change needs every member: { $problem }
+settings-reason-rejected-hint = correct the settings and repeat the command
+settings-reason-member-needed = every member of the cluster must be available for this change: { $problem }
+# A colon and a command follow the last words.
 settings-reason-member-needed-hint = start or upgrade that node, or remove it from the cluster if it is lost, and try again; to see every member
 settings-reason-key-file-read-only = a node cannot store the keys: { $problem }
-settings-reason-key-file-read-only-hint = copy your updated key file to every node, or into their secret, and repeat the command once they see it
+settings-reason-key-file-read-only-hint = copy your updated key file to every node, or into the secret that they mount, and repeat the command once the nodes have the new file
 settings-reason-key-in-use = the key is still in use: { $problem }
-settings-reason-key-in-use-hint = keep it until feeds and registrations have moved them to the current key, or give them up with --force; to follow the progress
+# A colon and a command follow the last words.
+settings-reason-key-in-use-hint = keep the key until affiliation feeds and registrations have moved its people to the current key, or use --force and lose the lookup of those people by CURP; to follow the progress
 settings-reason-keys-outdated = this node lacks the cluster's current identity key
+# A colon and a command follow the last words.
 settings-reason-keys-outdated-hint = try another node; an operator can update this one by repeating cupo keys rotate; to see each node's keys
 settings-reason-key-switch-pending = the nodes are switching to a new identity key
+# A colon and a command follow the last words.
 settings-reason-key-switch-pending-hint = try again in a few seconds; to see each node's keys
 
 ## Causes of errors.
@@ -23,14 +27,16 @@ settings-unknown-step = this step needs a newer version of cupo
 settings-no-response = node { $node } does not respond ({ $cause })
 settings-member-changing = node { $node } is restarting or changing its settings
 settings-member-not-ready = node { $node } has not caught up with a leader
-settings-shared-differ = cluster.toml has other shared settings than the cluster; change them with cupo settings apply, or put the previous file back
-settings-too-few-voters = restarting a node would cost the quorum, which needs at least 3 voters for that, not { $voters }; stop the nodes and use cupo config adopt
+settings-shared-differ = the shared settings in cluster.toml differ from those in force; change them with cupo settings apply, or put the previous file back
+settings-too-few-voters = restarting a node without losing the quorum needs at least 3 voters, and the cluster has { $voters }; stop the nodes and use cupo config adopt
 settings-voter-drained = restarting a node could cost the quorum while node { $node } is drained; first run cupo cluster undrain --node { $node }
 settings-other-change = another change is unfinished; finish it, or undo it with cupo settings revert
+# Follows "node N:".
 settings-neither-side = its shared settings match neither the old nor the new ones; stop it and use cupo config adopt
-settings-other-cluster = name and incarnation cannot change; they are { $name } and { $incarnation }
-settings-node-moved = node, listen or data has changed in its file, so it would not rejoin after a restart
-settings-outside-jurisdiction = it is in { $jurisdiction }, which jurisdictions would no longer allow; replace the node first
+settings-other-cluster = the settings `name` and `incarnation` cannot change; they are { $name } and { $incarnation }
+settings-node-moved = `node`, `listen` or `data` has changed in the node's file, so it would not rejoin after a restart
+settings-outside-jurisdiction = the node is in { $jurisdiction }, which `jurisdictions` would no longer allow; replace the node first
+# Follows "node N:".
 settings-port-unreachable = it cannot reach node { $node } with peer_port_offset { $offset }; open that port in the firewall
 settings-timing-too-far = a heartbeat of { $heartbeat } ms is too slow for nodes that call an election after { $timeout } ms; use two steps, the first with the shorter heartbeat and the longer election timeouts
 settings-gave-up = stopped waiting: { $problem }. The change is unfinished; repeat the command, or undo it with cupo settings revert
@@ -39,8 +45,9 @@ settings-keys-need-tls = the keys would travel unencrypted to { $address }; use 
 settings-key-differs = key { $version } differs from the one that the cluster holds; use the cluster's key file
 settings-key-is-current = key { $version } is the current one, so the key file must keep it
 settings-key-not-in-file = the file lacks key { $version }, which every node holds; use the newest key file, or finish cupo keys retire
+# Follows "node N:".
 settings-key-only-on-disk = its key file has a key { $version } that would be overwritten; add it to your file, or remove it there
-settings-key-dependents = key { $version } is needed by people ({ $people }) and case summaries ({ $case_summaries })
+settings-key-dependents = key { $version } is needed to read existing records (people: { $people }; case summaries: { $case_summaries })
 settings-key-not-switched = node { $node } has stored key { $version } but does not use it yet
 settings-cannot-write = cannot write { $file } ({ $cause })
 settings-version-not-newest = --to-version must be at least { $newest }, the newest key in the file, not { $version }
@@ -65,21 +72,28 @@ settings-keys-differ = the nodes do not all have the same keys; repeat cupo keys
 settings-column-node = node
 settings-column-state = state
 settings-column-heartbeat = heartbeat ms
+# Column header: the shortest election timeout.
 settings-column-election-minimum = election min
+# Column header: the longest election timeout.
 settings-column-election-maximum = election max
 settings-column-port-offset = port offset
 settings-column-jurisdictions = jurisdictions
+# Column header: when the node last reloaded its files.
 settings-column-reloaded = reloaded
+# Column header: the settings that the reload applied.
 settings-column-applied = applied
 settings-column-restart-needed = needs a restart
 settings-column-version = version
 settings-column-held-by = held by nodes
+# Column header: the nodes on which this identity key is the current one.
 settings-column-current-on = current on nodes
 settings-column-people = people
 settings-column-case-summaries = case summaries
 settings-state-settled = up to date
 settings-state-file-outdated = file outdated
+# A node's state during a change of the shared settings.
 settings-state-changed = changed
+# A node's state during a change of the shared settings.
 settings-state-unchanged = not changed yet
 settings-state-unknown = no response
 
@@ -101,4 +115,4 @@ settings-help-keys-retire = Remove a key that nothing depends on from the file a
 settings-help-keys-file = Your copy of the key file, which is updated
 settings-help-keys-to-version = The new key's version; required if the file already has several keys
 settings-help-keys-key-version = The version to remove
-settings-help-keys-force = Remove it even if people depend on it; their CURPs will no longer find them
+settings-help-keys-force = Remove the key even if people's records depend on it; those people will no longer be found by CURP

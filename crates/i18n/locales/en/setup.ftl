@@ -40,17 +40,22 @@ setup-backup-credentials = Before you deploy, write the store's ACCESS_KEY_ID:SE
 setup-backup-restart = A running node starts its backups after a restart. Restart one node at a time.
 
 setup-script-deploy-usage = Usage: deploy [--no-start] [N...], where N is the number of a node-N folder
-setup-script-deploy-failed = Correct the errors above, and run this again. Not installed:
+setup-script-deploy-failed = Correct the errors above, and run this again. Nodes not installed:
 setup-script-on-usage = Usage: on N COMMAND..., where N is the number of a node-N folder
 setup-script-install-usage = usage: sudo ./install [--no-start]
 setup-script-no-binary = this machine has no working /usr/bin/cupo; install the package or the binary for its system
-setup-script-other-cluster = this machine already has this node of another cluster; use another machine
+setup-script-other-cluster = this machine already has a node with this number from another cluster; use another machine
+# The install script adds one or more paths at the end.
 setup-script-not-a-file = only files are installed; move the contents of this folder next to node.toml:
+# The install script adds one or more paths at the end.
 setup-script-conflict = nothing was installed, because these files also changed on this machine; copy those changes to your originals, or delete the machine's version:
+# The install script adds one or more paths at the end.
 setup-script-key-missing = nothing was installed, because your identity.toml lacks a key that this node has; deploy from the cluster's newest folder, or finish cupo keys retire. The node's keys are in
+# The install script adds one or more paths at the end.
 setup-script-preserved = warning: this file was changed on this machine, and is left as it is:
 setup-script-started = installed and started
 setup-script-reloaded = installed and reloaded
+# The install script adds a command at the end.
 setup-script-stopped = installed, but not running; start it with
 setup-script-not-started = the node did not start; its log is above
 
@@ -58,6 +63,7 @@ setup-template-extension = the template's name must end in .xlsx or .csv
 setup-template-exists = { $file } already exists; choose another name
 setup-template-written = Fill in one row for each ward or service, then run: cupo facility import { $file }
 setup-template-sheet = Hospitals
+# The name of the sheet that holds the values of the drop-down lists.
 setup-template-choices = Choices
 setup-template-clues = CLUES
 setup-template-name = Facility name
@@ -85,8 +91,9 @@ setup-sheet-contents = facilities: { $facilities }; wards: { $wards }; beds: { $
 setup-sheet-imported = Imported ({ $contents }). Facilities added or changed: { $imported }; unchanged: { $unchanged }
 setup-sheet-dry-run = The sheet is valid ({ $contents }). Facilities that would be added or changed: { $imported }; unchanged: { $unchanged }
 setup-sheet-rejected = Nothing was imported. Correct the rejected rows, and import the sheet again
-setup-sheet-empty = it has no facility to import; replace the sample rows with your hospitals
+setup-sheet-empty = the sheet has no facility to import; replace the sample rows with your hospitals
 setup-sheet-not-compared = warning: the sheet was not compared with the cluster: { $cause }
+# Why a row of a facility import is skipped.
 setup-sheet-sample = a sample row of the template
 setup-sheet-beds-changed = the confirmed number of beds changes from { $from } to { $to }
 setup-sheet-renamed = the facility is renamed; its name was { $from }

@@ -1,6 +1,6 @@
 ### Staff accounts: invitations and sign-in with an authenticator code.
 
-account-reason-unknown = no administras ninguna cuenta con ese nombre de usuario
+account-reason-unknown = ninguna de las cuentas que administras tiene ese nombre de usuario
 account-reason-unknown-hint = revisa el nombre de usuario
 account-reason-username-taken = el nombre de usuario { $username } es de una cuenta con otro nombre, rol o unidad médica
 account-reason-username-taken-hint = elige otro nombre de usuario o, si es la misma persona, vuelve a invitar esa cuenta
@@ -11,7 +11,7 @@ account-reason-invitation-invalid = esta invitación ya se usó, venció o fue r
 account-reason-invitation-invalid-hint = si tú no la usaste, avisa a quien te invitó y pide una nueva
 account-reason-sign-in-rejected = el usuario, la contraseña o el código son incorrectos
 account-reason-sign-in-rejected-hint = intenta con el siguiente código de la aplicación; tras cinco fallos, espera unos minutos; si perdiste el teléfono o la contraseña, pide otra invitación
-account-reason-disabled = las cuentas del personal no están activadas aquí
+account-reason-disabled = las cuentas del personal no están habilitadas en este servidor
 account-reason-disabled-hint = pide a un operador que agregue [accounts] al archivo callers
 account-bound-count = 4,096 cuentas por unidad médica y 1,048,576 en total como máximo; una cuenta revocada libera su lugar a los 90 días
 
@@ -57,7 +57,7 @@ account-help-about = Invita, lista y revoca cuentas del personal
 account-help-invite = Crea una cuenta y muestra su enlace de un solo uso
 account-help-import = Crea las cuentas de una tabla y muestra sus enlaces; se puede repetir
 account-help-list = Lista las cuentas y su estado
-account-help-reinvite = Reemplaza la contraseña y el autenticador de una cuenta con un enlace nuevo, y cierra sus sesiones
+account-help-reinvite = Genera un nuevo enlace de invitación para restablecer la contraseña y el autenticador de una cuenta, y cierra sus sesiones
 account-help-revoke = Revoca una cuenta y cierra sus sesiones
 account-help-username = El nombre de usuario, como ana.lopez
 account-help-name = El nombre de la persona

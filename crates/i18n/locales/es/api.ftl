@@ -1,6 +1,6 @@
 ### Errors of the API that have no reason of their own.
 
-api-format-desk-17 = el formato es desk:17; el rol puede ser desk, facility, citizen, operator o auditor
+api-format-desk-17 = el formato es ROL:NÚMERO, como desk:17; el rol puede ser desk, facility, citizen, operator o auditor
 
 api-cluster-already = el clúster ya está inicializado; agrega el nodo al clúster existente
 api-node-already-member = el nodo { $id } en { $address } ya es miembro
@@ -34,7 +34,7 @@ api-bytes-base64 = bytes en base64
 api-time-2026-04-13t09 = una fecha y hora como 2026-04-13T09:00:00-06:00
 api-time-offset-utc-2026 = una fecha y hora con su diferencia respecto a UTC, como 2026-04-13T09:00:00-06:00 (o Z para UTC)
 api-duration-seconds-1-5s = una duración en segundos, como 1.5s
-api-only-set-group-mutually = el único indicado de su grupo de campos excluyentes
+api-only-set-group-mutually = el único campo con valor en su grupo de campos mutuamente excluyentes
 api-field-request-see-openapi = un campo de esta solicitud (consulta /openapi.json)
 api-simple-field = un campo simple; los demás van en el cuerpo
 api-same-path-header-omitted = igual que en la ruta o el encabezado, u omitirse
@@ -46,13 +46,13 @@ api-applies-only-person = solo aplica a consultas presenciales y no se puede usa
 
 api-citizen-search-person = indica a un ciudadano, pero este filtro solo acepta personal; busca por persona
 
-api-field-person-required-but = o el campo person debe indicarse, pero no ambos
+api-field-person-required-but = es obligatorio si no se indica el campo person; indica solo uno de los dos
 
 api-new-node-needs-id = el nodo nuevo necesita un ID que nunca se haya usado; no puede ser { $dead }
 api-node-only-voter = el nodo { $id } es el único votante; agrega otro antes de quitarlo
 
 api-staff-only = es solo para el personal; omítelo
-api-server-cannot-verify = este servidor no puede verificar credenciales; pide la firma de un colega
+api-server-cannot-verify = este servidor no puede verificar credenciales; pide a un colega que dé la segunda firma al consentimiento
 api-credential-misread-no = la credencial no se leyó bien o ya no es válida; escanéala de nuevo u omítela
 api-credential-belongs-another = la credencial es de otra persona; escanea la de quien otorga el consentimiento
 

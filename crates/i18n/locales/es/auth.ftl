@@ -3,10 +3,10 @@
 auth-validity-must-days-not = la vigencia debe ser de { $least } a { $most } días, no de { $days }
 auth-no-certificate-revoke = no hay certificado de { $certified } por revocar
 
-auth-mode-lets-others-read = con permisos { $mode } otros lo pueden leer o cambiar (chmod 600 o 440)
-auth-not-expected-pem-content = no tiene el contenido PEM esperado
+auth-mode-lets-others-read = los permisos del archivo ({ $mode }) dejan que otros usuarios lo lean o lo modifiquen; usa chmod 600 o 440
+auth-not-expected-pem-content = el archivo no tiene el contenido PEM esperado
 auth-key-not-match-certificate = la llave no corresponde al certificado
-auth-issued-not = se emitió para { $found }, no para { $wanted }
+auth-issued-not = el certificado se emitió para { $found }, no para { $wanted }
 
 auth-cannot-parse-line-issuer = no se puede interpretar la línea { $line } del archivo de llaves del emisor; debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
 auth-issuer-needs-1-keys = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
@@ -35,18 +35,18 @@ auth-first-certificate-no-dns = su primer certificado no incluye ningún nombre 
 auth-not-support-device-code = { $issuer } no permite iniciar sesión con un código (RFC 8628)
 auth-offers-no-sign-page = { $issuer } no ofrece una página de inicio de sesión (authorization_endpoint)
 auth-issuer-responded-error = { $issuer } respondió { $error }
-auth-code-not-confirmed-time = el código no se confirmó a tiempo
+auth-code-not-confirmed-time = el código de inicio de sesión no se confirmó a tiempo
 
-auth-certificate-rejected = se rechazó su certificado: { $detail }
-auth-rejected-presented = rechazó el certificado presentado: { $detail }
-auth-not-use-tls = no usa TLS
+auth-certificate-rejected = se rechazó el certificado del otro extremo: { $detail }
+auth-rejected-presented = el otro extremo rechazó el certificado presentado: { $detail }
+auth-not-use-tls = el otro extremo no usa TLS
 auth-peer-not-node = el otro extremo es { $found }, no el nodo { $wanted }
 
-auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
-auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $host }
+auth-cannot-connect-other-nodes = el certificado no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
+auth-not-valid-node-address = el certificado no es válido para la dirección del nodo: expídelo con --address { $host }
 
 auth-webhook-must-https-url = el webhook debe ser una URL https://, o http:// en esta máquina
-auth-secret-must-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }
+auth-secret-must-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64; genera uno con: { $make }
 
 auth-institution-code-must = la clave de institución debe tener tres letras, como IMS
 auth-audience-must-non-empty = audience debe ser un texto no vacío, o una lista de ellos
@@ -56,7 +56,7 @@ auth-listed-twice = aparece dos veces
 auth-not-supported = { $weak } no se acepta; los algoritmos son { $algorithms }
 auth-set-keys-file-https = indica `keys`: un archivo o una URL https
 
-auth-hours-must-1-24 = hours debe ser de 1 a 24
+auth-hours-must-1-24 = la duración de la sesión (hours) debe ser de 1 a 24
 auth-invalid-llave-mx = { $file }: la configuración de Llave MX no es válida: { $said }
 
 auth-tokens-audience-but-only = sus tokens tienen la audiencia { $cluster }, pero solo se acepta { $accepted }; corrige su nombre o indica su `audience`
@@ -65,8 +65,8 @@ auth-citizens-signs = [citizens] emite tokens como { $name }, que no es un emiso
 auth-keys-lack-key-citizens = a sus `keys` les falta la llave de [citizens]; ejecuta de nuevo `cupo token keys publish`
 
 auth-not-jwk-set-rfc = no es un conjunto de llaves JWK (RFC 7517): { $error }
-auth-no-signature-key = no tiene llaves de firma
-auth-keys-most-allowed = tiene { $many } llaves; se aceptan hasta { $keys_max }
+auth-no-signature-key = el conjunto de llaves no tiene ninguna para verificar firmas
+auth-keys-most-allowed = el conjunto tiene { $many } llaves; se aceptan hasta { $keys_max }
 
 auth-unexpected-response = { $address }: la respuesta no es válida
 

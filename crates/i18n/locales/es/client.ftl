@@ -1,7 +1,7 @@
 ### Errors in reaching a cluster.
 
-client-service-already-exists = ese servicio ya existe y está cerrado: { $reopen }
-client-ward-already-exists = esa sala ya existe; usa otra clave, o cambia sus camas: { $confirm }
+client-service-already-exists = ese servicio ya existe y está cerrado; para reabrirlo: { $reopen }
+client-ward-already-exists = esa sala ya existe; usa otra clave, o cambia su número de camas: { $confirm }
 
 client-not-respond = no responde
 client-names-no-server = { $setting } no indica ningún servidor
@@ -12,7 +12,7 @@ client-connection-not-encrypted = la conexión no está cifrada y el token podr�
 client-use-server-machine-sign = usa un servidor de esta máquina, o cierra la sesión: cupo logout
 client-response-missing = a la respuesta le falta { $what }
 client-versions-server-program = las versiones del servidor y de este programa no son compatibles
-client-compare-cupo-version-both = compara `cupo version` en ambos lados
+client-compare-cupo-version-both = compara la salida de `cupo version` en esta máquina y en el servidor
 client-sign-again = inicia sesión de nuevo: cupo login
 client-cannot-use-file = no se pudo usar el archivo { $file }
 client-fix-problem-above = corrige el problema indicado; cupo certificate --help explica cómo crear los archivos

@@ -1,13 +1,13 @@
 ### Errors in configuration files.
 
-config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, en orden, sin repetir
-config-node-1-each-once = node ≥ 1, sin repetir
-config-address-other-nodes-reach = la dirección en la que los demás nodos lo contactan
+config-mx-iso-3166 = una lista de códigos de país ISO 3166-1 en mayúsculas, en orden alfabético y sin repetir, como ["MX"]
+config-node-1-each-once = ID de nodo de 1 en adelante, sin repetir
+config-address-other-nodes-reach = una dirección en la que los demás nodos puedan contactar a este miembro
 
 config-cannot-read = no se puede leer { $file }
-config-check-path-permissions = revisa la ruta y los permisos; cluster/three tiene un ejemplo
+config-check-path-permissions = revisa la ruta y los permisos; la carpeta cluster/three tiene un ejemplo
 config-syntax-error = { $file } tiene un error de sintaxis
-config-fix-file = corrige el archivo; es TOML, y cluster/three tiene un ejemplo
+config-fix-file = corrige el archivo; es TOML, y la carpeta cluster/three tiene un ejemplo
 config-unknown-key = clave desconocida: { $key } ({ $origin })
 config-unknown-variable = variable desconocida: { $name }
 config-not-accept = { $key } ({ $origin }) no admite { $found }
@@ -30,16 +30,16 @@ config-not-set = falta { $missing }: desde otra máquina, cualquiera podría lee
 config-set-node-file-cluster = indica { $missing } en el archivo del nodo, como lo hace cupo setup, o usa 127.0.0.1
 config-fix-value = corrige el valor; cupo config check muestra el origen de cada uno
 
-config-file-pem = un archivo (PEM)
+config-file-pem = la ruta de un archivo PEM
 config-directory = un directorio
 
 config-web-ui-cannot-use = la interfaz web no puede usar { $file }
-config-fix-see-crates = corrígelo; consulta crates/cupo/docs/guides/web-ui.md
+config-fix-see-crates = corrige el archivo; consulta crates/cupo/docs/guides/web-ui.md
 config-colour-must-dark-like = colour debe ser un color oscuro como #1f3a4d, con un contraste de 5 o más con el blanco
 config-logo-must-svg-most = logo debe ser un SVG de hasta { $logo_bytes_max } bytes
 
 config-tag-must-bcp-47 = tag debe ser un código BCP 47 como nah, distinto de es y en, y name no puede estar vacío
-config-translation-empty-different = la traducción de «{ $text }» está vacía o no tiene los mismos { "{" }{ "}" }
+config-translation-empty-different = la traducción de «{ $text }» está vacía o no tiene el mismo número de marcadores { "{" }{ "}" }
 config-months-must-twelve-words = los nombres de los meses deben ser doce palabras separadas por espacios; si un nombre tiene varias palabras, únelas con guiones
 config-message-no-variable = el mensaje { $id } no tiene la variable ${ $name }
 config-line-not-valid-fluent = la línea { $line } no es Fluent válido

@@ -7,7 +7,7 @@ health-quorum-lost-remedy = Inicia o reconecta nodos hasta tener una mayoría. U
 health-node-down = El nodo no responde
 health-node-down-remedy = Revisa su máquina y su registro, y reinícialo. Si perdió su disco, usa `cupo cluster replace`.
 health-no-leader = El nodo no conoce a ningún líder, así que no acepta reservas
-health-no-leader-remedy = Verifica que sea miembro y que alcance el puerto entre nodos de los demás.
+health-no-leader-remedy = Verifica que sea miembro del clúster y que pueda conectarse a los puertos de comunicación interna de los demás nodos.
 health-peer-unreachable = El nodo no tiene contacto con el nodo { $peer }
 health-peer-unreachable-remedy = Si ese nodo está en ejecución, revisa la red, el firewall y ambos certificados.
 health-frequent-elections = El líder cambió { $count } veces en { $minutes } minutos
@@ -25,7 +25,7 @@ health-disk-slow = Cada escritura del log en el disco tarda { $mean } en promedi
 health-disk-slow-remedy = Detén otros trabajos en ese disco, o mueve el directorio de datos a uno más rápido.
 health-backup-stale = El respaldo lleva { $age } de atraso
 health-backup-failing = Falló el último envío al respaldo
-health-backup-remedy = Verifica que este nodo alcance el destino del respaldo y pueda escribir en él.
+health-backup-remedy = Verifica que este nodo tenga acceso al destino del respaldo y pueda escribir en él.
 health-certificate-expiring = El certificado «{ $certificate }» vence en { $left }
 health-certificate-expiring-remedy = Emite un certificado nuevo y reemplaza los archivos. El nodo los carga sin reiniciar.
 health-reload-failed = Falló la última recarga, así que el nodo conserva su configuración anterior
@@ -62,7 +62,7 @@ health-node-not-member = El nodo responde, pero no es miembro del clúster
 health-node-not-member-remedy = Ejecuta `cupo cluster join --node { $node } --address { $address }`. Si se quitó a propósito, mejor detenlo.
 health-node-drained = El nodo está drenado
 health-node-drained-remedy = Ejecuta `cupo cluster undrain --node { $node }` cuando termine su mantenimiento.
-health-other-node-responds = hay otro nodo en su dirección
+health-other-node-responds = en la dirección de este nodo responde un nodo distinto
 
 ## The command.
 

@@ -1,13 +1,13 @@
 ### Errors in values that people type.
 
 input-counts-not-add-up = los conteos no suman el total de camas; revísalos
-input-total-shows-others = según el total, las demás no se pueden usar
+input-total-shows-others = según el total de camas, las demás camas libres no se pueden usar
 input-unusable-beds-subtracted = las camas que no se pueden usar se descontaron de las libres; si tu conteo ya las excluye, indica también el total de camas
 input-free-beds-offered = se ofrecen { $usable } de { $vacant } camas libres: { $detail }
 
 input-or = { " " }o{ " " }
 input-text-could-choices = «{ $text }» puede ser { $choices }
-input-must-parent-guardian = debe ser parent (madre o padre), guardian (tutor) o helper (persona de apoyo)
+input-must-parent-guardian = el tipo de representante debe ser parent (madre o padre), guardian (tutor) o helper (persona de apoyo)
 input-purpose-must-availability = la finalidad debe ser availability, booking, teleconsultation, referral-documents o prescription
 input-action-must-hold-book = la acción debe ser hold, book, receive o disclose
 input-legal-basis-must-consent = el fundamento debe ser consent, judicial-order, emergency, consent-request o kept
@@ -15,7 +15,7 @@ input-triage-level-must-red = el triage debe ser red (rojo), orange (naranja), y
 input-level-must-first-second = el nivel debe ser first, second o third
 input-sex-must-female-male = el sexo debe ser female (mujer) o male (hombre)
 input-channel-must-app-counter = el medio debe ser app, counter, kiosk, telephone o paper
-input-must-keep-release = debe ser keep (conservar la reserva) o release (liberarla)
+input-must-keep-release = la decisión debe ser keep (conservar la reserva) o release (liberarla)
 input-role-must-desk-facility = el rol debe ser desk, facility, citizen, operator o auditor
 input-coverage-must-active = la cobertura debe ser active o suspended
 input-stage-must-requested = la etapa debe ser requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned o closed
@@ -55,7 +55,7 @@ input-weekday-must-monday = el día de la semana debe ser lunes, martes, …
 
 input-use-120-characters-fewer = usa 120 caracteres o menos
 input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
-input-red-orange-cannot-wait = un paciente en rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
+input-red-orange-cannot-wait = un paciente con triage rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
 input-labour-bed-for-male = una cama de labor no corresponde a un paciente hombre; corrige el sexo o el tipo de cama
 input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
 input-not-recognised = no se reconoce «{ $words }»:{ " " }
@@ -64,13 +64,13 @@ input-triage-misspelt = «{ $word }» se parece a { $level }, pero el triage nun
 input-age-too-high = la edad debe ser de { $max } años o menos
 
 input-file-not-valid-policy = el archivo no es una política válida
-input-compare-output = compáralo con la salida de: cupo policy sample
+input-compare-output = compara el archivo con la salida de: cupo policy sample
 
 input-read-service = «{ $wanted }» se interpreta como el servicio { $code }
 
 input-write-time-9-00 = escribe la hora como 9:00, 14:30 o 2:30 p.m.
 input-write-hours-8-00 = escribe el horario como «8:00 a 14:00», uno por fila
-input-afternoon-night = puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00 (en un libro, como texto: '02:00)
+input-afternoon-night = la hora puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00 (en Excel, como texto: '02:00)
 
 input-weeks-month-1-2 = las semanas del mes son 1, 2, 3, 4 y «última», separadas por comas
 input-no-shifts = no hay turnos; escribe uno por fila
@@ -93,8 +93,8 @@ input-request-id-must-uuidv7 = el identificador de la solicitud debe ser un UUID
 input-person-id-random-non = el identificador de una persona es un UUID aleatorio distinto de cero, no su CURP
 input-clues-five-letters-six = una CLUES tiene cinco letras y seis dígitos, como OCIMB000123
 input-write-position-19-4326 = escribe la ubicación como 19.4326,-99.1332: latitud y longitud en grados
-input-not-mexico = no está en México; escribe latitud y longitud con punto decimal, como 19.4326,-99.1332
-input-not-mexico-perhaps = no está en México; quizá quisiste decir { $probably }
+input-not-mexico = la ubicación no está en México; escribe latitud y longitud con punto decimal, como 19.4326,-99.1332
+input-not-mexico-perhaps = la ubicación no está en México; quizá quisiste decir { $probably }
 input-write-each-member-1 = escribe cada miembro como 1=127.0.0.1:7401
 input-distance-kilometres-more-0 = la distancia va en kilómetros, más de 0 y hasta 20100
 input-specify-hold-booking-1234 = indica el apartado o la reserva como 1234, holds/1234 o bookings/1234
@@ -109,6 +109,6 @@ input-write-author-desk-17 = escribe el autor como desk:17; el rol puede ser des
 input-days-written-like-mon = los días se escriben como lun-vie, «lunes a viernes» o «martes, jueves»
 input-write-only-weekdays = escribe aquí solo días de la semana; los festivos van en su propia columna u opción
 
-input-date-ambiguous-write = { $day_first } o { $month_first }: la fecha es ambigua; escríbela de una de estas formas
+input-date-ambiguous-write = la fecha es ambigua; escríbela como { $day_first } o { $month_first }
 
 input-must-whole-number-more = debe ser un número entero, { $min } o más

@@ -1,4 +1,4 @@
-### Web UI:  pages.
+### Errors of the TOML parser.
 
 toml-position = error de TOML en la línea { $line }, columna { $column }
 toml-invalid-type = tipo no válido: { $found }, se esperaba { $expected }
