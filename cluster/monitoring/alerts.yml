@@ -76,7 +76,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }}: The clock is off by {{ $value | humanizeDuration }}, so the node does not lead'
+          summary: '{{ $labels.instance }}: The clock is off by {{ $value | humanizeDuration }}, so the node cannot be the leader'
           description: 'Repair the time synchronisation (NTP) of its machine.'
           runbook: cluster/docs/runbook.md#cupoclockskew
 
@@ -218,7 +218,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.job }}: Wards in state {{ $labels.state }} that stopped reporting, so that their beds are not offered: {{ $value | printf "%.0f" }}'
+          summary: '{{ $labels.job }}: Wards in the Mexican state {{ $labels.state }} that stopped reporting, so their beds are not offered: {{ $value | printf "%.0f" }}'
           description: 'Ask those hospitals to report their beds, or close the services that no longer exist.'
           runbook: cluster/docs/runbook.md#cupowardsstale
 

@@ -40,7 +40,7 @@ export async function bookSlot(citizen, card, patient) {
 /** @param {Visitor} citizen */
 export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.open(`${home}permissions`);
-  await citizen.expectText("Reservas que dependen de él: 1", "citizen-permissions");
+  await citizen.expectText("Reservas que dependen de este consentimiento: 1", "citizen-permissions");
   await citizen.activate("Revocar este consentimiento");
   await citizen.expectText("Requiere tu respuesta", "citizen-home");
   await citizen.activate(/./, ".card");
@@ -75,7 +75,7 @@ export const citizenTasks = {
     await citizen.expectText("Ya confirmaste");
     await citizen.activate("Reprogramar la cita");
     await citizen.activate("Más días");
-    await citizen.expectText("Primeros días", "citizen-days");
+    await citizen.expectText("Días más próximos", "citizen-days");
     await citizen.activate(/lugar/, LAST_DAY);
     await citizen.activate(HOUR, ".hours li:nth-child(4)");
     await citizen.expectText("Sustituye a tu cita");

@@ -73,11 +73,11 @@ export const clinicTasks = {
     await ward.activate("Sí, hacer el cambio");
     const exception = { firstDate: date };
     await demo.call("ward", `${service}/schedule:except`, { exception, remove: true });
-    await ward.activate("que tienen lugar en esta unidad");
+    await ward.activate("que tienen horario alternativo en esta unidad");
     await ward.expectText(`Folio ${grants[1].id} · conserva su horario`);
     await demo.call("ward", `${service}/schedule:except`, { exception, strand: true });
     await ward.activate("Volver al horario");
-    await ward.activate("que tienen lugar en esta unidad");
+    await ward.activate("que tienen horario alternativo en esta unidad");
     await ward.expectText(
       new RegExp(`Folio ${grants[2].id} · ahora es el folio .*:`),
       "ward-moved",
@@ -162,7 +162,7 @@ export const clinicTasks = {
     await ward.page.selectOption("[name=on_holidays]:visible", "yes");
     const advanced = { first_date: date, buffer: "10", every_weeks: "2" };
     await submitForm(ward, "shift", { ...SUNDAYS, ...advanced, capacity: "dos" });
-    await ward.expectText("Pacientes por horario (1): debe ser un número", "ward-shift");
+    await ward.expectText("Pacientes por horario (1 si se omite): debe ser un número", "ward-shift");
     await submitForm(ward, "shift", { capacity: "2", first_date: "" });
     await ward.expectText("«Primer día» es obligatorio");
     await submitForm(ward, "shift", { first_date: date });

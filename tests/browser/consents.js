@@ -43,7 +43,7 @@ export const consentTasks = {
     await desk.open(requestUrl);
     await desk.activate("El paciente acepta");
     await desk.expectText("Cita confirmada");
-    await reopenPatient(desk, "No es derechohabiente de");
+    await reopenPatient(desk, "El paciente no es derechohabiente de");
     await desk.activate("Sus reservas");
     await desk.expectText("se necesita su consentimiento", "desk-consent");
     await desk.activate("antes en este equipo: urología");
@@ -53,7 +53,7 @@ export const consentTasks = {
     await citizen.open("/web/citizen/");
     await citizen.activate("revísalos");
     await citizen.expand("No fui yo");
-    await citizen.expectText(/Lo registró el personal de .*una sola reserva/, "citizen-not-me");
+    await citizen.expectText(/El personal de .* registró este consentimiento.*una sola reserva/, "citizen-not-me");
     await citizen.activate("Sí, reportarlo");
     await citizen.expectText("avisamos a auditoría");
     await citizen.activate("Decide si conservas");
@@ -87,7 +87,7 @@ export const consentTasks = {
     await desk.activate("Sus reservas");
     await desk.expectText(/Sus reservas \d/);
     await desk.open(consentUrl);
-    await desk.activate("El paciente lo revoca");
+    await desk.activate("El paciente revoca el consentimiento");
     await desk.expectText("Revocado el");
     await reopenPatient(desk, "ni le ha dado su consentimiento");
   },
@@ -111,7 +111,7 @@ export const consentTasks = {
     await desk.page.fill("#id", id);
     await desk.submit();
     await desk.activate("Refrendar");
-    await desk.expectText("Lo refrendó otro integrante");
+    await desk.expectText("Otro integrante del personal refrendó");
     await reopenPatient(desk, "pero existe una autorización");
     await desk.activate("Sus reservas");
     await desk.expectText(/Sus reservas \d/);

@@ -72,7 +72,7 @@ async function signInColleague({ desk, demo, script }) {
 /** Justifies the desk's emergencies from its home page. @param {Fixture["desk"]} desk */
 async function justifyAll(desk) {
   while (await desk.page.locator("#list-justify a").count()) {
-    await desk.activate("justificar antes");
+    await desk.activate("justificar la urgencia antes");
     await desk.activate("No había un lugar más cercano");
     await desk.page.waitForTimeout(300);
     await desk.open("/web/desk/");
@@ -110,7 +110,7 @@ export const deskTasks = {
     await citizen.open("/web/citizen/family");
     await citizen.expand("Terminar", '.card:has-text("apoyas")');
     await citizen.expectText("Personas a las que representas", "citizen-family");
-    await citizen.activate("Sí, terminarla");
+    await citizen.activate("Sí, terminar la representación");
     await citizen.open(booked);
     await citizen.expectText("No representas a esa persona");
   },
@@ -153,7 +153,7 @@ export const deskTasks = {
     await desk.expectText("el triage nunca se adivina", "desk-unclear-triage");
     await desk.activate("Naranja");
     await desk.activate("Hospitalización");
-    await desk.expectText(/Se entendió.*45 años.*motivo: fractura.*naranja/);
+    await desk.expectText(/Se interpretó como.*45 años.*motivo: fractura.*naranja/);
     const places = await desk.page.locator(".places > li").count();
     assert.equal(await desk.page.locator(".nearby .pin").count(), places);
     const last = ".places > li:last-child";
@@ -269,7 +269,7 @@ export const deskTasks = {
     await desk.expectText("código es incorrecto", "desk-wrong-code");
     await desk.page.fill("#otp", code);
     await desk.submit();
-    await desk.expectText(/Eva Ejemplo Prueba.*código que se envió/);
+    await desk.expectText(/Eva Ejemplo Prueba.*se confirmó con un código enviado/);
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {
@@ -314,7 +314,7 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("teleconsulta medicina general");
-    await desk.activate("con consultorio aquí");
+    await desk.activate("agregar un consultorio de esta unidad");
     const params = new URL(desk.page.url()).searchParams;
     const { facility } = await demo.call("desk", (await demo.call("desk", "caller")).facility);
     const room = facility.services.findLast((/** @type {any} */ item) => item.kind.outpatient).name;
@@ -331,9 +331,9 @@ export const deskTasks = {
       desk.open(`/web/desk/several?${params}&start=${(Math.ceil(Date.now() / 3e5) + slots) * 3e8}`);
 
     await openSlot(1);
-    await desk.expectText("Desde esta unidad", "desk-several");
+    await desk.expectText("Teleconsulta desde esta unidad", "desk-several");
     await desk.page.selectOption("#room", { index: 1 });
-    await desk.activate("Apartar todo junto");
+    await desk.activate("Apartar todos estos lugares juntos");
     await desk.activate("El paciente acepta");
     await desk.expectText("Entrar a la videollamada", "desk-remote");
     await desk.activate("Cambiar a consulta por teléfono");

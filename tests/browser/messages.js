@@ -94,7 +94,7 @@ export const messageTasks = {
       await demo.call("operator", `${service}/waitingList:join`, { person: person.number });
       const offer = new RegExp(`Hay un lugar.*${telephone}`);
       await citizen.open(linkOf(await readMessage(demo, offer)));
-      await citizen.expectText("Te lo apartamos hasta", "message-offer");
+      await citizen.expectText("Te apartamos el lugar hasta", "message-offer");
       await citizen.activate("Aceptar este lugar");
       await citizen.expectText("Sí, voy a asistir");
     } finally {

@@ -17,7 +17,7 @@ export const operatorTasks = {
     await operator.expectUpdate(new RegExp(`${overdue}.*Hospital`), "operations-wall-overdue");
     await operator.activate("Ver todas");
     await operator.activate("Aguascalientes", "#beds");
-    const row = new RegExp(`Referencia ${desk.id()} ·.*Siguiente paso.*Hospital`);
+    const row = new RegExp(`Referencia ${desk.id()} ·.*Responsable del siguiente paso.*Hospital`);
     await operator.expectText(row, "operations-overdue");
     await operator.open("/web/operator/");
     await desk.expand("Cerrar la referencia");
@@ -47,7 +47,7 @@ export const operatorTasks = {
     await operator.expectText("Todo el país · Hospitalización", "operations-country");
     assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,general,\d+,/m);
     await operator.activate("Sonora", "#beds");
-    await operator.expectText(/Sonora · Hospitalización.*4 de cada 5 veces/, "operations-state");
+    await operator.expectText(/Sonora · Hospitalización.*80\s% de probabilidad/, "operations-state");
     await operator.activate("Hospital", "#beds");
     await operator.expectText(/Últimas ocho semanas.*Por área/, "operations-hospital");
     const [header, ...days] = (await operator.download("Descargar historial")).trim().split("\n");
@@ -59,7 +59,7 @@ export const operatorTasks = {
   async "a visitor finds emergency rooms from the first page"({ citizen, script }) {
     const { page } = citizen;
     await citizen.open("/");
-    await citizen.expectText(/\d camas libres.*Cuidados intensivos al \d+/);
+    await citizen.expectText(/\d camas libres.*Ocupación de cuidados intensivos: \d+/);
     await citizen.activate("Urgencias cerca de mí");
     await citizen.expectText("Llamar al 911", "emergency-where");
     if (script) {

@@ -197,7 +197,7 @@ export const receptionTasks = {
     await ward.expectText("«Clave»", "clinic-add-service");
     await form.locator("[name=code]").fill(code);
     await ward.submit();
-    await ward.activate("Publicar su horario");
+    await ward.activate("Publicar el horario del servicio");
     const service = new URL(ward.page.url()).searchParams.get("service") ?? "";
     const shift = { days: "lun-dom", from: "8:00", to: "10:00", minutes: "30", practitioner };
     for (const [name, value] of Object.entries(shift))

@@ -34,10 +34,10 @@ export async function visitSamples(context, browser) {
 
   await user.open("/");
   await user.activate("Sala de situación");
-  await reloadUntil(user, /En traslado[1-9]\d*En espera: [1-9]/, "samples-wall");
+  await reloadUntil(user, /En traslado[1-9]\d*En espera de lugar: [1-9]/, "samples-wall");
   await user.page
     .locator("#curve")
-    .getByLabel(/Entre \d+ y \d+\s%/)
+    .getByLabel(/Ocupación entre \d+ y \d+\s%/)
     .waitFor();
   await user.expectText(/Ver todos \([1-9]\d* cerca del límite\)/);
   await user.activate("Ver todos");

@@ -120,7 +120,7 @@ export const wardTasks = {
     await ward.activate("Egresó", row);
     assert.deepEqual(await reportedBeds(demo), [11, 2, 1, 1]);
     await ward.activate("Cerrar el aviso");
-    await ward.expectText("Salidas recientes", "ward-endings");
+    await ward.expectText("Egresos, inasistencias y cancelaciones recientes", "ward-endings");
     await ward.activate("Deshacer", "#endings");
     await ward.expectText("se deshizo el egreso");
     assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 1], "the bed is occupied again");
@@ -140,7 +140,7 @@ export const wardTasks = {
     assert.deepEqual(await reportedBeds(demo), [12, 2, 0, 0]);
     await resubmit(ward, tap);
     await resubmit(ward, tap);
-    await ward.expectText("Los números acaban de cambiar", "ward-outdated");
+    await ward.expectText("El conteo de camas acaba de cambiar", "ward-outdated");
     assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 0], "only the first one took effect");
     await ward.activate("Contar de nuevo");
     await ward.submit("4");
@@ -158,16 +158,16 @@ export const wardTasks = {
     const accept = await formOf(ward, row, "Aceptar");
     await ward.activate("Aceptar", row);
     await resubmit(ward, accept);
-    await ward.expectText(/aceptada.*Ya se había hecho/);
+    await ward.expectText(/aceptada.*Esa acción ya estaba registrada/);
 
     const arrive = await formOf(ward, row, "Llegó");
     await resubmit(ward, arrive);
     await resubmit(ward, arrive);
-    await ward.expectText(/se registró la llegada. Ya se había hecho/);
+    await ward.expectText(/se registró la llegada. Esa acción ya estaba registrada/);
     await ward.activate("Deshacer");
     await ward.expectText(/se deshizo la llegada.*En camino [1-9]/);
     await resubmit(ward, arrive);
-    await ward.expectText("Ese botón ya se había usado", "ward-repeated");
+    await ward.expectText("Este formulario ya se había enviado", "ward-repeated");
     await ward.activate("Registrar la llegada otra vez");
     assert.equal(await ward.page.locator(row).count(), 0, "the patient has arrived");
     await ward.activate("Deshacer");

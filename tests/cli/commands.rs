@@ -236,7 +236,8 @@ async fn check_full_slot(cluster: &Cluster, place: &str) {
     let remedy = output.stderr_field("qué hacer").unwrap_or_default();
     assert!(remedy.contains("cupo place find"), "{}", output.err);
     // Other slots of the same kind are suggested.
-    assert!(remedy.starts_with("hay lugar en facilities/"), "{}", output.err);
+    let suggestion = "prueba con uno de estos lugares disponibles: facilities/";
+    assert!(remedy.starts_with(suggestion), "{}", output.err);
     assert!(!remedy.contains(place), "{}", output.err);
 }
 

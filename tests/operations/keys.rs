@@ -136,7 +136,7 @@ async fn curp_keeps_its_person_through_rotations_under_load() {
     let rows = status(&cluster).await;
     assert_eq!((&rows[2]["current_on"], &rows[3]), (&json!([1, 2, 3]), &Value::Null), "{rows}");
     let in_use = keys(&cluster, "retire", &["--key-version", "2"]).await;
-    assert_rejected(&in_use, "KEY_IN_USE", &format!("people ({})", rows[1]["people"]));
+    assert_rejected(&in_use, "KEY_IN_USE", &format!("(people: {};", rows[1]["people"]));
     let current = keys(&cluster, "retire", &["--key-version", "3", "--force"]).await;
     assert_rejected(&current, "SETTINGS_REJECTED", "is the current one");
     let all_keys = read(&operator_file(&cluster));

@@ -102,7 +102,7 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
     let output = run_cli(&cluster, &format!("{slots} --day {next}")).await;
     assert!(output.code == Some(0) && !output.err.contains("free slot"), "{output:?}");
     let beyond = format!("{slots} --day {}", date_in(300));
-    read_until(&cluster, &beyond, "no later date has a free slot").await;
+    read_until(&cluster, &beyond, "no slot is free after the requested date").await;
     let afternoon = format!("{slots} --day {next} --hours afternoon");
     read_until(&cluster, &afternoon, "no date has a free slot").await;
 }

@@ -136,7 +136,7 @@ async fn unsafe_change_is_rejected_before_any_node_changes() {
     let rows: [(&[_], _); 5] = [
         (&[("incarnation = 1", "incarnation = 2")], "cannot change"),
         (&[("\"three\"", "\"four\"")], "cannot change"),
-        (&[("\"MX\"", "\"CL\"")], "it is in MX"),
+        (&[("\"MX\"", "\"CL\"")], "the node is in MX"),
         (&far, "two steps"),
         (&[PEER_PORT_EDIT], "node 3"),
     ];

@@ -69,7 +69,7 @@ fn invalid_configuration_error_names_the_problem() {
         "name = \"a\"\n[[members]]\nnode = 1\naddress = \"127.0.0.1:1\"\n\
          [[members]]\nnode = 1\naddress = \"127.0.0.1:2\"",
         NODE_TOML,
-        "members: [1] is not within node ≥ 1, each once",
+        "members: [1] is not within node IDs of 1 or more, without duplicates",
     );
     let members = |one: &str, other: &str| {
         format!(
@@ -101,7 +101,7 @@ fn invalid_configuration_error_names_the_problem() {
     );
     for invalid in ["[]", "[\"mx\"]", "[\"US\", \"MX\"]", "[\"MX\", \"MX\"]"] {
         let cluster = format!("name = \"a\"\njurisdictions = {invalid}");
-        assert_rejected(&cluster, NODE_TOML, "is not within [\"MX\", …]: ISO 3166-1");
+        assert_rejected(&cluster, NODE_TOML, "is not within a list of upper-case ISO 3166-1");
     }
     let abroad = |country: &str| format!("node = 1\ndata = \"x\"\njurisdiction = {country:?}");
     assert_rejected(
@@ -134,7 +134,7 @@ fn invalid_configuration_error_names_the_problem() {
         not_loopback,
     );
     let partial_tls = "node = 1\ndata = \"x\"\n[tls]\ncertificate = \"node.pem\"";
-    assert_rejected(CLUSTER_TOML, partial_tls, "tls.key: \"\" is not within a file (PEM)");
+    assert_rejected(CLUSTER_TOML, partial_tls, "tls.key: \"\" is not within the path of a PEM file");
     assert_rejected(
         CLUSTER_TOML,
         "node = 1\ndata = \"x\"\nlisten = \"127.0.0.1:0\"",

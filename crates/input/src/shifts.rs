@@ -422,7 +422,7 @@ mod tests {
         assert_eq!(read(20.0, 2.0).ok(), Some([1_200, 120, 30]));
         assert_eq!(read(16.0, 24.0).ok(), Some([960, 0, 30]));
         let error = read(8.0, 2.0).expect_err("it may end at 14:00").to_string();
-        assert!(error.contains("line 2: to: may be in the afternoon or at night"), "{error}");
+        assert!(error.contains("line 2: to: the time could be a.m. or p.m."), "{error}");
     }
 
     #[test]

@@ -113,7 +113,7 @@ async fn deploy_protects_what_is_on_the_machines() {
     let mut shell = Shell::open().await;
     shell.succeed(SETUP);
     shell.succeed("mkdir $MACHINES/10.0.0.{1,3} && touch $MACHINES/10.0.0.{1/down,3/without-cupo}");
-    shell.fail("pilot/deploy --no-start", "Not installed: node-1\n");
+    shell.fail("pilot/deploy --no-start", "Nodes not installed: node-1\n");
     shell.succeed("pilot/on 3 cupo version && pilot/deploy 2");
     shell.succeed("! ssh 10.0.0.2 systemctl is-active cupo@2");
 

@@ -174,6 +174,6 @@ mod tests {
             assert_eq!(read_secret(&file).is_ok(), expected, "{mode:o}");
         }
         let message = read_secret(&file).expect_err("others may read it").to_string();
-        assert!(message.contains("mode 604 lets others read or change it (chmod 600"), "{message}");
+        assert!(message.contains("(604) let other users read or change it; use chmod 600"), "{message}");
     }
 }

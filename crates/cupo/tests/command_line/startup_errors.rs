@@ -208,7 +208,7 @@ fn configuration_errors_are_in_spanish() {
     for (node, callers, expected) in [
         ("log = info", String::new(), "error de TOML en la línea 4, columna 7"),
         ("node = 'a'", String::new(), "el texto \"a\"\npor qué: se esperaba un número entero"),
-        ("[tls]\nkey = 'k'", String::new(), "valores permitidos: un archivo (PEM)"),
+        ("[tls]\nkey = 'k'", String::new(), "valores permitidos: la ruta de un archivo PEM"),
         (&callers_setting, "x = 1".into(), "clave desconocida `x`, se esperaba uno de `audience`"),
         (
             &callers_setting,

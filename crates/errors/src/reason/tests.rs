@@ -62,7 +62,7 @@ fn metadata_is_substituted_into_messages() {
          made the existing hold to confirm or release it, wait until it expires, or book without a \
          hold."
     );
-    assert!(message(96, &[], Language::Es).contains("ya tiene otro en esta solicitud"));
+    assert!(message(96, &[], Language::Es).contains("ya tiene otro apartado en esta solicitud"));
     assert!(message(100, &[("booking", "7,9")], Language::Es).contains("a esa hora: 7,9. Cancela"));
     assert_eq!(
         message(200, &[("field", "person"), ("problem", "is required")], Language::En),

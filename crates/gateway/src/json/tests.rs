@@ -107,7 +107,7 @@ fn invalid_field_or_value_is_rejected_by_name() {
         (
             "BookRequest",
             json!({ "legs": [{ "candidates": [{ "name": "a", "number": 1 }] }] }),
-            "legs[0].candidates[0].number: must be the only one",
+            "legs[0].candidates[0].number: must be the only field that is set",
         ),
         ("BookRequest", json!({ "person": "me" }), "person: must be a UUID"),
         ("BookRequest", json!({ "arrivalSeconds": -1 }), "arrival_seconds: must be a whole number"),
@@ -152,7 +152,7 @@ fn queries_and_paths_set_nested_fields() {
     assert_eq!(output["limit"], 3);
     let invalid = [
         ("need.bed.colour", "1", "need.bed.colour: must be a field"),
-        ("need.outpatient.specialty", "1", "need.outpatient: must be the only one"),
+        ("need.outpatient.specialty", "1", "need.outpatient: must be the only field that is set"),
         ("need", "1", "need: must be an object"),
         ("limit.x", "1", "limit: must be a scalar field"),
         ("limit", "many", "limit: must be a whole number"),

@@ -606,7 +606,7 @@ mod tests {
             ("icu,-1,1,,", "free: must be a number of beds"),
             ("¿?,1,1,,", "service: must be a service's code"),
             ("icu,3,1,#REF!,", "blocked has the formula error #REF!"),
-            ("icu,3,1,,4", "no more available beds than free beds"),
+            ("icu,3,1,,4", "available beds that exceeds neither the free beds"),
             ("icu,3,1,,soon", "available: must be a number"),
             ("er,1,1,,", ""),
             ("er,2,1,,", "the same service is on line 10"),

@@ -369,10 +369,10 @@ mod tests {
             assert!(text.contains("CODES_DISAGREE") && text.contains("OCSSA000120"), "{text}");
         }
         assert!(
-            message.es.contains("fusiónalas") && message.en.contains("merge them"),
+            message.es.contains("fusiona primero las dos") && message.en.contains("merge the two facilities"),
             "{message:?}"
         );
         let message = rejection(ErrorReason::CatalogueFull, &[]).texts();
-        assert!(message.en.contains("close what no longer exists"), "{}", message.en);
+        assert!(message.en.contains("close the facilities and services that no longer exist"), "{}", message.en);
     }
 }

@@ -316,14 +316,14 @@ mod tests {
             "line 4: until: ",
             "line 5: coverage: ",
             "line 6: curp: the check digit",
-            "line 7: it has neither a CURP nor a number",
-            "line 8: it has 2 fields but the header has 4",
-            "line 9: until: is before `from`",
+            "line 7: the row has neither a CURP nor a person number",
+            "line 8: the row has 2 fields but the header has 4",
+            "line 9: until: is earlier than the start date in the column `from`",
         ];
         assert_feed_rejected(&format!("{good}{}\r\n", lines.join("\r\n")), &expected);
         assert_feed_rejected("number,coverage,from\n7,active,2026-01-01\n", &["line 2: number: "]);
         let both = format!("curp,number,coverage,from\n{CURP},{NUMBER},active,2026-01-01\n");
-        assert_feed_rejected(&both, &["line 2: it gives both"]);
+        assert_feed_rejected(&both, &["line 2: the row has both"]);
         let many = format!("{CURP},gone,2026-01-01,\r\n").repeat(500);
         assert_feed_rejected(&format!("{good}{many}"), &["line 3: ", "and 480 more"]);
     }

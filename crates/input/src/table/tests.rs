@@ -129,8 +129,8 @@ fn malformed_lines_are_reported() {
     bytes[at] = 0xf3;
     let damaged = "5 nombre has corrupt characters, `Camar\u{fffd}n`; retype it";
     let expected = [
-        "2 it has 2 fields but the header has 3",
-        "3 it has 4 fields but the header has 3",
+        "2 the row has 2 fields but the header has 3",
+        "3 the row has 4 fields but the header has 3",
         "4 3/Ñandú/",
         damaged,
     ];

@@ -182,7 +182,7 @@ mod tests {
             (Problem::Truncated, "está truncado", "is truncated"),
             (Problem::TrailingData, "datos después del fin", "data after the end"),
             (Problem::ChecksumMismatch, "suma de verificación", "checksum does not match"),
-            (Problem::InvalidFrame, "bloque inesperado", "unexpected frame"),
+            (Problem::InvalidFrame, "bloque inesperado", "unexpected block"),
             (Problem::RevisionGap, "faltan revisiones", "revisions are missing"),
             (Problem::ChainMismatch, "no coincide con su hash", "does not match its hash"),
             (

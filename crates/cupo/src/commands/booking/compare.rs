@@ -313,9 +313,9 @@ mod tests {
         let rows = [
             ("place\nhere\n", "no column `name`"),
             ("name,id\n,\nbed,\n", "\"bed\" is not a booking"),
-            ("{\"place\":1}", "record 1: it has none of the fields name, id and request_id"),
+            ("{\"place\":1}", "record 1: one of the fields name, id or request_id is required"),
             ("name\nbookings/1\nbed\ncot\n", "line 4: \"cot\" is not a booking"),
-            ("[1]", "1 is not a record"),
+            ("[1]", "1 is not a JSON object"),
             ("{\"id\":", "EOF"),
         ];
         for (text, expected) in rows {
