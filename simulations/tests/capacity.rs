@@ -4,10 +4,10 @@
 use calendar::LocalDate;
 use ledger::model::{BasisKind, ReferralId};
 use ledger::{Event, EventKind, ReferralEvent, View};
-use simulations::capacity::model::{self, state_of_letters};
+use simulations::capacity::model::{self, state_number_from_code};
 use simulations::capacity::occupancy::{self, BedCategory};
 use simulations::capacity::{
-    Category, Counters, Counts, ExchangeMode, ModeResult, Scenario, Surge, compare, report,
+    Category, Counters, ExchangeMode, ModeResult, OutcomeCounts, Scenario, Surge, compare, report,
     simulate,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,14 +31,14 @@ fn small_scenario() -> Scenario {
 }
 
 /// Returns an empty directory for a test.
-fn directory(name: &str) -> PathBuf {
+fn empty_directory(name: &str) -> PathBuf {
     let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_dir_all(&directory));
     fs::create_dir_all(&directory).expect("the directory can be created");
     directory
 }
 
-fn files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
+fn read_files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
     let entries = fs::read_dir(directory).expect("the report directory is readable");
     let entries = entries.map(|entry| entry.expect("the entry is readable").path());
     let name = |path: &Path| path.file_name().expect("a file").to_string_lossy().into_owned();
@@ -49,9 +49,9 @@ fn files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
 fn equal_scenarios_give_equal_reports() {
     let reports = ["one", "other"].map(|name| {
         let few = model::Options { facilities: 60, ..options() };
-        let (to, scenario) = (directory(name), model::scenario(&few).expect("valid options"));
+        let (to, scenario) = (empty_directory(name), model::scenario(&few).expect("valid options"));
         report::write(&to, &scenario, &compare(&scenario, |_| {})).expect("the report is written");
-        files(&to)
+        read_files(&to)
     });
     assert_eq!(reports[0], reports[1]);
     assert_eq!(reports[0].len(), 7, "{:?}", reports[0].keys());
@@ -99,7 +99,7 @@ fn counts_match_the_journal() {
     assert_eq!(last.find_violation(), None, "a ledger invariant is violated");
     let counters = counters.count_open_referrals();
     let results = ModeResult { exchange, counters, final_state };
-    let mut sum = Counts::default();
+    let mut sum = OutcomeCounts::default();
     for category in Category::ALL {
         sum.merge(&results.counters.sum(category, |_| true));
     }
@@ -113,7 +113,7 @@ fn counts_match_the_journal() {
 /// In each exchange mode, patients cross institutions only by their own consent or in an emergency.
 /// Without consent, only emergencies cross.
 #[test]
-fn every_crossing_has_a_legal_basis() {
+fn cross_institution_care_has_a_legal_basis() {
     let scenario = small_scenario();
     for (exchange, by_consent) in [(ExchangeMode::Alone, false), (ExchangeMode::Consent(600), true)]
     {
@@ -135,9 +135,9 @@ fn every_crossing_has_a_legal_basis() {
 }
 
 #[test]
-fn surges_add_demand_and_closed_facilities_admit_none() {
+fn surges_add_demand_and_closures_stop_admissions() {
     let usual = small_scenario();
-    let oaxaca = state_of_letters("OC").expect("a state");
+    let oaxaca = state_number_from_code("OC").expect("a state");
     let beds = |item: &synthetic::Establishment| {
         item.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
     };
@@ -231,7 +231,7 @@ fn replay_options(data: &Path, from: &str, until: &str) -> occupancy::Options {
 
 #[test]
 fn consent_gives_access_to_the_neighbouring_hospital() {
-    let data = directory("replay");
+    let data = empty_directory("replay");
     write_sample_data(&data);
     let options = replay_options(&data, "2021-01-01", "2021-01-28");
     let scenario = occupancy::scenario(&options).expect("the data files are valid");
@@ -253,13 +253,13 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
 
 #[test]
 fn unreadable_data_gives_clear_errors() {
-    let empty = directory("empty");
+    let empty = empty_directory("empty");
     let options = replay_options(&empty, "2021-01-01", "2021-01-31");
     let error = occupancy::scenario(&options).err().expect("missing files are an error");
     for part in ["clues_imss_bienestar.csv", "--data", "Red IRAG"] {
         assert!(error.contains(part), "{part}: {error}");
     }
-    let data = directory("unread");
+    let data = empty_directory("unread");
     write_sample_data(&data);
     let table =
         [("2021-02-01", "2021-01-01", "is after"), ("2019-01-01", "2019-01-31", "no hospital")];
@@ -284,7 +284,9 @@ fn january_2021_is_replayed_from_the_published_files() {
     let scenario = occupancy::scenario(&options).expect("the files are read");
     assert!(scenario.establishments.len() > 500, "{}", scenario.establishments.len());
     let results = compare(&scenario, |_| {});
-    let unmet: Vec<u64> =
-        results.iter().map(|item| item.counters.sum(Category::Bed, |_| true).unmet()).collect();
+    let unmet: Vec<u64> = results
+        .iter()
+        .map(|item| item.counters.sum(Category::Bed, |_| true).unmet_count())
+        .collect();
     assert!(unmet.is_sorted_by(|more, fewer| more > fewer), "{unmet:?}");
 }

@@ -54,7 +54,7 @@ fn sample_seeds_have_no_violations() {
 }
 
 #[test]
-fn every_seam_mutant_is_caught() {
+fn every_disk_network_and_client_mutant_is_caught() {
     for (mutant, within, checkers) in Mutant::ALL {
         let catches = |seed: &u64| {
             let result = simulate(*seed, 3, 20, Some(mutant));

@@ -1,13 +1,13 @@
 //! A short model test: a sample of scenarios must match and reach nearly all outcomes, and every
 //! model mutant must be detected.
 
-use simulations::generate::STRESS_KINDS;
+use simulations::generate::STRESS_KIND_COUNT;
 use simulations::model::ModelMutant;
-use simulations::model_test::{Coverage, Failure, replay, run, shrink, significant_commands};
+use simulations::model_test::{Coverage, Failure, non_tick_command_count, replay, run, shrink};
 
 /// Number of seeds: enough to run each kind of stress sequence four times. `simulations model
 /// --seeds 240` reaches all outcomes.
-const SEED_COUNT: u64 = 4 * STRESS_KINDS;
+const SEED_COUNT: u64 = 4 * STRESS_KIND_COUNT;
 /// The minimum percentage of the required (operation, outcome) pairs that all seeds' scenarios
 /// must reach together.
 const COVERAGE_PERCENT_MIN: usize = 97;
@@ -17,7 +17,7 @@ const COMMANDS_PER_SCENARIO: u64 = 4_000;
 /// Number of seeds within which every model mutant must be detected.
 const SEEDS_PER_MUTANT_MAX: u64 = 24;
 /// Commands per scenario when checking that a deliberate bug in the model is detected.
-const MUTANT_COMMANDS: u64 = 3_000;
+const COMMANDS_PER_MUTANT_RUN: u64 = 3_000;
 /// Number of commands in a scenario that is shrunk. It is small because shrinking replays the
 /// scenario hundreds of times.
 const COMMANDS_IN_SCENARIO_TO_SHRINK: u64 = 400;
@@ -43,7 +43,7 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
 fn every_model_mutant_is_detected() {
     for mutant in ModelMutant::ALL {
         let first_failure = (0..SEEDS_PER_MUTANT_MAX)
-            .find(|seed| run(*seed, MUTANT_COMMANDS, Some(mutant)).failure.is_some());
+            .find(|seed| run(*seed, COMMANDS_PER_MUTANT_RUN, Some(mutant)).failure.is_some());
         println!("{mutant:?}: seed {first_failure:?}");
         assert!(
             first_failure.is_some(),
@@ -69,7 +69,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
     // Require only that shrinking halves the scenario. It cannot remove the earlier commands that
     // determine the IDs that the failing commands refer to.
-    let (after, before) = (significant_commands(&shorter), significant_commands(&failure.scenario));
+    let (after, before) =
+        (non_tick_command_count(&shorter), non_tick_command_count(&failure.scenario));
     assert!(after * 2 <= before, "{after} of {before}");
 }
 

@@ -1,6 +1,6 @@
 //! Tests the web UI in a real browser by running `browser/pages.test.js` in Chromium.
 
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::{CommandOutput, cupo, root};
 use std::process::Command;
 
@@ -9,7 +9,7 @@ use std::process::Command;
 async fn every_role_completes_its_tasks_in_a_browser() {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let mut node = Command::new("node");
     node.args(["--test-reporter=spec", "pages.test.js"]).current_dir(folder);
     let output =

@@ -24,11 +24,11 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     // Wait for the abandoned holds to expire, so that no more events are added to the journal.
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let revision = cluster.wait_until_converged().await[0].revision;
-    let heads = check_equal_heads(&cluster, revision).await;
+    let heads = check_journal_heads_match(&cluster, revision).await;
     let key = string_field(&heads[0], "key");
 
     check_proofs(&cluster, revision).await;
-    let person = check_who_saw(&cluster).await;
+    let person = check_access_report(&cluster).await;
     assert!(person > 0, "no booking was made");
 
     // Export from the first node only: once the whole journal and once its second half. Verify both
@@ -45,7 +45,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     }
     let anonymous = cluster.cli(&["audit", "export", "nobody"]).await;
     assert_eq!(anonymous.stderr_field("reason"), Some("ROLE_MISSING"), "{}", anonymous.err);
-    check_foreign_export(&cluster, &directory).await;
+    check_export_abroad_rejected(&cluster, &directory).await;
     for node in &mut cluster.nodes {
         node.kill();
     }
@@ -61,7 +61,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
 
 /// Checks that all nodes have the same journal head (root hash) at a revision, each signed with a
 /// different key, and returns the heads.
-async fn check_equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
+async fn check_journal_heads_match(cluster: &Cluster, revision: u64) -> Vec<Value> {
     let revision = revision.to_string();
     let until = Instant::now() + Duration::from_secs(20);
     loop {
@@ -102,7 +102,7 @@ async fn check_proofs(cluster: &Cluster, revision: u64) {
 
 /// Checks that `who-saw` returns exactly the journal's events about a person, and returns their
 /// count.
-async fn check_who_saw(cluster: &Cluster) -> usize {
+async fn check_access_report(cluster: &Cluster) -> usize {
     let output = cluster
         .cli(&[&["audit", "tail", "-o", "ndjson"], &AUDITOR_ARGS[..]].concat())
         .await
@@ -132,7 +132,7 @@ async fn check_who_saw(cluster: &Cluster) -> usize {
 }
 
 /// Checks that an export to a forbidden jurisdiction is rejected and leaves no file.
-async fn check_foreign_export(cluster: &Cluster, directory: &Path) {
+async fn check_export_abroad_rejected(cluster: &Cluster, directory: &Path) {
     let file = directory.join("abroad");
     let args = ["audit", "export", file.to_str().expect("the path is UTF-8"), "--to", "US"];
     let output = cluster.cli(&args).await;

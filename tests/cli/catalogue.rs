@@ -1,7 +1,7 @@
 //! Imports the facility catalogue into a running cluster, books against it, and checks it after a
 //! restart.
 
-use crate::support::country::{BEDS, WARD, publish_slots, report_free_beds};
+use crate::support::country::{BEDS_PER_HOSPITAL, WARD_SERVICE, publish_slots, report_free_beds};
 use crate::support::observer::{check_history, live_commitments};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, desk};
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use std::process::Command;
 use std::time::Duration;
 
 /// The number of rows in the synthetic catalogue.
-const SYNTHETIC_ROWS: u32 = 600;
+const SYNTHETIC_ROW_COUNT: u32 = 600;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn synthetic_catalogue_and_bookings_survive_restart() {
@@ -114,9 +114,9 @@ async fn make_bookable(cluster: &Cluster) -> SyntheticCountry {
             let Some(clues) = row["clues"].as_str() else { panic!("{line}") };
             let facility = format!("facilities/{clues}");
             if kind == "bed" {
-                let beds = BEDS.to_string();
+                let beds = BEDS_PER_HOSPITAL.to_string();
                 cluster
-                    .cli(&["facility", "confirm", clues, WARD, "--beds", &beds])
+                    .cli(&["facility", "confirm", clues, WARD_SERVICE, "--beds", &beds])
                     .await
                     .expect_success();
                 capacity.extend(report_free_beds(&client, &facility).await);
@@ -151,7 +151,7 @@ fn published_files(directory: &Path) -> (Vec<PathBuf>, u64) {
 fn synthetic_files(directory: &Path) -> (Vec<PathBuf>, u64) {
     let file = directory.join("synthetic.csv");
     fs::write(&file, synthetic_catalogue()).expect("a new file");
-    (vec![file], u64::from(SYNTHETIC_ROWS))
+    (vec![file], u64::from(SYNTHETIC_ROW_COUNT))
 }
 
 /// Generates a catalogue of clinics and hospitals in the published format.
@@ -159,7 +159,7 @@ fn synthetic_catalogue() -> String {
     let mut text = "clues_imb,clave_de_la_entidad,clave_del_municipio,nombre_de_la_unidad,\
          estatus_de_operacion,nivel_atencion,nombre_de_tipologia,latitud,longitud,camas_max\n"
         .to_owned();
-    for nth in 0..SYNTHETIC_ROWS {
+    for nth in 0..SYNTHETIC_ROW_COUNT {
         let (level, typology, beds) = match nth % 10 {
             0 => ("SEGUNDO NIVEL", "HOSPITAL GENERAL", "60"),
             _ => ("PRIMER NIVEL", "URBANO DE 01 NÚCLEOS BÁSICOS", ""),

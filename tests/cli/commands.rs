@@ -17,12 +17,13 @@ async fn place_is_found_held_confirmed_and_cancelled() {
             let table = cluster.cli(&find).await.expect_success();
             assert!(table.contains("Unidad "), "{table}");
             let result = cluster.cli(&[&find[..], &["-o", "json"]].concat()).await.json();
-            let place = text(&first(&result)["place"]);
+            let place = text(&first_row(&result)["place"]);
             assert!(country.capacities.contains_key(&place), "{result}");
 
             let hold = ["hold", "create", &place, "--person", &person, "-o", "json"];
             let hold = cluster.cli(&hold).await.json();
-            let (number, fencing) = (text(&first(&hold)["id"]), text(&first(&hold)["fencing"]));
+            let (number, fencing) =
+                (text(&first_row(&hold)["id"]), text(&first_row(&hold)["fencing"]));
             let get = ["--lang", lang, "booking", "get", &number];
             assert_status(&cluster, &get, held).await;
             let bad_fencing = ["booking", "confirm", &number, "--fencing", "1"];
@@ -56,14 +57,14 @@ async fn place_is_found_held_confirmed_and_cancelled() {
     let place = country.capacities.keys().next().expect("the country has places");
     let book = ["--request-id", &repeated, "booking", "create", place, "-o", "json"];
     let (once, twice) = (cluster.cli(&book).await.json(), cluster.cli(&book).await.json());
-    assert_eq!(first(&once)["id"], first(&twice)["id"], "one request, one booking");
+    assert_eq!(first_row(&once)["id"], first_row(&twice)["id"], "one request, one booking");
     let repeated = uuid::Uuid::now_v7().to_string();
     let refer = ["--request-id", &repeated, "--author", "desk:1", "referral", "request"];
     let visit = ["--kind", "outpatient", "--near", "17.06,-96.72", "--triage", "green"];
     let refer = [&refer[..], &visit, &["-o", "json"]].concat();
     let (once, twice) = (cluster.cli(&refer).await.json(), cluster.cli(&refer).await.json());
-    assert!(text(&first(&once)["name"]).starts_with("referrals/"), "{once}");
-    assert_eq!(first(&once)["name"], first(&twice)["name"], "one request, one referral");
+    assert!(text(&first_row(&once)["name"]).starts_with("referrals/"), "{once}");
+    assert_eq!(first_row(&once)["name"], first_row(&twice)["name"], "one request, one referral");
     check_full_slot(&cluster, place).await;
     check_close_and_reopen(&cluster, place).await;
     check_atomic_hold(&cluster, &country).await;
@@ -126,7 +127,7 @@ async fn check_close_and_reopen(cluster: &Cluster, place: &str) {
     let booked = ["booking", "list", "--facility", facility, "-o", "ndjson"];
     let booked = cluster.cli(&booked).await.expect_success();
     let booked: Vec<Value> = booked.lines().filter_map(|l| serde_json::from_str(l).ok()).collect();
-    let number = text(&first(&Value::Array(booked))["name"]).replace("bookings/", "");
+    let number = text(&first_row(&Value::Array(booked))["name"]).replace("bookings/", "");
     assert_rejected(cluster, &["facility", "close", facility], 5, "HAS_COMMITMENTS").await;
     let output = cluster.cli(&["facility", "close", facility]).await;
     assert!(output.err.contains("named = ") && output.err.contains(&number), "{}", output.err);
@@ -196,7 +197,7 @@ async fn check_backups(cluster: &Cluster) {
     for _ in 0..4 {
         cluster.cli(&save).await.expect_success();
         let result = cluster.cli(&verify).await.json();
-        let result = first(&result);
+        let result = first_row(&result);
         assert_eq!(result["digest"], result["recomputed_digest"], "{result}");
         assert!(result["equal"] == true && result["problem"].is_null(), "{result}");
         assert!(result["revision"].as_u64() > Some(0), "{result}");
@@ -262,7 +263,7 @@ async fn assert_rejected(cluster: &Cluster, args: &[&str], code: i32, reason: &s
     );
 }
 
-fn first(rows: &Value) -> &Value {
+fn first_row(rows: &Value) -> &Value {
     rows.get(0).unwrap_or(rows)
 }
 

@@ -1,6 +1,6 @@
 //! Stopping `cupo demo` or `cupo bench` leaves no process and no temporary file.
 
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::cupo;
 use rustix::process::{Pid, Signal, kill_process};
 use std::fs;
@@ -16,13 +16,13 @@ const START_STOP_TIMEOUT: Duration = Duration::from_secs(120);
 const DEMO_COMMAND: &str = "demo --facilities 32 --rate 1 --for 300s";
 
 /// A running command with its own folder for temporary files. It is killed on drop.
-struct Run {
+struct RunningCommand {
     process: Child,
     children: Vec<u32>,
     temporary: TempDir,
 }
 
-impl Run {
+impl RunningCommand {
     /// Starts a command, and waits until it has started this many child processes.
     async fn start(arguments: &str, child_count: usize) -> Self {
         let temporary = tempfile::tempdir().expect("a temporary directory");
@@ -57,7 +57,7 @@ impl Run {
     }
 }
 
-impl Drop for Run {
+impl Drop for RunningCommand {
     fn drop(&mut self) {
         drop(self.process.kill());
         drop(self.process.wait());
@@ -93,7 +93,7 @@ fn reserve_default_ports() -> Option<TcpListener> {
 
 #[tokio::test]
 async fn stop_signal_leaves_no_process_and_no_file() {
-    let _guards = (lock_cluster_slot().await, reserve_default_ports());
+    let _guards = (acquire_cluster_lock().await, reserve_default_ports());
     // Under `nohup`, the commands would inherit an ignored SIGHUP. Installing a handler prevents
     // that, because children get the default action instead.
     let _handler = signal(SignalKind::hangup()).expect("a handler can be installed");
@@ -109,7 +109,7 @@ async fn stop_signal_leaves_no_process_and_no_file() {
         (DEMO_COMMAND, 3, Signal::INT),
         (DEMO_COMMAND, 3, Signal::HUP),
     ] {
-        let mut run = Run::start(arguments, child_count).await;
+        let mut run = RunningCommand::start(arguments, child_count).await;
         run.stop(signal).await;
         assert_eq!(run.temporary_entries(), 0, "{arguments}, {signal:?}");
     }
@@ -117,10 +117,10 @@ async fn stop_signal_leaves_no_process_and_no_file() {
 
 #[tokio::test]
 async fn children_exit_when_the_command_is_killed() {
-    let _guards = (lock_cluster_slot().await, reserve_default_ports());
+    let _guards = (acquire_cluster_lock().await, reserve_default_ports());
     for (arguments, child_count) in
         [("bench unary --facilities 32 --for 300s", 4), (DEMO_COMMAND, 3)]
     {
-        Run::start(arguments, child_count).await.stop(Signal::KILL).await;
+        RunningCommand::start(arguments, child_count).await.stop(Signal::KILL).await;
     }
 }

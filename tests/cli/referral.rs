@@ -17,7 +17,7 @@ const FACILITY_ARGS: [&str; 2] = ["--author", "facility:9"];
 const NOTE_PHRASE: &str = "adquirida en la comunidad";
 
 /// How long an emergency referral may take to get a place.
-const PLACE_TIMEOUT: Duration = Duration::from_secs(20);
+const PLACEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
 struct Scenario {
     cluster: Cluster,
@@ -104,7 +104,7 @@ impl Scenario {
             if let Some(booking) = referral["commitment"].as_str() {
                 return booking["bookings/".len()..].to_owned();
             }
-            assert!(started.elapsed() < PLACE_TIMEOUT, "{referral}");
+            assert!(started.elapsed() < PLACEMENT_TIMEOUT, "{referral}");
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     }

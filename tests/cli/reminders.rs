@@ -36,7 +36,7 @@ fn webhook_receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
             let length = header("content-length: ").parse().expect("a number");
             let body: Value = serde_json::from_reader(stream.by_ref().take(length)).expect("JSON");
             assert_eq!(body["id"], header("webhook-id: "));
-            sender.send(booking(&body)).expect("the test holds the receiver");
+            sender.send(booking_id(&body)).expect("the test holds the receiver");
             let response = format!("HTTP/1.1 {status} -\r\nconnection: close\r\n\r\n");
             stream.get_mut().write_all(response.as_bytes()).expect("the client is still connected");
         }
@@ -44,7 +44,7 @@ fn webhook_receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
     (address, received)
 }
 
-fn booking(reminder: &Value) -> String {
+fn booking_id(reminder: &Value) -> String {
     reminder["booking"].as_str().expect("the reminder names its booking").to_owned()
 }
 
@@ -77,7 +77,7 @@ async fn every_appointment_is_notified_at_least_once() {
         assert_eq!(remind("one", &["--to", &path("lines")]).await.json()["sent"], sent);
     }
     let lines = fs::read_to_string(path("lines")).expect("the output file was written");
-    let read = |line| booking(&serde_json::from_str(line).expect("a line is JSON"));
+    let read = |line| booking_id(&serde_json::from_str(line).expect("a line is JSON"));
     assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..3]);
     assert_eq!(lines.matches(r#""kind":"cancelled""#).count(), 1, "{lines}");
 
@@ -257,7 +257,7 @@ impl Fixture {
     }
 
     /// Returns the properties of each event in the calendar that a node serves.
-    fn events(&self, node: usize) -> Vec<BTreeMap<String, String>> {
+    fn calendar_events(&self, node: usize) -> Vec<BTreeMap<String, String>> {
         let address = &self.cluster.nodes[node].address;
         let mut stream = TcpStream::connect(address).expect("the node listens");
         let head = format!("host: {address}\r\nconnection: close");
@@ -302,7 +302,7 @@ impl Appointment {
         } else if action == 0 || self.closed {
             let verb = if self.closed { "open" } else { "close" };
             if self.closed && action == 1 {
-                return self.leave_closed_day(fixture, &day, other).await;
+                return self.move_off_closed_day(fixture, &day, other).await;
             }
             fixture.run(&format!("schedule {verb} {clues} tele --day {day}")).await;
             self.closed = !self.closed;
@@ -317,7 +317,7 @@ impl Appointment {
         }
     }
 
-    async fn leave_closed_day(&mut self, fixture: &Fixture, day: &str, other: Value) {
+    async fn move_off_closed_day(&mut self, fixture: &Fixture, day: &str, other: Value) {
         self.transfer(fixture, other).await;
         fixture.run(&format!("schedule open {} tele --day {day}", fixture.clues)).await;
         self.closed = false;
@@ -359,7 +359,7 @@ async fn last_message_and_calendar_match_after_random_changes() {
     let mut appointment =
         Appointment { name, slot, modality: "video", closed: false, cancelled: false };
     appointment.assert_matches_message(&fixture.last_message().await);
-    let mut previous = fixture.events(0).pop();
+    let mut previous = fixture.calendar_events(0).pop();
     // Apply a fixed sequence that covers every kind of change, followed by a random sequence.
     let actions = [0, 0, 0, 1, 1, 2, 1, 2, 3, 0].into_iter();
     let actions: Vec<_> = actions.chain((0..15).map(|_| rng.random_range(0..4))).collect();
@@ -369,7 +369,7 @@ async fn last_message_and_calendar_match_after_random_changes() {
         if step < 10 || rng.random() {
             appointment.assert_matches_message(&fixture.last_message().await);
         }
-        let mut events = fixture.events(step % fixture.cluster.nodes.len());
+        let mut events = fixture.calendar_events(step % fixture.cluster.nodes.len());
         assert_eq!(events.len(), usize::from(!appointment.cancelled), "{appointment:?} {events:?}");
         events.iter().for_each(|event| appointment.assert_matches_event(event));
         if let (Some(before), Some(after)) = (&previous, events.first()) {

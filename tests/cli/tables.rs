@@ -4,8 +4,8 @@ use crate::support::program::CommandOutput;
 use crate::support::{Cluster, SyntheticCountry};
 use std::fs;
 
-const CLINIC: &str = "OCIMB900000";
-const HOSPITAL: &str = "OCIMB900001";
+const CLINIC_CLUES: &str = "OCIMB900000";
+const HOSPITAL_CLUES: &str = "OCIMB900001";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hospital_tables_are_read_with_warnings() {
@@ -14,7 +14,7 @@ async fn hospital_tables_are_read_with_warnings() {
     SyntheticCountry::create(&cluster.client(), 1, 1).await;
     check_blocked_beds_not_bookable(&cluster).await;
     check_service_aliases_share_timetable(&cluster).await;
-    check_only_clear_erases_holidays(&cluster).await;
+    check_holidays_erased_only_explicitly(&cluster).await;
 }
 
 /// Runs a command whose last argument is a file with this text.
@@ -26,7 +26,7 @@ async fn run_with_file(cluster: &Cluster, command: &[&str], text: &str) -> Comma
 }
 
 async fn check_blocked_beds_not_bookable(cluster: &Cluster) {
-    let report = ["ward", "report", HOSPITAL, "--table"];
+    let report = ["ward", "report", HOSPITAL_CLUES, "--table"];
     let heading = "Área,Total,Ocupadas,Disponibles,Camas bloqueadas,Fuera de servicio";
     let census = format!("{heading},Enfermera\nHospitalización,12,5,7,3,1,Ejemplo\n");
     let response = run_with_file(cluster, &report, &census).await;
@@ -37,7 +37,7 @@ async fn check_blocked_beds_not_bookable(cluster: &Cluster) {
     let response = run_with_file(cluster, &report, &old).await;
     assert!(response.out.contains("COUNTED_OUTSIDE"), "{}{}", response.out, response.err);
 
-    let saved = cluster.cli(&["ward", "list", HOSPITAL, "-o", "csv"]).await.expect_success();
+    let saved = cluster.cli(&["ward", "list", HOSPITAL_CLUES, "-o", "csv"]).await.expect_success();
     let response = run_with_file(cluster, &report, &saved).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
     assert_eq!(response.json()[0]["bookable"], 3);
@@ -48,21 +48,23 @@ async fn check_service_aliases_share_timetable(cluster: &Cluster) {
                      Medicina General;1;Lun-Mié-Vie;8 a 13 hrs;20 min\n\
                      general-practice;2;Sábados;9:00-12:00;30\n";
     let response =
-        run_with_file(cluster, &["schedule", "publish", CLINIC, "--file"], timetable).await;
+        run_with_file(cluster, &["schedule", "publish", CLINIC_CLUES, "--file"], timetable).await;
     for warning in [r#"["Consultorio"] are not read"#, "is read as the service general-practice"] {
         assert!(response.err.contains(warning), "{}", response.err);
     }
     response.expect_success();
-    let shown = cluster.cli(&["schedule", "show", CLINIC, "-o", "csv"]).await.expect_success();
+    let shown =
+        cluster.cli(&["schedule", "show", CLINIC_CLUES, "-o", "csv"]).await.expect_success();
     for shift in [",08:00,13:00,20,", ",09:00,12:00,30,"] {
         assert!(shown.contains(shift), "{shown}");
     }
-    let response = run_with_file(cluster, &["schedule", "publish", CLINIC, "--file"], &shown).await;
+    let response =
+        run_with_file(cluster, &["schedule", "publish", CLINIC_CLUES, "--file"], &shown).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
     response.expect_success();
 }
 
-async fn check_only_clear_erases_holidays(cluster: &Cluster) {
+async fn check_holidays_erased_only_explicitly(cluster: &Cluster) {
     let replace = ["schedule", "holidays", "IMB", "--file"];
     let stored = async || {
         let list =

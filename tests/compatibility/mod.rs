@@ -4,7 +4,7 @@
 //! `tests/compatibility/release.sh` records a release. It saves a data set for each storage format,
 //! the responses that the release gave for that data, and `commands.txt`.
 
-use crate::support::cluster::{first_free_port, lock_cluster_slot};
+use crate::support::cluster::{acquire_cluster_lock, first_free_port};
 use crate::support::node::Node;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root, run};
 use serde_json::Value;
@@ -40,7 +40,7 @@ async fn data_of_every_released_format_opens_and_accepts_writes() {
     let sets = sets.map(|entry| entry.expect("an entry").path());
     let sets: Vec<_> = sets.filter(|path| path.extension().is_some_and(|e| e == "gz")).collect();
     assert!(!sets.is_empty(), "no released data sets found");
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     for set in sets {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let mut data = ReleasedData::unpack(&set, directory.path());
@@ -122,8 +122,8 @@ impl ReleasedData {
             let (command_line, before) =
                 text.split_once('\n').expect("a command line followed by its output");
             let args: Vec<_> = command_line.split(' ').chain(["-o", "ndjson"]).collect();
-            let now = rows(&self.run(&args).expect_success());
-            let before = rows(before);
+            let now = parse_json_rows(&self.run(&args).expect_success());
+            let before = parse_json_rows(before);
             assert!(!before.is_empty(), "the recorded output of {command_line} is empty");
             if let Err(missing) = check_contains(&Value::Array(before), &Value::Array(now)) {
                 panic!("cupo {command_line}: {missing}");
@@ -164,7 +164,7 @@ fn released_flags_and_variables_are_still_accepted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn released_script_runs_and_gets_the_same_columns() {
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let directory = tempfile::tempdir().expect("a temporary directory");
     let mut script = isolated_command(&root().join("tests/compatibility/story.sh"));
     script.arg(cupo(&[]).get_program()).arg(directory.path()).arg("once");
@@ -184,7 +184,7 @@ async fn released_script_runs_and_gets_the_same_columns() {
     }
 }
 
-fn rows(text: &str) -> Vec<Value> {
+fn parse_json_rows(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).expect("a row is JSON")).collect()
 }
 

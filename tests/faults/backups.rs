@@ -67,7 +67,7 @@ async fn poll_json_until(
 }
 
 /// Returns the revisions of the events about a person, once there are at least `count`.
-async fn who_saw(terminal: &mut Terminal, person: &str, count: usize) -> Vec<Value> {
+async fn wait_for_access_events(terminal: &mut Terminal, person: &str, count: usize) -> Vec<Value> {
     let command = format!("cupo audit who-saw {person} --author auditor:1");
     let has_all = |rows: &Value| rows.as_array().is_some_and(|rows| rows.len() >= count);
     let rows = poll_json_until(terminal, &command, has_all).await;
@@ -93,7 +93,7 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     scenario.book(2);
     scenario.terminal.run("cupo person show --curp curp").expect_success();
     scenario.export_bookings();
-    let trail = who_saw(&mut scenario.terminal, &person, 2).await;
+    let trail = wait_for_access_events(&mut scenario.terminal, &person, 2).await;
     let head =
         poll_json_until(&mut scenario.terminal, "cupo audit head", |_| true).await[0].clone();
     wait_until_backed_up(&scenario.terminal).await;
@@ -108,8 +108,12 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     drop(load);
     let restored = scenario.restore(2, "").await;
     assert_eq!((&restored["has_history"], &restored["lost_events"]), (&true.into(), &0.into()));
-    scenario.assert_missing(&[]);
-    assert!(who_saw(&mut scenario.terminal, &person, trail.len()).await.ends_with(&trail));
+    scenario.assert_lost_bookings(&[]);
+    assert!(
+        wait_for_access_events(&mut scenario.terminal, &person, trail.len())
+            .await
+            .ends_with(&trail)
+    );
     let same_head = format!("cupo audit head --revision {}", head["revision"]);
     assert_eq!(
         poll_json_until(&mut scenario.terminal, &same_head, |_| true).await[0]["root"],
@@ -128,10 +132,10 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     wait_until_backed_up(&scenario.terminal).await;
     let at = scenario.terminal.run("date -u +%FT%T.%6NZ").expect_success();
     scenario.book(2);
-    let before = who_saw(&mut scenario.terminal, person, 0).await.len();
+    let before = wait_for_access_events(&mut scenario.terminal, person, 0).await.len();
     scenario.terminal.run("cupo person show --curp curp").expect_success();
     scenario.terminal.run(&format!("cupo person erase --number {person}")).expect_success();
-    let trail = who_saw(&mut scenario.terminal, person, before + 2).await;
+    let trail = wait_for_access_events(&mut scenario.terminal, person, before + 2).await;
     scenario.export_bookings();
     wait_until_backed_up(&scenario.terminal).await;
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
@@ -139,10 +143,14 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     let restored = scenario.restore(3, &format!("--at {}", at.trim())).await;
     assert_eq!(restored["reapplied"], serde_json::json!(["erasures=1"]), "{restored}");
     let undone = scenario.booked[5..].to_vec();
-    scenario.assert_missing(&undone);
+    scenario.assert_lost_bookings(&undone);
     let shown = scenario.terminal.run(&format!("cupo person show --number {person}"));
     assert_eq!(shown.stderr_field("reason"), Some("PERSON_ERASED"), "{shown:?}");
-    assert!(who_saw(&mut scenario.terminal, person, trail.len() + 1).await.ends_with(&trail));
+    assert!(
+        wait_for_access_events(&mut scenario.terminal, person, trail.len() + 1)
+            .await
+            .ends_with(&trail)
+    );
     for (booking, exists) in [(scenario.booked[4].clone(), true), (undone[0].clone(), false)] {
         let history = scenario.terminal.run(&format!("cupo booking history {booking} -o json"));
         assert_eq!(history.out.contains("revision"), exists, "{history:?}");
@@ -150,7 +158,7 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn folder_restores_after_losing_all_disks_and_to_a_time() {
+async fn folder_backup_supports_full_and_point_in_time_restore() {
     let mut scenario = start_cluster_with_backups("to = 'backups'", "mkdir backups").await;
     let person = lose_every_disk_under_load(&mut scenario).await;
     restore_to_before_an_erasure(&mut scenario, &person).await;

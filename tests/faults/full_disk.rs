@@ -1,10 +1,12 @@
 //! A full disk gives a clear rejection, and the node recovers once space is freed.
 
 use crate::support::client::{request_id, with_deadline};
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::node::copy_all;
 use crate::support::program::run;
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
+use crate::support::{
+    Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason,
+};
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -168,7 +170,7 @@ async fn rerun_in_user_namespace(test_name: &str) {
         std::env::var_os(IN_NAMESPACE_VAR).is_none(),
         "cannot mount a tmpfs, even in a user namespace"
     );
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let mut inside = Command::new("unshare");
     inside.arg("-Urm").arg(std::env::current_exe().expect("the test binary's path is known"));
     inside.args(["--exact", "--include-ignored", &format!("faults::full_disk::{test_name}")]);
@@ -212,7 +214,7 @@ async fn probe_write(
         let response =
             catalogue.put_institution(with_deadline(Duration::from_secs(3), request)).await;
         if response.is_err() == expect_rejection || Instant::now() > until {
-            return response.err().map(|status| reason_of(&status).unwrap_or_default());
+            return response.err().map(|status| error_reason(&status).unwrap_or_default());
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }

@@ -6,7 +6,7 @@ use crate::support::desk::{book_request, booking_items};
 use crate::support::http2::{PREFACE, SETTINGS};
 use crate::support::observer::Outcome;
 use crate::support::scenario::env_number;
-use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -117,12 +117,12 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     // error.
     let status = loop {
         let status = book_once(&desk, &address).await.expect_err("the connection limit is reached");
-        if status.code() == tonic::Code::Unavailable && reason_of(&status).is_some() {
+        if status.code() == tonic::Code::Unavailable && error_reason(&status).is_some() {
             break status;
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
     };
-    assert_eq!(reason_of(&status), Some(ErrorReason::TooManyConnections), "{status:?}");
+    assert_eq!(error_reason(&status), Some(ErrorReason::TooManyConnections), "{status:?}");
     let granted = desk.history.granted_count();
     tokio::time::sleep(Duration::from_secs(1)).await;
     assert!(desk.history.granted_count() > granted, "existing connections are not served");

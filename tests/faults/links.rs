@@ -33,7 +33,7 @@ enum Fault {
 }
 
 /// Number of fault kinds.
-const FAULT_KINDS: u8 = 8;
+const FAULT_KIND_COUNT: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_writes_survive_link_faults_exactly_once() {
@@ -51,7 +51,7 @@ async fn acknowledged_writes_survive_link_faults_exactly_once() {
         }
         fault
     };
-    scenario.run_with_faults(&mut cluster, FAULT_KINDS, inject, || links.heal()).await;
+    scenario.run_with_faults(&mut cluster, FAULT_KIND_COUNT, inject, || links.heal()).await;
 }
 
 impl Fault {

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use wire::v1::{ErrorReason, GetStatusResponse};
 
 /// Lower bound for the first ID, fencing token and revision of a restored cluster.
-const MIN_RESTORED_NUMBER: u64 = 1_000_000_000;
+const MIN_ID_AFTER_RESTORE: u64 = 1_000_000_000;
 
 /// How long to wait for the servers to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
@@ -80,7 +80,7 @@ impl Scenario {
 
     /// Compares the facility's export with the cluster. Asserts that exactly the bookings in
     /// `missing` are lost and all others exist once.
-    pub fn assert_missing(&mut self, missing: &[String]) {
+    pub fn assert_lost_bookings(&mut self, missing: &[String]) {
         let compare = "cupo booking compare bookings.csv -o json";
         let compared = self.terminal.run(compare);
         let rows: Value = serde_json::from_str(&compared.out).expect("records");
@@ -122,7 +122,7 @@ impl Scenario {
         let booked = self.terminal.run(&book).json();
         let row = booked.get(0).unwrap_or(&booked);
         for number in ["id", "fencing", "revision"] {
-            assert!(row[number].as_u64() >= Some(MIN_RESTORED_NUMBER), "{row}");
+            assert!(row[number].as_u64() >= Some(MIN_ID_AFTER_RESTORE), "{row}");
         }
         let watch = self.terminal.run("cupo watch --after-revision 20 --timeout 5s");
         assert_eq!(watch.stderr_field("reason"), Some("REVISION_COMPACTED"), "{}", watch.err);
@@ -181,7 +181,7 @@ async fn journal_and_backup_recover_from_loss_of_two_nodes() {
     scenario.terminal.run("mkdir lost; mv data/three/node-3 lost").expect_success();
     scenario.restore(2, "--from lost --from copies").await;
     let missing = scenario.booked[8..].to_vec();
-    scenario.assert_missing(&missing);
+    scenario.assert_lost_bookings(&missing);
     scenario.assert_new_incarnation().await;
 }
 
@@ -195,7 +195,7 @@ async fn manual_backup_recovers_from_loss_of_all_nodes() {
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
     scenario.restore(2, "--from copies").await;
     let missing = scenario.booked[4..].to_vec();
-    scenario.assert_missing(&missing);
+    scenario.assert_lost_bookings(&missing);
     scenario.assert_new_incarnation().await;
 }
 
@@ -212,7 +212,7 @@ async fn replacement_recovers_from_loss_of_one_node() {
     terminal
         .run("cupo cluster replace --dead 3 --node 4 --address 127.0.0.1:7404")
         .expect_success();
-    scenario.assert_missing(&[]);
+    scenario.assert_lost_bookings(&[]);
 }
 
 /// A single-node cluster with one registered person, and a backup of it in the directory `copies`.
@@ -317,7 +317,7 @@ async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn backup_restored_again_continues_above_all_earlier_numbers() {
+async fn second_restore_of_a_backup_reuses_no_id() {
     let mut single = SingleNode::with_backup().await;
     let mut greatest = 0;
     // Incarnation 2 is used twice, because an operator may forget to increase it before a second

@@ -4,7 +4,7 @@ use crate::support::client::with_deadline;
 use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::{Outcome, check_history};
-use crate::support::{Client, Cluster, Desk, SyntheticCountry, reason_of};
+use crate::support::{Client, Cluster, Desk, SyntheticCountry, error_reason};
 use std::time::{Duration, Instant};
 use tonic::{Response, Status};
 use tonic_types::StatusExt;
@@ -59,7 +59,7 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     }
     let client = &desk.client;
     let rejection = wait_for_no_quorum(client, survivor, place, desk).await;
-    assert_eq!(reason_of(&rejection), Some(ErrorReason::NoQuorum), "{case}: {rejection:?}");
+    assert_eq!(error_reason(&rejection), Some(ErrorReason::NoQuorum), "{case}: {rejection:?}");
     let retry = rejection.get_details_retry_info().and_then(|info| info.retry_delay);
     assert!(retry.is_some_and(|time| time > Duration::ZERO), "{case}: {rejection:?}");
     let localized = rejection.get_details_localized_message().map(|detail| detail.message);
@@ -80,10 +80,10 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     assert!(age.parse::<u64>().is_ok_and(|millis| millis > 0), "{case}: {age}");
     let millisecond = prost_types::Duration { seconds: 0, nanos: 1_000_000 };
     let fresh = list_bookings(client, survivor, facility, Want::MaxStaleness(millisecond)).await;
-    let reason = fresh.as_ref().err().and_then(reason_of);
+    let reason = fresh.as_ref().err().and_then(error_reason);
     assert_eq!(reason, Some(ErrorReason::TooStale), "{case}: {fresh:?}");
     let newest = list_bookings(client, survivor, facility, Want::Linearizable(true)).await;
-    let reason = newest.as_ref().err().and_then(reason_of);
+    let reason = newest.as_ref().err().and_then(error_reason);
     assert_eq!(reason, Some(ErrorReason::NoQuorum), "{case}: {newest:?}");
 
     for index in others {
@@ -122,7 +122,7 @@ async fn wait_for_no_quorum(client: &Client, index: usize, place: &String, desk:
                 .book(with_deadline(Duration::from_secs(1), request))
                 .await;
         let status = response.expect_err("nothing is acknowledged without a quorum");
-        if reason_of(&status) == Some(ErrorReason::NoQuorum) {
+        if error_reason(&status) == Some(ErrorReason::NoQuorum) {
             desk.history.record(&person, Outcome::Rejected);
             return status;
         }

@@ -1,8 +1,8 @@
 //! Slow consumers: clients that open streams and never read from them.
 
 use crate::support::client::request_id;
-use crate::support::country::{BEDS, WARD};
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, http2, reason_of};
+use crate::support::country::{BEDS_PER_HOSPITAL, WARD_SERVICE};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, error_reason, http2};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -60,7 +60,8 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let node_index = (cluster.leader().await + 1) % 3;
     let address = cluster.nodes[node_index].address.clone();
     let mut idle = TcpStream::connect(&address).await.expect("the node accepts connections");
-    let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.country.facilities[6]));
+    let (began, ward) =
+        (Instant::now(), format!("{}/services/{WARD_SERVICE}", desk.country.facilities[6]));
 
     // Send enough reports to fill the node's event buffer for lagging watchers first, so that the
     // buffer is part of the memory baseline.
@@ -72,7 +73,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
         watches.push(watch(&address).await);
     }
     let (bulk, accepted) = send_bulk_without_reading(&address).await;
-    let (dead, hung) = (hung_watch(&address).await, Instant::now());
+    let (dead, hung) = (open_unresponsive_watch(&address).await, Instant::now());
     let load = Load::start(&desk, 4, 13);
     let sent = Instant::now();
     reports.send(REPORT_MESSAGE_COUNT).await;
@@ -98,7 +99,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
         assert_dropped(watch).await;
     }
     drop(bulk);
-    assert_closed_by(&mut idle, began + IDLE_TIMEOUT).await;
+    assert_closed_before(&mut idle, began + IDLE_TIMEOUT).await;
     if std::env::var_os("CUPO_DEAF").is_some() {
         tokio::time::sleep_until((hung + KEEP_ALIVE_TIMEOUT).into()).await;
         let ended = tokio::time::timeout(Duration::from_secs(3), dead).await;
@@ -172,7 +173,7 @@ impl ReportingWard {
     }
 
     fn report(&self, sequence: u64) -> CapacityItem {
-        let free = BEDS - u32::from(sequence.is_multiple_of(2));
+        let free = BEDS_PER_HOSPITAL - u32::from(sequence.is_multiple_of(2));
         let report = Report {
             service: Some(report::Service::ServiceName(self.ward.clone())),
             sequence,
@@ -208,7 +209,7 @@ async fn assert_dropped(mut watch: Streaming<WatchResponse>) {
             other => panic!("an unread watch is still open: {other:?}"),
         }
     };
-    assert_eq!((end.code(), reason_of(&end)), (Code::Aborted, Some(ErrorReason::SlowReader)));
+    assert_eq!((end.code(), error_reason(&end)), (Code::Aborted, Some(ErrorReason::SlowReader)));
     let details = end.get_details_error_info().expect("the status has error details");
     let resume = details.metadata.get("resumeRevision").and_then(|text| text.parse::<u64>().ok());
     assert!(resume.is_some_and(|revision| revision > 0), "{details:?}");
@@ -239,7 +240,7 @@ async fn send_bulk_without_reading(
 
 /// Opens a watch on a connection that then stops responding, like a hung machine. Awaiting the
 /// returned future resumes polling, and it completes when the connection closes.
-async fn hung_watch(address: &str) -> impl Future<Output = ()> {
+async fn open_unresponsive_watch(address: &str) -> impl Future<Output = ()> {
     let stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let (sender, mut connection) =
         h2::client::handshake(stream).await.expect("the handshake succeeds");
@@ -262,7 +263,7 @@ async fn hung_watch(address: &str) -> impl Future<Output = ()> {
 }
 
 /// Waits until the server closes a connection that sent nothing. The server may send data first.
-async fn assert_closed_by(idle: &mut TcpStream, until: Instant) {
+async fn assert_closed_before(idle: &mut TcpStream, until: Instant) {
     let mut received = Vec::new();
     let read = tokio::time::timeout_at(until.into(), idle.read_to_end(&mut received)).await;
     assert!(read.is_ok(), "an idle connection was not closed");

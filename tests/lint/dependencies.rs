@@ -57,7 +57,7 @@ fn dependencies_are_allowed() {
 }
 
 #[test]
-fn licence_expression_needs_one_allowed_choice() {
+fn licence_expression_passes_if_any_alternative_is_allowed() {
     let allowed = ["MIT", "Apache-2.0", "ISC", "MPL-2.0", "Apache-2.0 WITH LLVM-exception"];
     for (license, expected) in [
         ("MIT", true),

@@ -13,7 +13,7 @@ const FUNCTION_LINES_MAX: usize = 70;
 const LIB_LINES_MAX: usize = 80;
 
 /// Text that is banned from the sources, each with advice on what to do instead.
-const BANNED: [(&str, &str); 6] = [
+const BANNED_PATTERNS: [(&str, &str); 6] = [
     (concat!("TO", "DO"), "do it, or open an issue"),
     (concat!("FIX", "ME"), "fix it"),
     (concat!("\"SKIP", "PED"), "a test that returns early counts as passed; see tests/run.sh"),
@@ -79,7 +79,7 @@ fn find_violations(path: &Path, text: &str) -> Vec<String> {
         if line.chars().count() > COLUMNS_MAX && !in_tests_dir {
             found.push(format!("{number}: more than {COLUMNS_MAX} columns"));
         }
-        for (word, advice) in BANNED {
+        for (word, advice) in BANNED_PATTERNS {
             if line.contains(word) && !path.ends_with("tests/lint/tidy.rs") {
                 found.push(format!("{number}: {word}: {advice}"));
             }

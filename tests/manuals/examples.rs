@@ -1,6 +1,6 @@
 //! Runs the commands shown in the manuals and checks that they work as documented.
 
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::{CommandOutput, cupo, root};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
@@ -40,7 +40,7 @@ struct IdMap(BTreeMap<String, String>);
 
 impl IdMap {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
-    fn learn(&mut self, command: &DocumentedCommand, output: &str) {
+    fn record_ids(&mut self, command: &DocumentedCommand, output: &str) {
         for line in &command.shown_output {
             // Split at the last space, because the label can have several words but the ID after it
             // has only one.
@@ -116,7 +116,7 @@ async fn guide_commands_succeed() {
 /// Runs the commands of these pages against one demo, and returns their number. Each page starts
 /// in an empty directory, with only the tutorial's cluster and language variables set.
 async fn run_pages(pages: &[String]) -> usize {
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
@@ -149,7 +149,7 @@ async fn run_pages(pages: &[String]) -> usize {
                     output.out,
                     output.err
                 );
-                ids.learn(&documented_command, &output.out);
+                ids.record_ids(&documented_command, &output.out);
                 count += 1;
             }
         }
@@ -181,7 +181,7 @@ async fn the_python_and_javascript_examples_find_a_place_and_book_it() {
 /// booking. Each item of `interpreters` is a language, its interpreter and the interpreter's
 /// arguments.
 async fn assert_examples_book(interpreters: &[(&str, &str, &[&str])]) {
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);

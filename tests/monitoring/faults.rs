@@ -2,12 +2,12 @@
 //! one.
 
 use super::monitored_cluster::{
-    self, IN_FLIGHT, eventually, health, issue_certificate, spare_address,
+    self, IN_FLIGHT_CALLS_MAX, eventually, health, issue_certificate, spare_address,
 };
 use super::prometheus::Prometheus;
 use crate::support::client::request_id;
-use crate::support::country::{WARD, put_institution};
-use crate::support::{Cluster, SyntheticCountry, reason_of};
+use crate::support::country::{WARD_SERVICE, put_institution};
+use crate::support::{Cluster, SyntheticCountry, error_reason};
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
@@ -19,12 +19,12 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{self, ErrorReason};
 
 /// A cluster, and the Prometheus that watches it.
-struct Operator {
+struct MonitoredCluster {
     prometheus: Prometheus,
     cluster: Cluster,
 }
 
-impl Operator {
+impl MonitoredCluster {
     /// Waits until the alert fires and `cupo cluster health` fails with the same condition. Both
     /// must name the node at `index`, or no node if `index` is `None`. Returns the cause and the
     /// exit code.
@@ -46,7 +46,7 @@ impl Operator {
     }
 
     /// Waits until a node's log has a line with all these parts.
-    async fn find_in_log(&self, index: usize, parts: &[&str]) {
+    async fn wait_for_log_line(&self, index: usize, parts: &[&str]) {
         eventually(async || {
             let log = self.cluster.nodes[index].read_log();
             let is_found = log.lines().any(|line| parts.iter().all(|part| line.contains(part)));
@@ -58,11 +58,11 @@ impl Operator {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Prometheus and permission to mount"]
-async fn operator_finds_each_of_nine_faults() {
+async fn monitoring_detects_each_of_nine_faults() {
     let mut cluster = monitored_cluster::configure().await;
     let backups = configure_backups(&cluster);
     cluster.bootstrap().await;
-    let mut operator = Operator { prometheus: Prometheus::start(&cluster), cluster };
+    let mut operator = MonitoredCluster { prometheus: Prometheus::start(&cluster), cluster };
     // The first four faults leave the cluster working, so they are injected together.
     issue_certificate(&operator.cluster, 0, 7);
     let blocked_file = operator.cluster.nodes[1].data_dir.join("occupancy.new");
@@ -74,43 +74,43 @@ async fn operator_finds_each_of_nine_faults() {
 
     let (cause, _) = operator.find("CupoCertificateExpiring", Some(0)).await;
     assert!(cause.contains("node certificate expires in 7 d"), "{cause}");
-    operator.find_in_log(0, &["certificate expires soon"]).await;
+    operator.wait_for_log_line(0, &["certificate expires soon"]).await;
     let (cause, _) = operator.find("CupoTaskFailing", Some(1)).await;
     assert!(cause.contains("occupancy-history"), "{cause}");
-    operator.find_in_log(1, &["background task failed", "occupancy-history"]).await;
+    operator.wait_for_log_line(1, &["background task failed", "occupancy-history"]).await;
     let (cause, _) = operator.find("CupoWardsStale", None).await;
     assert!(cause.contains(&facility), "{cause}");
-    operator.find_in_log(0, &["CupoWardsStale", &facility]).await;
+    operator.wait_for_log_line(0, &["CupoWardsStale", &facility]).await;
     let (cause, _) = operator.find("CupoLoadShed", Some(0)).await;
     assert!(cause.contains("OVERLOADED"), "{cause}");
-    operator.find_in_log(0, &["CupoLoadShed"]).await;
+    operator.wait_for_log_line(0, &["CupoLoadShed"]).await;
 
     fs::rename(&backups, backups.with_extension("unmounted")).expect("it can be renamed");
     fs::write(&backups, "not a folder").expect("the directory is writable");
     put_institution(&operator.cluster.client(), "IST").await;
     let leader = operator.cluster.leader().await;
     operator.find("CupoBackupFailing", Some(leader)).await;
-    operator.find_in_log(leader, &["backup: upload failed"]).await;
+    operator.wait_for_log_line(leader, &["backup: upload failed"]).await;
 
     operator.cluster.nodes[2].signal("STOP");
     let (hung_cause, _) = operator.find("CupoNodeDown", Some(2)).await;
-    operator.find_in_log(0, &["peer unreachable", "peer=3"]).await;
+    operator.wait_for_log_line(0, &["peer unreachable", "peer=3"]).await;
     operator.cluster.nodes[2].signal("CONT");
 
     move_to_full_disk(&mut operator.cluster, 2);
     operator.find("CupoDiskFull", Some(2)).await;
-    operator.find_in_log(2, &["disk full"]).await;
+    operator.wait_for_log_line(2, &["disk full"]).await;
 
     operator.cluster.nodes[1].kill();
     let (dead_cause, _) = operator.find("CupoNodeDown", Some(1)).await;
     assert_ne!(dead_cause, hung_cause, "the cause tells a dead node from a hung one");
     operator.find("CupoPeerUnreachable", Some(0)).await;
-    operator.find_in_log(0, &["peer unreachable", "peer=2"]).await;
+    operator.wait_for_log_line(0, &["peer unreachable", "peer=2"]).await;
 
     operator.cluster.nodes[2].kill();
     let (_, code) = operator.find("CupoQuorumLost", None).await;
     assert_eq!(code, 6, "the exit code of a lost quorum");
-    operator.find_in_log(0, &["quorum lost"]).await;
+    operator.wait_for_log_line(0, &["quorum lost"]).await;
 }
 
 /// Makes the cluster back up to a new folder, and returns that folder.
@@ -144,7 +144,7 @@ async fn add_stale_ward(cluster: &Cluster) -> String {
         municipality: 20_067,
         time_zone: "America/Mexico_City".to_owned(),
         services: vec![v1::ServiceRecord {
-            code: WARD.to_owned(),
+            code: WARD_SERVICE.to_owned(),
             kind: Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) }),
             beds: Some(4),
             confirmed: true,
@@ -158,7 +158,7 @@ async fn add_stale_ward(cluster: &Cluster) -> String {
     };
     client.call_with_retry(request, timeout, |_| {}, import).await.expect("the import succeeds");
     let counts = vec![v1::WardCount {
-        name: format!("facilities/{clues}/services/{WARD}"),
+        name: format!("facilities/{clues}/services/{WARD_SERVICE}"),
         beds: Some(v1::BedCount { free: 4, ..Default::default() }),
         counted_time: Some((SystemTime::now() - Duration::from_secs(3 * 3_600)).into()),
         ..Default::default()
@@ -183,9 +183,10 @@ async fn overload(cluster: &Cluster, index: usize) {
         let call = |_| {
             let request = v1::ListInstitutionsRequest { consistency, ..Default::default() };
             let mut catalogue = catalogue.clone();
-            async move { reason_of(&catalogue.list_institutions(request).await.err()?) }
+            async move { error_reason(&catalogue.list_institutions(request).await.err()?) }
         };
-        let reasons = (0..IN_FLIGHT * 20).map(call).collect::<JoinSet<_>>().join_all().await;
+        let reasons =
+            (0..IN_FLIGHT_CALLS_MAX * 20).map(call).collect::<JoinSet<_>>().join_all().await;
         let is_shed = reasons.contains(&Some(ErrorReason::Overloaded));
         is_shed.then_some(()).ok_or_else(|| "no call was shed".to_owned())
     })

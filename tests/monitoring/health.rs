@@ -1,10 +1,11 @@
 //! `cupo cluster health`, the operator's page and the monitoring endpoints.
 
-use super::monitored_cluster::{self, eventually, health, http, spare_address, token};
+use super::monitored_cluster::{self, eventually, health, http_request, spare_address, token};
 use serde_json::Value;
 
 /// The conditions that depend on the machine that runs the tests.
-const MACHINE_CONDITIONS: [&str; 3] = ["CupoDiskLow", "CupoDiskSlow", "CupoFrequentElections"];
+const HOST_DEPENDENT_CONDITIONS: [&str; 3] =
+    ["CupoDiskLow", "CupoDiskSlow", "CupoFrequentElections"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn new_cluster_is_healthy_until_a_node_dies() {
@@ -13,7 +14,7 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
         let (code, problems) = health(&cluster).await;
         let is_expected = |problem: &Value| {
             problem["severity"] == "notice"
-                || MACHINE_CONDITIONS.iter().any(|name| problem["condition"] == *name)
+                || HOST_DEPENDENT_CONDITIONS.iter().any(|name| problem["condition"] == *name)
         };
         let error = format!("{problems:?}");
         problems.iter().all(is_expected).then_some((code, problems)).ok_or(error)
@@ -40,7 +41,7 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
         // The JSON call above is counted under its gRPC method.
         (&api, "GET /metrics", "", 200, "method=\"GetHealth\",code=\"OK\""),
     ] {
-        let response = http(address, request, headers).await.expect("the node responds");
+        let response = http_request(address, request, headers).await.expect("the node responds");
         assert!(response.0 == status && response.1.contains(text), "{request}: {response:?}");
     }
 
@@ -55,7 +56,7 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
     }
     let cookie = format!("cookie: cupo_login={operator}\r\n");
     eventually(async || {
-        let (_, page) = http(&api, "GET /web/operator/health?lang=en", &cookie).await?;
+        let (_, page) = http_request(&api, "GET /web/operator/health?lang=en", &cookie).await?;
         page.contains("no contact with node 3").then_some(()).ok_or(page)
     })
     .await;

@@ -14,7 +14,7 @@ use tokio::net::TcpStream;
 const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The number of calls that a node serves at once. It is small so that a test can exceed it.
-pub const IN_FLIGHT: usize = 8;
+pub const IN_FLIGHT_CALLS_MAX: usize = 8;
 
 /// Starts a cluster as [`configure`] describes it.
 pub async fn start() -> Cluster {
@@ -36,7 +36,7 @@ pub async fn configure() -> Cluster {
         let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
         let text = format!(
             "{text}callers = {callers:?}\nmetrics_listen = \"{address}\"\n\
-             [admission]\nin_flight = {IN_FLIGHT}\n\
+             [admission]\nin_flight = {IN_FLIGHT_CALLS_MAX}\n\
              [tls]\ncertificate = \"{files}/node-{id}.pem\"\nkey = \"{files}/node-{id}.key\"\n\
              authorities = \"{files}/authority.pem\"\n"
         );
@@ -90,7 +90,11 @@ pub fn spare_address(cluster: &Cluster, index: usize) -> String {
 }
 
 /// Sends a request such as `GET /metrics`, and returns the status and the body.
-pub async fn http(address: &str, request: &str, headers: &str) -> Result<(u16, String), String> {
+pub async fn http_request(
+    address: &str,
+    request: &str,
+    headers: &str,
+) -> Result<(u16, String), String> {
     let exchange = async {
         let mut stream = TcpStream::connect(address).await?;
         let head = format!("{request} HTTP/1.0\r\nhost: {address}\r\n{headers}\r\n");

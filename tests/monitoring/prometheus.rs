@@ -1,6 +1,6 @@
 //! A real Prometheus that scrapes a test cluster, with the shipped configuration and rules.
 
-use super::monitored_cluster::{eventually, http, spare_address};
+use super::monitored_cluster::{eventually, http_request, spare_address};
 use crate::support::Cluster;
 use crate::support::program::root;
 use serde_json::Value;
@@ -14,7 +14,7 @@ pub struct Prometheus {
 }
 
 /// Returns the contents of a file in `cluster/monitoring`.
-pub fn shipped_file(name: &str) -> String {
+pub fn read_monitoring_file(name: &str) -> String {
     fs::read_to_string(root().join("cluster/monitoring").join(name)).expect("the file exists")
 }
 
@@ -24,10 +24,10 @@ impl Prometheus {
     pub fn start(cluster: &Cluster) -> Self {
         let folder = cluster.directory().join("prometheus");
         fs::create_dir(&folder).expect("the directory is writable");
-        let config = (0..3).fold(shipped_file("prometheus.yml"), |config, index| {
+        let config = (0..3).fold(read_monitoring_file("prometheus.yml"), |config, index| {
             config.replace(&format!("10.0.0.{}:7601", index + 1), &spare_address(cluster, index))
         });
-        let rules = shipped_file("alerts.yml");
+        let rules = read_monitoring_file("alerts.yml");
         let rules = rules.split_inclusive('\n').filter(|line| !line.trim().starts_with("for:"));
         fs::write(folder.join("alerts.yml"), rules.collect::<String>()).expect("it is writable");
         fs::write(folder.join("prometheus.yml"), config.replace("15s", "500ms"))
@@ -46,7 +46,7 @@ impl Prometheus {
     pub async fn query(&self, expression: &str) -> Result<Vec<Value>, String> {
         let encoded: String = expression.bytes().map(|byte| format!("%{byte:02X}")).collect();
         let request = format!("GET /api/v1/query?query={encoded}");
-        let (_, body) = http(&self.address, &request, "").await?;
+        let (_, body) = http_request(&self.address, &request, "").await?;
         let response: Value = serde_json::from_str(&body).unwrap_or_default();
         let series = response["data"]["result"].as_array().cloned();
         series.ok_or_else(|| format!("{expression}: {body}"))
@@ -65,7 +65,7 @@ impl Prometheus {
     /// Waits until an alert fires, for this instance if one is given. Returns its summary.
     pub async fn wait_for_alert(&self, name: &str, instance: Option<&str>) -> String {
         eventually(async || {
-            let (_, body) = http(&self.address, "GET /api/v1/alerts", "").await?;
+            let (_, body) = http_request(&self.address, "GET /api/v1/alerts", "").await?;
             let response: Value = serde_json::from_str(&body).unwrap_or_default();
             let mut alerts = response["data"]["alerts"].as_array().into_iter().flatten();
             let alert = alerts.find(|alert| {

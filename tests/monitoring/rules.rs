@@ -1,7 +1,7 @@
 //! Checks the files in `cluster/monitoring` with Prometheus and its `promtool`.
 
-use super::monitored_cluster::{self, http, spare_address};
-use super::prometheus::{Prometheus, shipped_file};
+use super::monitored_cluster::{self, http_request, spare_address};
+use super::prometheus::{Prometheus, read_monitoring_file};
 use crate::support::program::{root, run};
 use crate::support::{Desk, Load, SyntheticCountry};
 use serde_json::Value;
@@ -25,7 +25,8 @@ fn configuration_and_rules_pass_promtool() {
 
 /// Returns the queries of the dashboard's panels, with Grafana's variables filled in.
 fn dashboard_queries() -> Vec<String> {
-    let dashboard: Value = serde_json::from_str(&shipped_file("dashboard.json")).expect("JSON");
+    let dashboard: Value =
+        serde_json::from_str(&read_monitoring_file("dashboard.json")).expect("JSON");
     let panels = dashboard["panels"].as_array().expect("a dashboard has panels");
     let targets = panels.iter().filter_map(|panel| panel["targets"].as_array()).flatten();
     let queries = targets.map(|target| target["expr"].as_str().expect("a target has a query"));
@@ -44,7 +45,8 @@ async fn dead_node_fires_its_alert_and_every_dashboard_query_has_data() {
 
     let leader = cluster.leader().await;
     let address = spare_address(&cluster, leader);
-    let (_, metrics) = http(&address, "GET /metrics", "").await.expect("the leader responds");
+    let (_, metrics) =
+        http_request(&address, "GET /metrics", "").await.expect("the leader responds");
     let file = cluster.directory().join("metrics.txt");
     fs::write(&file, metrics).expect("the directory is writable");
     let mut lint = promtool("check metrics");

@@ -6,7 +6,7 @@ use crate::support::client::{is_final, request_id, with_deadline};
 use crate::support::cluster::READY_TIMEOUT;
 use crate::support::program::CommandOutput;
 use crate::support::secrets::TestPerson;
-use crate::support::{Client, Cluster, reason_of};
+use crate::support::{Client, Cluster, error_reason};
 use bytes::Bytes;
 use serde_json::{Value, json};
 use std::fs::{self, Permissions};
@@ -37,16 +37,16 @@ fn read(file: &Path) -> String {
     fs::read_to_string(file).expect("the key file exists")
 }
 
-fn node_file(cluster: &Cluster, index: usize) -> PathBuf {
+fn node_key_file(cluster: &Cluster, index: usize) -> PathBuf {
     cluster.nodes[index].config.with_extension("keys")
 }
 
-fn operator_file(cluster: &Cluster) -> PathBuf {
+fn operator_key_file(cluster: &Cluster) -> PathBuf {
     cluster.directory().join("identity.toml")
 }
 
-fn give_first_keys(cluster: &Cluster, index: usize) {
-    let file = node_file(cluster, index);
+fn install_initial_keys(cluster: &Cluster, index: usize) {
+    let file = node_key_file(cluster, index);
     write_keys(&file, INITIAL_KEY_FILE_TEXT, 0o600);
     append(
         &cluster.nodes[index],
@@ -57,14 +57,14 @@ fn give_first_keys(cluster: &Cluster, index: usize) {
 /// Starts a cluster in which each node, and the operator, has its own copy of the key file.
 async fn start_cluster_with_key_files() -> Cluster {
     let mut cluster = Cluster::configure().await;
-    (0..3).for_each(|index| give_first_keys(&cluster, index));
-    write_keys(&operator_file(&cluster), INITIAL_KEY_FILE_TEXT, 0o600);
+    (0..3).for_each(|index| install_initial_keys(&cluster, index));
+    write_keys(&operator_key_file(&cluster), INITIAL_KEY_FILE_TEXT, 0o600);
     cluster.bootstrap().await;
     cluster
 }
 
-async fn keys(cluster: &Cluster, command: &str, flags: &[&str]) -> CommandOutput {
-    let file = operator_file(cluster).display().to_string();
+async fn run_keys_command(cluster: &Cluster, command: &str, flags: &[&str]) -> CommandOutput {
+    let file = operator_key_file(cluster).display().to_string();
     let arguments = ["keys", command, &file, "-o", "json", "--timeout", "30s"];
     cluster.cli(&[&arguments, flags].concat()).await
 }
@@ -87,12 +87,12 @@ async fn try_register(client: &Client, node: usize, number: usize) -> Result<Byt
 }
 
 /// Registers one CURP at three nodes at once, and returns the person that all of them found.
-async fn register_everywhere(client: &Client, number: usize) -> Bytes {
+async fn register_at_all_nodes(client: &Client, number: usize) -> Bytes {
     let register = async |node| {
         let mut person = None;
         wait_until("a registration", async || {
             let result = try_register(client, node, number).await;
-            let is_rejected = |status| reason_of(status).is_some_and(is_final);
+            let is_rejected = |status| error_reason(status).is_some_and(is_final);
             assert!(!result.as_ref().is_err_and(is_rejected), "{result:?}");
             person = result.ok();
             person.is_some()
@@ -106,7 +106,7 @@ async fn register_everywhere(client: &Client, number: usize) -> Bytes {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn curp_keeps_its_person_through_rotations_under_load() {
+async fn curp_resolves_to_same_person_during_key_rotation() {
     let cluster = start_cluster_with_key_files().await;
     let (client, count, is_done) = (cluster.client(), AtomicUsize::new(0), AtomicBool::new(false));
     let load = async {
@@ -115,10 +115,10 @@ async fn curp_keeps_its_person_through_rotations_under_load() {
             // Alternate between a new CURP and a known one, whose token is then replaced by one
             // made with the current key.
             if people.len() < PEOPLE_MAX {
-                people.push(register_everywhere(&client, people.len()).await);
+                people.push(register_at_all_nodes(&client, people.len()).await);
             }
             let known = count.fetch_add(1, Ordering::Relaxed) / 2 % people.len();
-            assert_eq!(register_everywhere(&client, known).await, people[known]);
+            assert_eq!(register_at_all_nodes(&client, known).await, people[known]);
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         people
@@ -127,7 +127,7 @@ async fn curp_keeps_its_person_through_rotations_under_load() {
         for flags in [&[][..], &[], &["--to-version", "3"]] {
             let before = count.load(Ordering::Relaxed);
             wait_until("load", async || count.load(Ordering::Relaxed) > before + 5).await;
-            keys(&cluster, "rotate", flags).await.expect_success();
+            run_keys_command(&cluster, "rotate", flags).await.expect_success();
         }
         is_done.store(true, Ordering::Relaxed);
     };
@@ -135,23 +135,23 @@ async fn curp_keeps_its_person_through_rotations_under_load() {
 
     let rows = status(&cluster).await;
     assert_eq!((&rows[2]["current_on"], &rows[3]), (&json!([1, 2, 3]), &Value::Null), "{rows}");
-    let in_use = keys(&cluster, "retire", &["--key-version", "2"]).await;
+    let in_use = run_keys_command(&cluster, "retire", &["--key-version", "2"]).await;
     assert_rejected(&in_use, "KEY_IN_USE", &format!("(people: {};", rows[1]["people"]));
-    let current = keys(&cluster, "retire", &["--key-version", "3", "--force"]).await;
+    let current = run_keys_command(&cluster, "retire", &["--key-version", "3", "--force"]).await;
     assert_rejected(&current, "SETTINGS_REJECTED", "is the current one");
-    let all_keys = read(&operator_file(&cluster));
+    let all_keys = read(&operator_key_file(&cluster));
     for (number, person) in people.iter().enumerate() {
-        assert_eq!(register_everywhere(&client, number).await, person);
+        assert_eq!(register_at_all_nodes(&client, number).await, person);
     }
     for version in ["1", "2", "2"] {
-        keys(&cluster, "retire", &["--key-version", version]).await.expect_success();
+        run_keys_command(&cluster, "retire", &["--key-version", version]).await.expect_success();
     }
     let rows = status(&cluster).await;
     assert_eq!((&rows[0]["people"], &rows[1]), (&json!(people.len()), &Value::Null), "{rows}");
-    assert_eq!(register_everywhere(&client, 0).await, people[0]);
+    assert_eq!(register_at_all_nodes(&client, 0).await, people[0]);
     assert_eq!(read(&cluster.directory().join("identity.with-key-1.toml")), all_keys);
     for index in 0..3 {
-        assert_eq!(read(&node_file(&cluster, index)), read(&operator_file(&cluster)));
+        assert_eq!(read(&node_key_file(&cluster, index)), read(&operator_key_file(&cluster)));
     }
     assert_no_secret_is_stored(&cluster, &all_keys);
 }
@@ -170,30 +170,37 @@ fn assert_no_secret_is_stored(cluster: &Cluster, key_file: &str) {
 async fn rotation_copes_with_stopped_read_only_and_outdated_nodes() {
     let mut cluster = start_cluster_with_key_files().await;
     let client = cluster.client();
-    let person = register_everywhere(&client, 0).await;
-    register_everywhere(&client, 1).await;
+    let person = register_at_all_nodes(&client, 0).await;
+    register_at_all_nodes(&client, 1).await;
     cluster.nodes[2].stop().await;
-    assert_rejected(&keys(&cluster, "rotate", &[]).await, "MEMBER_NEEDED", "node 3");
-    assert_eq!(read(&operator_file(&cluster)), INITIAL_KEY_FILE_TEXT);
+    assert_rejected(&run_keys_command(&cluster, "rotate", &[]).await, "MEMBER_NEEDED", "node 3");
+    assert_eq!(read(&operator_key_file(&cluster)), INITIAL_KEY_FILE_TEXT);
 
-    write_keys(&node_file(&cluster, 2), INITIAL_KEY_FILE_TEXT, 0o440);
+    write_keys(&node_key_file(&cluster, 2), INITIAL_KEY_FILE_TEXT, 0o440);
     cluster.nodes[2].start();
     cluster.wait_until_ready().await;
-    assert_rejected(&keys(&cluster, "rotate", &[]).await, "KEY_FILE_READ_ONLY", "node 3");
-    assert_eq!(read(&node_file(&cluster, 0)), INITIAL_KEY_FILE_TEXT);
-    write_keys(&node_file(&cluster, 2), &read(&operator_file(&cluster)), 0o440);
+    assert_rejected(
+        &run_keys_command(&cluster, "rotate", &[]).await,
+        "KEY_FILE_READ_ONLY",
+        "node 3",
+    );
+    assert_eq!(read(&node_key_file(&cluster, 0)), INITIAL_KEY_FILE_TEXT);
+    write_keys(&node_key_file(&cluster, 2), &read(&operator_key_file(&cluster)), 0o440);
     cluster.cli(&["settings", "reload"]).await.expect_success();
     let rows = status(&cluster).await;
     assert_eq!((&rows[0]["current_on"], &rows[1]["held_by"]), (&json!([1, 2, 3]), &json!([3])));
-    assert_eq!(keys(&cluster, "rotate", &[]).await.json()[1]["current_on"], json!([1, 2, 3]));
-    assert_eq!(register_everywhere(&client, 0).await, person);
+    assert_eq!(
+        run_keys_command(&cluster, "rotate", &[]).await.json()[1]["current_on"],
+        json!([1, 2, 3])
+    );
+    assert_eq!(register_at_all_nodes(&client, 0).await, person);
 
     // The old key file is rejected when a node reloads or joins. A node that restarts with that
     // file cannot use its keys.
-    write_keys(&node_file(&cluster, 1), INITIAL_KEY_FILE_TEXT, 0o600);
+    write_keys(&node_key_file(&cluster, 1), INITIAL_KEY_FILE_TEXT, 0o600);
     assert_rejected(&cluster.cli(&["settings", "reload"]).await, "SETTINGS_REJECTED", "key 2");
     let newcomer = cluster.add_node(4).address.clone();
-    give_first_keys(&cluster, 3);
+    install_initial_keys(&cluster, 3);
     cluster.nodes[3].start();
     let all = cluster.client();
     wait_until("node 4 to serve", async || all.status(3).await.is_ok()).await;
@@ -204,14 +211,19 @@ async fn rotation_copes_with_stopped_read_only_and_outdated_nodes() {
     cluster.nodes[1].start();
     wait_until("node 2 to reject CURPs", async || {
         let status = try_register(&client, 1, 0).await.expect_err("node 2 lacks key 2");
-        reason_of(&status) == Some(ErrorReason::IdentityKeysOutdated)
+        error_reason(&status) == Some(ErrorReason::IdentityKeysOutdated)
     })
     .await;
-    keys(&cluster, "rotate", &[]).await.expect_success();
-    assert_eq!(register_everywhere(&client, 0).await, person);
+    run_keys_command(&cluster, "rotate", &[]).await.expect_success();
+    assert_eq!(register_at_all_nodes(&client, 0).await, person);
 
-    write_keys(&node_file(&cluster, 2), &read(&operator_file(&cluster)), 0o600);
-    assert_rejected(&keys(&cluster, "retire", &["--key-version", "1"]).await, "KEY_IN_USE", "(1)");
-    let rows = keys(&cluster, "retire", &["--key-version", "1", "--force"]).await.json();
+    write_keys(&node_key_file(&cluster, 2), &read(&operator_key_file(&cluster)), 0o600);
+    assert_rejected(
+        &run_keys_command(&cluster, "retire", &["--key-version", "1"]).await,
+        "KEY_IN_USE",
+        "(1)",
+    );
+    let rows =
+        run_keys_command(&cluster, "retire", &["--key-version", "1", "--force"]).await.json();
     assert_eq!((&rows[0]["held_by"], &rows[0]["people"]), (&json!([]), &json!(1)));
 }

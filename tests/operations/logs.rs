@@ -22,7 +22,7 @@ async fn wait_for_line(node: &Node, offset: usize, text: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn quorum_loss_takes_a_few_lines_and_a_bundle_still_works() {
+async fn quorum_loss_logs_few_lines_and_debug_bundle_still_works() {
     let mut cluster = Cluster::start().await;
     let survivor = cluster.leader().await;
     let others = [(survivor + 1) % 3, (survivor + 2) % 3];
@@ -79,7 +79,7 @@ async fn quorum_loss_takes_a_few_lines_and_a_bundle_still_works() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn level_changes_at_run_time_and_json_lines_carry_the_request() {
+async fn log_level_changes_at_run_time_and_json_logs_identify_requests() {
     let mut cluster = Cluster::configure().await;
     for node in &cluster.nodes {
         let text = fs::read_to_string(&node.config).expect("the node's configuration exists");

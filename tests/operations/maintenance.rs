@@ -2,9 +2,9 @@
 
 use crate::support::client::with_deadline;
 use crate::support::program::CommandOutput;
-use crate::support::wait::PATIENCE;
+use crate::support::wait::WAIT_TIMEOUT;
 use crate::support::{
-    Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of, wait_until,
+    Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason, wait_until,
 };
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -24,7 +24,7 @@ async fn maintenance_under_load_loses_no_booking() {
     assert_eq!(too_early.stderr_field("reason"), Some("UPGRADE_UNFINISHED"), "{}", too_early.err);
     run_cluster_command(&cluster, "upgrade").await.expect_success();
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, PATIENCE);
+    let desk = Desk::new(cluster.client(), country, WAIT_TIMEOUT);
     let load = Load::with_pause(&desk, 2, 3, PAUSE_BETWEEN_PATIENTS);
 
     transfer_leadership(&cluster).await;
@@ -64,7 +64,7 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     }
     assert_ne!(cluster.leader().await, 0);
     assert_eq!(get_readyz(&cluster.nodes[0].address).await.1, "HTTP/1.1 503");
-    let watch_end = tokio::time::timeout(PATIENCE, async {
+    let watch_end = tokio::time::timeout(WAIT_TIMEOUT, async {
         loop {
             match watch.message().await {
                 Ok(message) => assert!(message.is_some(), "the watch ended without a reason"),
@@ -72,9 +72,12 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
             }
         }
     });
-    assert_eq!(reason_of(&watch_end.await.expect("the watch ends")), Some(ErrorReason::Stopping));
+    assert_eq!(
+        error_reason(&watch_end.await.expect("the watch ends")),
+        Some(ErrorReason::Stopping)
+    );
     let refused = service.watch(WatchRequest::default()).await.expect_err("no new watch opens");
-    assert_eq!(reason_of(&refused), Some(ErrorReason::Stopping));
+    assert_eq!(error_reason(&refused), Some(ErrorReason::Stopping));
     let served = service.get_status(with_deadline(Duration::from_secs(20), GetStatusRequest {}));
     assert!(served.await.expect("a call is served").metadata().contains_key(wire::DRAINED_HEADER));
     // The connection must close well before the 30-second idle timeout of HTTP/1 connections.
@@ -152,7 +155,7 @@ async fn add_and_promote_a_replica(cluster: &mut Cluster, desk: &Desk) {
 /// Starts desks that use only one node.
 fn start_pinned_load(cluster: &Cluster, desk: &Desk, index: usize) -> (Desk, Load) {
     let client = Client::new([cluster.nodes[index].address.as_str()].into_iter());
-    let pinned_desk = Desk::new(client, SyntheticCountry::clone(&desk.country), PATIENCE);
+    let pinned_desk = Desk::new(client, SyntheticCountry::clone(&desk.country), WAIT_TIMEOUT);
     let load = Load::with_pause(&pinned_desk, 2, 10 + index as u64, PAUSE_BETWEEN_PATIENTS);
     (pinned_desk, load)
 }

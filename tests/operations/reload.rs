@@ -53,7 +53,7 @@ async fn reload_under_load_applies_everything_or_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn hangup_does_not_kill_a_starting_node() {
+async fn sighup_does_not_kill_a_starting_node() {
     let mut cluster = Cluster::configure().await;
     let node = &mut cluster.nodes[0];
     let text = fs::read(&node.config).expect("the node's file exists");
@@ -77,7 +77,7 @@ async fn hangup_does_not_kill_a_starting_node() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn hangup_applies_rate_limits_and_callers() {
+async fn sighup_reloads_rate_limits_and_callers() {
     let mut cluster = Cluster::configure().await;
     let (callers, client) = (cluster.directory().join("callers.toml"), cluster.client());
     fs::write(&callers, "").expect("the directory is writable");

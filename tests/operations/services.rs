@@ -70,7 +70,7 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn empty_day_names_the_next_date_with_a_free_slot() {
+async fn search_of_day_without_slots_suggests_next_free_date() {
     let (cluster, clues) = cluster_with_facility().await;
     run_cli(&cluster, &format!("facility add {clues} heart --specialty cardiology"))
         .await

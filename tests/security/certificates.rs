@@ -7,7 +7,9 @@ use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::node::Node;
 use crate::support::program::{cupo, run};
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, reason_of};
+use crate::support::{
+    Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason,
+};
 use auth::ClientTls;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -206,10 +208,10 @@ async fn only_browsers_get_the_public_certificate() {
 #[ignore = "needs network namespaces"]
 async fn key_rotation_across_machines_rejects_no_caller() {
     let test = "security::certificates::key_rotation_across_machines_rejects_no_caller";
-    run_in_namespaces(test, change_keys()).await;
+    run_in_namespaces(test, run_key_rotation()).await;
 }
 
-async fn change_keys() {
+async fn run_key_rotation() {
     let mut cluster = namespaced_cluster(node_address).await;
     let folder = cluster.directory().to_owned();
     let certificates = Certificates(folder.join("certificates"));
@@ -293,7 +295,7 @@ async fn book_at_each_node(
     // Tolerate transient errors, since a slow machine may cause a leader election, but fail on any
     // authentication or TLS error.
     let check_transient = |status: &Status| {
-        assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
+        assert_ne!(error_reason(status), Some(ErrorReason::LoginUnproven), "{status:?}");
         assert_eq!(auth::TlsError::find_in(status), None);
     };
     for node in &cluster.nodes {

@@ -9,7 +9,7 @@ use crate::support::bundle::collect_bundle;
 use crate::support::client::request_id;
 use crate::support::node::Node;
 use crate::support::program::{cupo, run};
-use crate::support::secrets::{Secrets, TestPerson};
+use crate::support::secrets::{SecretScanner, TestPerson};
 use crate::support::{Cluster, SyntheticCountry};
 use std::fs;
 use std::net::TcpListener;
@@ -45,7 +45,7 @@ const LOG_FILTER: &str = "trace,openraft=debug,h2=debug,hyper=debug,tonic=debug,
 /// Enables the trace level of the libraries that handle a request's headers, too.
 const LOG_FILTER_WITH_HEADERS: &str = "trace,h2=trace,hyper=trace,tonic=trace,tower=trace";
 
-fn by_curp(text: &str) -> Option<v1::PersonReference> {
+fn curp_reference(text: &str) -> Option<v1::PersonReference> {
     person_reference(Named::Curp(text.to_owned()))
 }
 
@@ -64,7 +64,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     let channel = client.channel(0);
     let mut transcript = String::new();
     for (number, subject) in subjects.iter().enumerate() {
-        let response = register(&channel, by_curp(&subject.curp)).await;
+        let response = register(&channel, curp_reference(&subject.curp)).await;
         transcript += &format!("{:?}", response.expect("the synthetic CURP is valid"));
         if number % 3 == 0 {
             transcript += &send_invalid_requests(&channel, subject).await;
@@ -82,12 +82,12 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     for node in &mut cluster.nodes {
         node.stop().await;
     }
-    let secrets = Secrets::for_people(&subjects);
+    let secrets = SecretScanner::for_people(&subjects);
     let scanned_bytes = secrets.assert_absent_under(cluster.directory());
     assert!(scanned_bytes > 100_000, "only {scanned_bytes} bytes were scanned");
     assert!(transcript.len() > 10_000, "too little response text was collected");
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked an identifier");
-    let details = Secrets::for_strings("a detail", &PRIVATE_DETAILS.map(str::to_owned));
+    let details = SecretScanner::for_strings("a detail", &PRIVATE_DETAILS.map(str::to_owned));
     details.assert_absent_under(cluster.directory());
     assert_eq!(details.find(transcript.as_bytes()), None, "a response leaked a detail");
 }
@@ -148,12 +148,12 @@ async fn no_log_or_bundle_contains_a_token_or_a_key() {
         node.stop().await;
         transcript += &node.read_log();
     }
-    let leaked_key = Secrets::for_strings("a key", &keys).find(transcript.as_bytes());
+    let leaked_key = SecretScanner::for_strings("a key", &keys).find(transcript.as_bytes());
     assert_eq!(leaked_key, None, "a log or the bundle leaked a key");
     // Search for each part of a token separately, because a partial leak matters too.
     let parts: Vec<String> =
         tokens.iter().flat_map(|token| token.split('.')).map(str::to_owned).collect();
-    let secrets = Secrets::for_strings("a token", &parts);
+    let secrets = SecretScanner::for_strings("a token", &parts);
     assert!(secrets.assert_absent_under(cluster.directory()) > 100_000);
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked a token");
 }
@@ -272,11 +272,11 @@ async fn send_invalid_requests(channel: &Channel, subject: &TestPerson) -> Strin
         fingerprint: fingerprint.clone().into(),
         ..Default::default()
     };
-    let mistyped = by_curp(&format!("{}{digit}", &curp[..17]));
+    let mistyped = curp_reference(&format!("{}{digit}", &curp[..17]));
     let wrong = [
         mistyped,
-        by_curp(nss),
-        by_curp(name),
+        curp_reference(nss),
+        curp_reference(name),
         with_label(curp),
         with_label(nss),
         with_label(name),
@@ -303,7 +303,7 @@ async fn send_invalid_requests(channel: &Channel, subject: &TestPerson) -> Strin
 
 async fn feed_affiliations(channel: &Channel, sequence: u64, batch: &[TestPerson]) -> String {
     let line = |subject: &TestPerson| v1::AffiliationLine {
-        person: by_curp(&subject.curp),
+        person: curp_reference(&subject.curp),
         coverage: v1::Coverage::Active.into(),
         from_date: "2020-01-01".into(),
         until_date: String::new(),
@@ -329,7 +329,7 @@ async fn verify_people(channel: &Channel, subjects: &[TestPerson]) -> String {
     let mut transcript = String::new();
     for subject in subjects.iter().step_by(7) {
         let verify = v1::VerifyRequest {
-            person: by_curp(&subject.curp),
+            person: curp_reference(&subject.curp),
             institution_code: "IMB".into(),
             ..Default::default()
         };
@@ -382,7 +382,7 @@ async fn exchange_notes(
         let envelope = fs::read(&released_file).expect("the envelope was released");
         output += &String::from_utf8_lossy(&envelope);
         assert_eq!(
-            Secrets::for_people(batch).find(&envelope),
+            SecretScanner::for_people(batch).find(&envelope),
             None,
             "the envelope contains plaintext"
         );
@@ -443,11 +443,11 @@ async fn erase_people(channel: &Channel, subjects: &[TestPerson]) -> String {
     let mut people = PeopleServiceClient::new(channel.clone());
     let mut transcript = String::new();
     for subject in subjects.iter().step_by(50) {
-        let person = by_curp(&subject.curp);
+        let person = curp_reference(&subject.curp);
         let (author, request_id) = (Some(OPERATOR), request_id());
         let erase = v1::ErasePersonRequest { person, author, request_id, ..Default::default() };
         people.erase_person(erase).await.expect("the person is registered");
-        let person = by_curp(&subject.curp);
+        let person = curp_reference(&subject.curp);
         let get = v1::GetPersonRequest { person, author, ..Default::default() };
         let error = people.get_person(get).await.expect_err("an erased person is not found");
         transcript += &format!("{error:?}");
@@ -466,7 +466,7 @@ fn secret_scanner_finds_each_kind_of_identifier() {
         distinct.dedup();
         assert_eq!(distinct.len(), PEOPLE_COUNT, "identifiers are unique");
     }
-    let secrets = Secrets::for_people(&subjects);
+    let secrets = SecretScanner::for_people(&subjects);
     let TestPerson { curp, nss, name, fingerprint } = &subjects[7];
     let bytes = prost_types::Any { type_url: String::new(), value: fingerprint.clone() };
     for (text, expected) in [

@@ -93,7 +93,7 @@ impl Client {
                     Ok(response) => return Ok(response.into_inner()),
                     Err(status) => status,
                 };
-            if reason_of(&status).is_some_and(is_final) || Instant::now() >= deadline {
+            if error_reason(&status).is_some_and(is_final) || Instant::now() >= deadline {
                 return Err(status);
             }
             on_transient_error(&status);
@@ -121,7 +121,7 @@ pub fn with_deadline<M>(time: Duration, message: M) -> Request<M> {
 }
 
 /// Returns the error reason that a node sent, or `None` for a transport error.
-pub fn reason_of(status: &Status) -> Option<ErrorReason> {
+pub fn error_reason(status: &Status) -> Option<ErrorReason> {
     wire::reason::from_name(&status.get_details_error_info()?.reason)
 }
 

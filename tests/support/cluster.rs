@@ -34,7 +34,7 @@ static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
 
 /// Waits until no other cluster of this process is running, and blocks new ones while the guard is
 /// held. For tests whose servers run outside [`Cluster`].
-pub async fn lock_cluster_slot() -> MutexGuard<'static, ()> {
+pub async fn acquire_cluster_lock() -> MutexGuard<'static, ()> {
     CLUSTER_LOCK.lock().await
 }
 
@@ -92,7 +92,7 @@ impl Cluster {
 
     /// Writes the configuration of three servers, each with the address that `host` returns.
     pub async fn configure_on_hosts(host: fn(usize) -> Ipv4Addr) -> Self {
-        let permit = lock_cluster_slot().await;
+        let permit = acquire_cluster_lock().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (nodes, port) = (Vec::new(), first_free_port());
         let mut cluster = Self { nodes, tls: None, directory, port, host, _permit: permit };

@@ -24,7 +24,7 @@ const SLOTS_PER_CLINIC: u32 = 14 * 32;
 const SLOT_CAPACITY: u32 = 2;
 
 /// Number of beds per hospital, all free.
-pub const BEDS: u32 = 40;
+pub const BEDS_PER_HOSPITAL: u32 = 40;
 
 /// The institution that owns all facilities.
 const INSTITUTION: &str = "IMB";
@@ -96,7 +96,7 @@ impl SyntheticCountry {
 /// The service code that an import gives a clinic's consulting room.
 const CLINIC_SERVICE: &str = "general-practice";
 /// The service code that an import gives a hospital's ward.
-pub const WARD: &str = "bed-general";
+pub const WARD_SERVICE: &str = "bed-general";
 
 /// Registers an institution with this code.
 pub async fn put_institution(client: &Client, code: &str) {
@@ -122,7 +122,7 @@ pub async fn put_institution(client: &Client, code: &str) {
 fn facility_record(nth: u32, hospital: bool) -> FacilityRecord {
     let (code, kind, beds) = if hospital {
         let bed = BedType { area: BedArea::General.into(), censable: true, ..Default::default() };
-        (WARD, Kind::Bed(bed), Some(BEDS))
+        (WARD_SERVICE, Kind::Bed(bed), Some(BEDS_PER_HOSPITAL))
     } else {
         (CLINIC_SERVICE, Kind::Outpatient(Specialty::GeneralPractice.into()), None)
     };
@@ -178,7 +178,7 @@ pub async fn publish_slots(client: &Client, facility: &str) -> BTreeMap<String, 
 /// Reports all beds of a hospital's ward as free, and returns the ward's capacity.
 pub async fn report_free_beds(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     assert_eq!(send_report(client, facility, 1, 1).await, None, "the report is accepted");
-    BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
+    BTreeMap::from([(format!("{facility}/services/{WARD_SERVICE}"), BEDS_PER_HOSPITAL)])
 }
 
 /// Reports all beds of a hospital's ward as free, in a report addressed to the given incarnation of
@@ -189,13 +189,17 @@ pub async fn send_report(
     sequence: u64,
     incarnation: u64,
 ) -> Option<ErrorReason> {
-    let ward = format!("{facility}/services/{WARD}");
+    let ward = format!("{facility}/services/{WARD_SERVICE}");
     let report = Report {
         service: Some(report::Service::ServiceName(ward.clone())),
         sequence,
         incarnation,
-        beds: Some(BedCount { free: BEDS, open: BEDS, ..Default::default() }),
-        available: BEDS,
+        beds: Some(BedCount {
+            free: BEDS_PER_HOSPITAL,
+            open: BEDS_PER_HOSPITAL,
+            ..Default::default()
+        }),
+        available: BEDS_PER_HOSPITAL,
         ..Default::default()
     };
     let request = StreamCapacityRequest {

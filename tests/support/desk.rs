@@ -1,6 +1,6 @@
 //! Load generator: simulated booking desks that record the outcome of each request.
 
-use super::client::{Client, reason_of, request_id};
+use super::client::{Client, error_reason, request_id};
 use super::country::{SyntheticCountry, random_person};
 use super::observer::{History, Outcome};
 use bytes::Bytes;
@@ -102,7 +102,7 @@ impl Desk {
         self.history.record_latency(started.elapsed());
         match outcome {
             Ok(outcome) => self.history.record(&person, outcome),
-            Err(status) if reason_of(&status).is_some_and(super::client::is_final) => {
+            Err(status) if error_reason(&status).is_some_and(super::client::is_final) => {
                 self.history.record(&person, Outcome::Rejected);
             }
             Err(status) => self.history.record_timeout(&status),
@@ -144,7 +144,7 @@ impl Desk {
         {
             Ok(_) => Ok(Outcome::Ended { id: commitment_id(&granted) }),
             // The cancellation missed its deadline and was not applied, so the booking remains.
-            Err(status) if reason_of(&status) == Some(ErrorReason::TooLate) => {
+            Err(status) if error_reason(&status) == Some(ErrorReason::TooLate) => {
                 Ok(booked_outcome(granted))
             }
             Err(status) => Err(status),

@@ -19,7 +19,7 @@ pub mod secrets;
 pub mod terminal;
 pub mod wait;
 
-pub use client::{Client, reason_of};
+pub use client::{Client, error_reason};
 pub use cluster::Cluster;
 pub use country::SyntheticCountry;
 pub use desk::{Desk, Load};

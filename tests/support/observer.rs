@@ -36,11 +36,11 @@ pub enum Outcome {
 
 /// The shared, thread-safe history of requests.
 #[derive(Debug, Default)]
-pub struct History(Mutex<Records>);
+pub struct History(Mutex<HistoryRecords>);
 
 /// The request outcomes, errors and latency that the clients have recorded.
 #[derive(Clone, Debug, Default)]
-pub struct Records {
+pub struct HistoryRecords {
     /// The outcome of each request.
     pub outcomes: BTreeMap<Person, Outcome>,
     /// The last error of each request that timed out.
@@ -64,7 +64,7 @@ impl History {
 
     /// Records a transient error.
     pub fn record_transient_error(&self, status: &Status) {
-        let reason = super::reason_of(status)
+        let reason = super::error_reason(status)
             .map_or_else(|| format!("({:?})", status.code()), |reason| format!("{reason:?}"));
         *self.records().transient_errors.entry(reason).or_default() += 1;
     }
@@ -76,7 +76,7 @@ impl History {
     }
 
     /// Adds the outcomes from another history, whose desks booked at the same facilities.
-    pub fn merge(&self, others: Records) {
+    pub fn merge(&self, others: HistoryRecords) {
         self.records().outcomes.extend(others.outcomes);
     }
 
@@ -91,7 +91,7 @@ impl History {
     }
 
     /// Locks and returns the records.
-    pub fn records(&self) -> MutexGuard<'_, Records> {
+    pub fn records(&self) -> MutexGuard<'_, HistoryRecords> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -132,7 +132,7 @@ pub async fn check_history(
     client: &Client,
     index: usize,
     country: &SyntheticCountry,
-    records: &Records,
+    records: &HistoryRecords,
 ) -> Vec<String> {
     let live_commitments = live_commitments(client, index, country).await;
     let mut violations = check_live_commitments(country, records, &live_commitments);
@@ -191,7 +191,7 @@ pub async fn check_history(
 /// hold, and for each place booked beyond its capacity.
 fn check_live_commitments(
     country: &SyntheticCountry,
-    records: &Records,
+    records: &HistoryRecords,
     live_commitments: &[Commitment],
 ) -> Vec<String> {
     let mut violations = Vec::new();
@@ -225,6 +225,6 @@ async fn commitment_status(
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetBookingRequest { name: format!("holds/{id}"), consistency };
     let response = bookings.get_booking(with_deadline(Duration::from_secs(10), request)).await;
-    let response = response.map_err(|status| super::reason_of(&status))?.into_inner();
+    let response = response.map_err(|status| super::error_reason(&status))?.into_inner();
     Ok(response.commitment.map_or(CommitmentStatus::Unspecified, |commitment| commitment.status()))
 }

@@ -1,6 +1,6 @@
 //! The final check of a fault scenario: stops the load and validates every node.
 
-use super::observer::{Records, check_history, live_commitments};
+use super::observer::{HistoryRecords, check_history, live_commitments};
 use super::{Cluster, Desk, Load, desk};
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ pub async fn check_final_state(
     desk: &Desk,
     load: Load,
     label: &str,
-) -> Records {
+) -> HistoryRecords {
     cluster.wait_until_ready().await;
     load.stop().await;
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;

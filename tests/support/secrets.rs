@@ -65,14 +65,14 @@ fn nss(number: usize) -> String {
 
 /// The byte patterns to search for, indexed by their first two bytes so that most offsets are
 /// skipped quickly.
-pub struct Secrets(Vec<Vec<Secret>>);
+pub struct SecretScanner(Vec<Vec<SecretPattern>>);
 
-struct Secret {
+struct SecretPattern {
     kind: &'static str,
     bytes: Vec<u8>,
 }
 
-impl Secrets {
+impl SecretScanner {
     /// Builds patterns for all identifiers of these people, both raw and in common text encodings.
     pub fn for_people(people: &[TestPerson]) -> Self {
         let mut secrets = Self((0..1 << 16).map(|_| Vec::new()).collect());
@@ -104,7 +104,7 @@ impl Secrets {
     }
 
     fn add(&mut self, kind: &'static str, bytes: Vec<u8>) {
-        self.0[prefix_index(&bytes)].push(Secret { kind, bytes });
+        self.0[prefix_index(&bytes)].push(SecretPattern { kind, bytes });
     }
 
     /// Returns the kind and offset of the first pattern found in `bytes`.

@@ -4,7 +4,7 @@
 //! because another test or a demo may use the documented ones, and all hosts are mapped to this
 //! machine.
 
-use super::cluster::{first_free_port, lock_cluster_slot};
+use super::cluster::{acquire_cluster_lock, first_free_port};
 use super::program::{CommandOutput, cupo, root};
 use std::fs::{self, File};
 use std::path::Path;
@@ -26,7 +26,7 @@ pub struct Terminal {
 impl Terminal {
     /// Opens a session in a new directory.
     pub async fn open() -> Self {
-        let permit = lock_cluster_slot().await;
+        let permit = acquire_cluster_lock().await;
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (exports, servers) = (vec!["export CUPO_LANG=en".to_owned()], Vec::new());
         let terminal = Self { folder, port: first_free_port(), exports, servers, _permit: permit };

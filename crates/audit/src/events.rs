@@ -31,7 +31,7 @@ pub(crate) fn summarize_events(
             (3, WIRE_TYPE_FIXED64) => base_moment = input.fixed64()?,
             (4, WIRE_TYPE_DELIMITED) => {
                 let (revision_delta, moment_delta) =
-                    read_deltas(ProtobufReader(input.delimited()?))?;
+                    read_deltas(ProtobufReader(input.read_delimited()?))?;
                 let event_revision = base.wrapping_add(revision_delta);
                 let event_moment = base_moment.wrapping_add(moment_delta);
                 if event_revision < revision || event_revision > last {
@@ -104,7 +104,7 @@ impl<'a> ProtobufReader<'a> {
         Ok(u64::from_le_bytes(*bytes))
     }
 
-    fn delimited(&mut self) -> Result<&'a [u8], &'static str> {
+    fn read_delimited(&mut self) -> Result<&'a [u8], &'static str> {
         let length = usize::try_from(self.varint()?).map_err(|_| TRUNCATED_MESSAGE)?;
         let (bytes, rest) = self.0.split_at_checked(length).ok_or(TRUNCATED_MESSAGE)?;
         self.0 = rest;
@@ -115,7 +115,7 @@ impl<'a> ProtobufReader<'a> {
         match wire_type {
             WIRE_TYPE_VARINT => self.varint().map(drop),
             WIRE_TYPE_FIXED64 => self.fixed64().map(drop),
-            WIRE_TYPE_DELIMITED => self.delimited().map(drop),
+            WIRE_TYPE_DELIMITED => self.read_delimited().map(drop),
             WIRE_TYPE_FIXED32 => {
                 self.0 = self.0.get(4..).ok_or(TRUNCATED_MESSAGE)?;
                 Ok(())

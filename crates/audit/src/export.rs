@@ -109,7 +109,7 @@ impl Header {
         let (event_count, moment) = (lines.value("before.events")?, lines.value("before.moment")?);
         let size = lines.value("before.batches")?;
         let mut peaks = Vec::new();
-        while lines.next_is("before.peak") && peaks.len() < PEAKS_MAX {
+        while lines.next_key_is("before.peak") && peaks.len() < PEAKS_MAX {
             peaks.push(lines.bytes("before.peak")?);
         }
         lines.finish()?;

@@ -62,7 +62,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns whether the next line has this key.
-    pub fn next_is(&self, key: &str) -> bool {
+    pub fn next_key_is(&self, key: &str) -> bool {
         self.0.strip_prefix(key).is_some_and(|rest| rest.starts_with(" = "))
     }
 

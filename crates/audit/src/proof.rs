@@ -189,9 +189,9 @@ mod tests {
 
     /// The root hashes of all complete subtrees, held in memory and indexed by level.
     #[derive(Default)]
-    struct MemoryNodes(Vec<Vec<Hash>>);
+    struct MemorySubtreeRoots(Vec<Vec<Hash>>);
 
-    impl SubtreeRoots for MemoryNodes {
+    impl SubtreeRoots for MemorySubtreeRoots {
         type Error = Infallible;
 
         fn node(&self, level: u32, index: u64) -> Result<Hash, Infallible> {
@@ -201,8 +201,8 @@ mod tests {
 
     /// Grows a Merkle tree to `size` leaves. Returns the hashes of its complete subtrees, and the
     /// root that the tree had at each size from 0 to `size`.
-    fn grow_tree(size: u64) -> (MemoryNodes, Vec<Hash>) {
-        let (mut nodes, mut frontier) = (MemoryNodes::default(), Frontier::default());
+    fn grow_tree(size: u64) -> (MemorySubtreeRoots, Vec<Hash>) {
+        let (mut nodes, mut frontier) = (MemorySubtreeRoots::default(), Frontier::default());
         let mut roots = vec![frontier.root()];
         for at in 0..size {
             let mut level = 0;

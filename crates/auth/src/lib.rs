@@ -22,7 +22,7 @@ pub use tls::authority::{Authority, IssuedCertificate};
 pub use tls::certificate::CertificateRejection;
 pub use tls::connecting::{Acceptor, ClientTls, connector};
 pub use tls::expiry::expiry_times;
-pub use tls::files::{FileError, FileProblem, TlsFiles, secret_text};
+pub use tls::files::{FileError, FileProblem, TlsFiles, read_secret_text};
 pub use tls::public_certificate::PublicCertificate;
 pub use tls::stream::{Stream, TlsError};
 pub use tls::subject::{Certificate, Subject};

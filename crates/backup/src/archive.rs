@@ -52,7 +52,7 @@ impl Archive {
         until: &[u64],
     ) -> Result<Vec<N>, ArchiveError> {
         let (after, before) = (join_numbers(from), join_numbers(until));
-        let names = self.read(|| self.destination.list(N::FOLDER, &after, &before))?;
+        let names = self.read_with_retries(|| self.destination.list(N::FOLDER, &after, &before))?;
         let mut names: Vec<N> = names.iter().filter_map(|name| N::parse(name)).collect();
         names.sort_unstable();
         Ok(names)
@@ -65,20 +65,20 @@ impl Archive {
         if object.len() > OBJECT_BYTES_MAX {
             return Err(ArchiveError::Local(format!("{path} exceeds {OBJECT_BYTES_MAX} bytes")));
         }
-        self.destination.put(&path, &object).map_err(|problem| self.failure(problem))?;
+        self.destination.put(&path, &object).map_err(|problem| self.destination_error(problem))?;
         match self.destination.get(&path, object.len() + 1) {
             Ok(Some(stored)) if stored == object => Ok(()),
             // Another node may have uploaded the same object meanwhile, with another salt.
             Ok(Some(_)) => self.get_bytes(name).map(drop),
             Ok(None) => Err(ArchiveError::Missing(path)),
-            Err(problem) => Err(self.failure(problem)),
+            Err(problem) => Err(self.destination_error(problem)),
         }
     }
 
     /// Downloads and decrypts an object.
     pub(crate) fn get_bytes(&self, name: &impl ObjectName) -> Result<Vec<u8>, ArchiveError> {
         let path = name.path();
-        match self.read(|| self.destination.get(&path, OBJECT_BYTES_MAX))? {
+        match self.read_with_retries(|| self.destination.get(&path, OBJECT_BYTES_MAX))? {
             Some(object) => self.cipher.decrypt(&path, object),
             None => Err(ArchiveError::Missing(path)),
         }
@@ -86,7 +86,7 @@ impl Archive {
 
     /// Returns whether an object exists, without downloading it.
     pub(crate) fn contains(&self, path: &str) -> Result<bool, ArchiveError> {
-        Ok(self.read(|| self.destination.get(path, 1))?.is_some())
+        Ok(self.read_with_retries(|| self.destination.get(path, 1))?.is_some())
     }
 
     /// Downloads, decrypts and decodes an object.
@@ -99,27 +99,30 @@ impl Archive {
 
     /// Deletes objects. Those that do not exist are skipped.
     pub(crate) fn delete(&self, names: &[impl ObjectName]) -> Result<(), ArchiveError> {
-        transfer_each(names, |name| self.destination.delete(&name.path()))
-            .try_for_each(|(_, result)| result.map_err(|problem| self.failure(problem)))
+        transfer_in_parallel(names, |name| self.destination.delete(&name.path()))
+            .try_for_each(|(_, result)| result.map_err(|problem| self.destination_error(problem)))
     }
 
-    fn read<T>(&self, request: impl Fn() -> Result<T, Texts<String>>) -> Result<T, ArchiveError> {
+    fn read_with_retries<T>(
+        &self,
+        request: impl Fn() -> Result<T, Texts<String>>,
+    ) -> Result<T, ArchiveError> {
         for _ in 0..self.read_retries {
             if let Ok(response) = request() {
                 return Ok(response);
             }
             std::thread::sleep(READ_RETRY_DELAY);
         }
-        request().map_err(|problem| self.failure(problem))
+        request().map_err(|problem| self.destination_error(problem))
     }
 
-    fn failure(&self, problem: Texts<String>) -> ArchiveError {
+    fn destination_error(&self, problem: Texts<String>) -> ArchiveError {
         ArchiveError::DestinationFailed(problem.map(|problem| format!("{self}: {problem}")))
     }
 }
 
 /// Calls `transfer` for each item, a few at a time, and yields the items in order with the results.
-pub(crate) fn transfer_each<'a, I: Sync, T: Send>(
+pub(crate) fn transfer_in_parallel<'a, I: Sync, T: Send>(
     items: &'a [I],
     transfer: impl Fn(&'a I) -> T + Sync,
 ) -> impl Iterator<Item = (&'a I, T)> {
@@ -138,7 +141,7 @@ pub(crate) fn transfer_each<'a, I: Sync, T: Send>(
 }
 
 /// Turns a damaged object into `None`, for callers that can do without it.
-pub(crate) fn unless_damaged<T>(read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
+pub(crate) fn none_if_damaged<T>(read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
     match read {
         Err(error) if error.is_damage() => Ok(None),
         read => read.map(Some),

@@ -1,12 +1,12 @@
 //! Downloads a backup into folders that are laid out like a node's data, from which
 //! `replica::restore` recovers as from a surviving disk.
 
-use crate::archive::{Archive, transfer_each};
+use crate::archive::{Archive, transfer_in_parallel};
 use crate::error::ArchiveError;
 use crate::limits::OBJECT_ENTRIES_MAX;
 use crate::objects::{
     ChainPosition, JournalName, JournalObject, LogName, LogObject, Manifest, ObjectName,
-    SnapshotName, trace_chain,
+    SnapshotName, trace_chain_back,
 };
 use ledger::model::Moment;
 use replica::history::JournalSummary;
@@ -42,15 +42,17 @@ pub fn download(
         return Err(ArchiveError::Empty(archive.to_string()));
     }
     let mut downloader = Downloader { archive, to, result: Download::default() };
-    let Some(newest) = downloader.newest_intact(&snapshots)? else { return Ok(downloader.result) };
-    downloader.log(&newest, u64::MAX)?;
-    downloader.journal(&newest)?;
+    let Some(newest) = downloader.download_newest_intact(&snapshots)? else {
+        return Ok(downloader.result);
+    };
+    downloader.download_log(&newest, u64::MAX)?;
+    downloader.download_journal(&newest)?;
     if let Some(at) = at.filter(|at| at.micros() < newest.name.taken_micros) {
         let count = snapshots.iter().take_while(|name| name.taken_micros <= at.micros()).count();
         let (earlier, later) = snapshots.split_at(count);
-        if let Some(snapshot) = downloader.newest_intact(earlier)? {
+        if let Some(snapshot) = downloader.download_newest_intact(earlier)? {
             let next = later.first().filter(|next| next.timeline() == snapshot.name.timeline());
-            downloader.log(&snapshot, next.map_or(u64::MAX, |next| next.log_index))?;
+            downloader.download_log(&snapshot, next.map_or(u64::MAX, |next| next.log_index))?;
         }
     }
     Ok(downloader.result)
@@ -75,7 +77,10 @@ struct Snapshot {
 
 impl Downloader<'_> {
     /// Records a damaged object and turns it into `None`.
-    fn note_damage<T>(&mut self, read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
+    fn record_if_damaged<T>(
+        &mut self,
+        read: Result<T, ArchiveError>,
+    ) -> Result<Option<T>, ArchiveError> {
         match read {
             Err(error) if error.is_damage() => {
                 if !self.result.damage.contains(&error) {
@@ -87,10 +92,13 @@ impl Downloader<'_> {
         }
     }
 
-    fn newest_intact(&mut self, names: &[SnapshotName]) -> Result<Option<Snapshot>, ArchiveError> {
+    fn download_newest_intact(
+        &mut self,
+        names: &[SnapshotName],
+    ) -> Result<Option<Snapshot>, ArchiveError> {
         for name in names.iter().rev() {
-            let downloaded = self.snapshot(*name);
-            if let Some(snapshot) = self.note_damage(downloaded)? {
+            let downloaded = self.download_snapshot(*name);
+            if let Some(snapshot) = self.record_if_damaged(downloaded)? {
                 let taken = Moment::from_micros(name.taken_micros);
                 self.result.sources.push(RecoverySource {
                     name: self.archive.to_string(),
@@ -103,7 +111,7 @@ impl Downloader<'_> {
         Ok(None)
     }
 
-    fn snapshot(&self, name: SnapshotName) -> Result<Snapshot, ArchiveError> {
+    fn download_snapshot(&self, name: SnapshotName) -> Result<Snapshot, ArchiveError> {
         let manifest: Manifest = self.archive.get(&name)?;
         let folder = self.to.join(self.result.sources.len().to_string());
         let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(&folder)?);
@@ -111,7 +119,7 @@ impl Downloader<'_> {
         let mut writer = checkpoints.begin_checkpoint()?;
         let archive = self.archive;
         for (chunk, bytes) in
-            transfer_each(&manifest.chunks, |chunk| archive.get_bytes(&chunk.object()))
+            transfer_in_parallel(&manifest.chunks, |chunk| archive.get_bytes(&chunk.object()))
         {
             writer.add(&chunk.name, &bytes?)?;
         }
@@ -120,7 +128,7 @@ impl Downloader<'_> {
     }
 
     /// Downloads the log after a snapshot, at least through the entry `last`, up to its first gap.
-    fn log(&mut self, snapshot: &Snapshot, last: u64) -> Result<(), ArchiveError> {
+    fn download_log(&mut self, snapshot: &Snapshot, last: u64) -> Result<(), ArchiveError> {
         let (archive, name) = (self.archive, snapshot.name);
         let mut next = name.log_index + 1;
         let list_until =
@@ -135,7 +143,7 @@ impl Downloader<'_> {
         log.purge_to(name.log_index, &snapshot.manifest.log_mark)?;
         // An object may be damaged or start too late, and yet be covered by an overlapping one.
         let mut gap = None;
-        for (name, object) in transfer_each(&names, |name| archive.get::<LogObject>(name)) {
+        for (name, object) in transfer_in_parallel(&names, |name| archive.get::<LogObject>(name)) {
             match object {
                 _ if name.last < next => {}
                 Ok(object) if name.first <= next => {
@@ -159,10 +167,10 @@ impl Downloader<'_> {
     }
 
     /// Downloads the journal before a snapshot. After damage, only the later part is kept.
-    fn journal(&mut self, snapshot: &Snapshot) -> Result<(), ArchiveError> {
+    fn download_journal(&mut self, snapshot: &Snapshot) -> Result<(), ArchiveError> {
         let archive = self.archive;
         let end = snapshot.manifest.journal_end(&snapshot.name);
-        let (start, names) = trace_chain(&archive.list::<JournalName>()?, end);
+        let (start, names) = trace_chain_back(&archive.list::<JournalName>()?, end);
         if start.revision > 0 {
             let missing = format!("{}/ (1-{})", JournalName::FOLDER, start.revision);
             let is_recorded = archive.list::<ChainPosition>()?.contains(&start);
@@ -171,12 +179,14 @@ impl Downloader<'_> {
             } else {
                 Err(ArchiveError::Missing(missing))
             };
-            self.note_damage(checked)?;
+            self.record_if_damaged(checked)?;
         }
         let disk = Arc::clone(&snapshot.disk);
         let mut journal = Journal::open(disk, "journal", &JournalOptions::default())?;
-        for (name, object) in transfer_each(&names, |name| archive.get::<JournalObject>(name)) {
-            let Some(object) = self.note_damage(object)? else { continue };
+        for (name, object) in
+            transfer_in_parallel(&names, |name| archive.get::<JournalObject>(name))
+        {
+            let Some(object) = self.record_if_damaged(object)? else { continue };
             let before = JournalSummary::decode(&object.summary_before);
             let base = before.ok_or_else(|| ArchiveError::Corrupt(name.path()))?.end();
             if journal.end() != base {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 /// The interval between uploads of the log. It is about what losing every disk can cost, and leaves
 /// room for an election and a retry within ten seconds.
-pub const LOG_INTERVAL: Duration = Duration::from_secs(1);
+pub const LOG_UPLOAD_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The number of waiting log entries at which an upload starts early: a quarter of those that a
 /// node retains after a checkpoint, so that they are read before they are purged.

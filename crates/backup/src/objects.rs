@@ -151,7 +151,7 @@ impl JournalName {
 
 /// Follows the hash chain backwards from `end` through the objects in `names`. Returns the earliest
 /// position reached, and the objects from there to `end`.
-pub(crate) fn trace_chain(
+pub(crate) fn trace_chain_back(
     names: &[JournalName],
     end: ChainPosition,
 ) -> (ChainPosition, Vec<JournalName>) {

@@ -1,6 +1,6 @@
 //! Deletes expired objects. It can be interrupted at any point, or run on two nodes at once.
 
-use crate::archive::{Archive, unless_damaged};
+use crate::archive::{Archive, none_if_damaged};
 use crate::error::ArchiveError;
 use crate::objects::{
     ChainPosition, ChunkName, ChunkReference, JournalName, LogName, Manifest, PartialName,
@@ -30,18 +30,18 @@ pub(crate) fn delete_expired(
         if unused.is_empty() {
             break;
         }
-        let manifest: Manifest = unless_damaged(archive.get(name))?.unwrap_or_default();
+        let manifest: Manifest = none_if_damaged(archive.get(name))?.unwrap_or_default();
         for chunk in manifest.chunks.iter().map(ChunkReference::object) {
             unused.remove(&chunk);
         }
     }
     archive.delete(&Vec::from_iter(unused))?;
-    journal_cutoff.map_or(Ok(()), |cutoff| delete_journal(archive, cutoff, oldest.revision))
+    journal_cutoff.map_or(Ok(()), |cutoff| delete_expired_journal(archive, cutoff, oldest.revision))
 }
 
 /// Deletes the journal objects that end before both `cutoff` and `revision`, and records where the
 /// journal starts now.
-pub(crate) fn delete_journal(
+pub(crate) fn delete_expired_journal(
     archive: &Archive,
     cutoff: Moment,
     revision: u64,

@@ -7,7 +7,7 @@ use super::echo::unregistered_person;
 use super::interleave::interleave;
 use super::measurement::Measurement;
 use super::unary::book_request;
-use crate::arguments::BenchAppointments;
+use crate::arguments::AppointmentArgs;
 use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use futures::{StreamExt, future, stream};
@@ -33,9 +33,9 @@ enum BookingAction {
 impl TestBed {
     /// Runs the appointment benchmarks. `loaded_at` is when the synthetic country was loaded into
     /// the cluster.
-    pub(super) async fn appointments(
+    pub(super) async fn measure_appointments(
         &self,
-        args: BenchAppointments,
+        args: AppointmentArgs,
         loaded_at: Moment,
     ) -> Result<(), DemoError> {
         // Measure transfers and two-leg bookings first. Publishing schedules removes many of the
@@ -70,7 +70,7 @@ impl TestBed {
 
     async fn publish_schedules(
         &self,
-        args: BenchAppointments,
+        args: AppointmentArgs,
         loaded_at: Moment,
     ) -> Result<(), DemoError> {
         let (connections, country) = (

@@ -12,40 +12,40 @@ use std::time::Duration;
 pub enum Bench {
     /// The main benchmarks, with a summary of ratios.
     #[command(about = localize(t!("help-bench-main-benchmarks-summary")))]
-    All(BenchScale),
+    All(ScaleArgs),
     /// One booking per call.
     #[command(about = localize(t!("help-bench-booking-per-call-compared")))]
-    Unary(BenchUnary),
+    Unary(UnaryArgs),
     /// Many bookings per message.
     #[command(about = localize(t!("help-bench-many-bookings-per-message")))]
-    Bulk(BenchBulk),
+    Bulk(BulkArgs),
     /// Ward reports.
     #[command(about = localize(t!("help-bench-bed-reports")))]
-    Reports(BenchBulk),
+    Reports(BulkArgs),
     /// One search per call.
     #[command(about = localize(t!("help-bench-search-per-call")))]
-    Search(BenchUnary),
+    Search(UnaryArgs),
     /// Schedules, transfers and the morning peak.
     #[command(about = localize(t!("help-bench-appointments-publishing")))]
-    Appointments(BenchAppointments),
+    Appointments(AppointmentArgs),
     /// One referral per call.
     #[command(about = localize(t!("help-bench-referral-per-call-until")))]
-    Refer(BenchUnary),
+    Refer(UnaryArgs),
     /// One patient verification per call.
     #[command(about = localize(t!("help-bench-verification-per-call")))]
-    Verify(BenchPeople),
+    Verify(PeopleArgs),
     /// Bookings for registered patients, with and without the legal-basis check.
     #[command(about = localize(t!("help-bench-bookings-without-checking")))]
-    Permission(BenchPeople),
+    Permission(PeopleArgs),
     /// Bookings with and without TLS and authentication.
     #[command(about = localize(t!("help-bench-bookings-without-encryption")))]
-    Login(BenchUnary),
+    Login(UnaryArgs),
     /// Bookings while checkpoints of a large patient registry are written.
     #[command(about = localize(t!("help-bench-bookings-without-concurrent")))]
-    Checkpoint(BenchPeople),
+    Checkpoint(PeopleArgs),
     /// Time from killing the leader to the next booking.
     #[command(about = localize(t!("help-bench-time-killing-leader-next")))]
-    Failover(BenchFailover),
+    Failover(FailoverArgs),
     /// The baseline server, which takes calls of the same size but does no work.
     #[command(about = localize(t!("help-bench-echo-server")))]
     EchoServer {
@@ -58,14 +58,14 @@ pub enum Bench {
 
 /// The size of the synthetic country and the duration of each measurement.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct BenchScale {
+pub struct ScaleArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = localize(t!("help-bench-number-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
-    #[arg(long = "for", default_value = "10s", value_parser = values::duration,
+    #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
         value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
     pub seconds: Duration,
     /// Whether to cancel each booking later, so that the number of live bookings stays constant.
@@ -75,10 +75,10 @@ pub struct BenchScale {
 
 /// Arguments of the benchmarks with one operation per call.
 #[derive(Clone, Debug, Args)]
-pub struct BenchUnary {
+pub struct UnaryArgs {
     /// Size and duration.
     #[command(flatten)]
-    pub scale: BenchScale,
+    pub scale: ScaleArgs,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64,256", value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=65_536),
@@ -93,14 +93,14 @@ pub struct BenchUnary {
 
 /// Arguments of the appointment benchmarks.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct BenchAppointments {
+pub struct AppointmentArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = localize(t!("help-bench-number-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
-    #[arg(long = "for", default_value = "10s", value_parser = values::duration,
+    #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
         value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
     pub seconds: Duration,
     /// How many days ahead slots are open.
@@ -117,10 +117,10 @@ pub struct BenchAppointments {
 
 /// Arguments of the benchmarks that use a patient registry.
 #[derive(Clone, Debug, Args)]
-pub struct BenchPeople {
+pub struct PeopleArgs {
     /// Size and duration.
     #[command(flatten)]
-    pub scale: BenchScale,
+    pub scale: ScaleArgs,
     /// Number of registered people.
     #[arg(long, default_value_t = 100_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(PEOPLE_MAX)),
@@ -140,10 +140,10 @@ pub struct BenchPeople {
 
 /// Arguments of the benchmarks with many bookings or reports per message.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct BenchBulk {
+pub struct BulkArgs {
     /// Size and duration.
     #[command(flatten)]
-    pub scale: BenchScale,
+    pub scale: ScaleArgs,
     /// Number of streams.
     #[arg(long, default_value_t = 8, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=256),
@@ -160,14 +160,14 @@ pub struct BenchBulk {
         help = localize(t!("help-bench-messages-flight-per-stream")))]
     pub ahead: u32,
     /// Interval for printing the servers' disk usage. If unset, it is not printed.
-    #[arg(long, value_parser = values::duration, value_name = "30s",
+    #[arg(long, value_parser = values::parse_duration, value_name = "30s",
         help = localize(t!("help-bench-how-often-show-servers")))]
     pub disk_every: Option<Duration>,
 }
 
 /// Arguments of the failover benchmark.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct BenchFailover {
+pub struct FailoverArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),

@@ -7,7 +7,7 @@ use super::measurement::Measurement;
 use super::pool::PlacePool;
 use super::unary::{self, CallOptions};
 use super::{disk, echo, login, permission, reports};
-use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
+use crate::arguments::{Bench, BulkArgs, FailoverArgs, ScaleArgs, UnaryArgs};
 use demo::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
 use demo::{
     Connections, DemoError, Layout, Logins, ServerEvent, Servers, StopSignals, spawn_child,
@@ -100,15 +100,16 @@ async fn run_benchmark(args: &Bench, workspace: &Workspace) -> Result<Exit, Demo
             with_test_bed(args.scale.facilities, workspace, measure).await.map(|_| Exit::Success)
         }
         Bench::Search(args) => {
-            let measure = async |bed: &TestBed| bed.search(args).await;
+            let measure = async |bed: &TestBed| bed.measure_searches(args).await;
             with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Appointments(args) => {
-            let measure = async |bed: &TestBed| bed.appointments(*args, workspace.now).await;
+            let measure =
+                async |bed: &TestBed| bed.measure_appointments(*args, workspace.now).await;
             with_test_bed(args.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Refer(args) => {
-            let measure = async |bed: &TestBed| bed.refer(args).await;
+            let measure = async |bed: &TestBed| bed.measure_referrals(args).await;
             with_test_bed(args.scale.facilities, workspace, measure).await.map(|()| Exit::Success)
         }
         Bench::Verify(args) => {
@@ -220,7 +221,7 @@ impl TestBed {
     }
 
     /// Returns connections to all servers, for reads.
-    pub(super) fn all_servers(&self) -> Result<Connections, DemoError> {
+    pub(super) fn server_connections(&self) -> Result<Connections, DemoError> {
         Ok(Connections::new(&self.addresses, CONNECTIONS_PER_SERVER)?)
     }
 
@@ -252,16 +253,16 @@ impl TestBed {
         }
     }
 
-    async fn run_main_benchmarks(&self, scale: BenchScale) -> Result<Exit, DemoError> {
-        let unary = BenchUnary { scale, in_flight: vec![64, 256], rate: None };
+    async fn run_main_benchmarks(&self, scale: ScaleArgs) -> Result<Exit, DemoError> {
+        let unary = UnaryArgs { scale, in_flight: vec![64, 256], rate: None };
         let ratios = self.measure_unary(&unary).await?;
-        let bulk = BenchBulk { scale, streams: 8, per_message: 64, ahead: 4, disk_every: None };
+        let bulk = BulkArgs { scale, streams: 8, per_message: 64, ahead: 4, disk_every: None };
         let small = self.measure_bulk(bulk).await?;
         let large = self
-            .measure_bulk(BenchBulk { streams: 2, per_message: LARGE_MESSAGE_OPERATIONS, ..bulk })
+            .measure_bulk(BulkArgs { streams: 2, per_message: LARGE_MESSAGE_OPERATIONS, ..bulk })
             .await?;
         let reports =
-            self.measure_reports(BenchBulk { streams: 4, per_message: 256, ..bulk }).await?;
+            self.measure_reports(BulkArgs { streams: 4, per_message: 256, ..bulk }).await?;
         print_line(&json!({
             "measurement": "summary",
             "booking_to_echo": ratios,
@@ -269,13 +270,13 @@ impl TestBed {
             "bookings_per_second_8189_per_message": large.rate().round(),
             "reports_per_second": reports.rate().round(),
         }));
-        let failovers = BenchFailover { facilities: scale.facilities, kills: 20 };
+        let failovers = FailoverArgs { facilities: scale.facilities, kills: 20 };
         self.failover(failovers).await
     }
 
     /// Measures single bookings, alternating with calls to the echo server. Returns the booking
     /// rate divided by the echo rate, for each number of calls in flight.
-    async fn measure_unary(&self, args: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
+    async fn measure_unary(&self, args: &UnaryArgs) -> Result<BTreeMap<String, f64>, DemoError> {
         let mut ratios = BTreeMap::new();
         let steady = args.scale.steady;
         let connections = self.leader_connections().await?;
@@ -325,7 +326,7 @@ impl TestBed {
         Ok(ratios)
     }
 
-    async fn measure_bulk(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
+    async fn measure_bulk(&self, args: BulkArgs) -> Result<Measurement, DemoError> {
         let options = bulk_options(args);
         let connections = self.leader_connections().await?;
         let short = BulkOptions { duration: options.duration.min(ECHO_DURATION_MAX), ..options };
@@ -362,10 +363,10 @@ impl TestBed {
         }
     }
 
-    async fn measure_reports(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
+    async fn measure_reports(&self, args: BulkArgs) -> Result<Measurement, DemoError> {
         let connections = self.leader_connections().await?;
         let measured =
-            reports::report(&connections, &self.country.wards, bulk_options(args)).await?;
+            reports::stream_reports(&connections, &self.country.wards, bulk_options(args)).await?;
         print_line(&measured.to_json(
             "reports",
             &json!({
@@ -377,7 +378,7 @@ impl TestBed {
         Ok(measured)
     }
 
-    async fn failover(&self, args: BenchFailover) -> Result<Exit, DemoError> {
+    async fn failover(&self, args: FailoverArgs) -> Result<Exit, DemoError> {
         let connections = Connections::new(&self.addresses, 1)?;
         let (failovers, measure) =
             measure_failover(&self.servers, &connections, &self.country, args.kills).await?;
@@ -396,7 +397,7 @@ impl TestBed {
     }
 }
 
-const fn bulk_options(args: BenchBulk) -> BulkOptions {
+const fn bulk_options(args: BulkArgs) -> BulkOptions {
     BulkOptions {
         streams: args.streams,
         per_message: args.per_message,

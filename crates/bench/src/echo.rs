@@ -38,19 +38,19 @@ pub async fn serve(listen: SocketAddr) -> io::Result<()> {
         // Without `TCP_NODELAY`, a response waits for the ACK of the previous one.
         connection.and_then(|stream| stream.set_nodelay(true).map(|()| stream))
     });
-    let server = Server::builder().add_service(Echo).add_service(EchoPeople);
+    let server = Server::builder().add_service(EchoBookings).add_service(EchoPeople);
     server.serve_with_incoming(connections).await.map_err(io::Error::other)
 }
 
 /// A stub of `BookingService` that responds without doing any work, as a baseline.
 #[derive(Clone, Copy, Debug)]
-struct Echo;
+struct EchoBookings;
 
-impl NamedService for Echo {
+impl NamedService for EchoBookings {
     const NAME: &'static str = "cupo.v1.BookingService";
 }
 
-impl Service<HttpRequest<Body>> for Echo {
+impl Service<HttpRequest<Body>> for EchoBookings {
     type Response = HttpResponse<Body>;
     type Error = Infallible;
     type Future = BoxFuture<Self::Response, Self::Error>;

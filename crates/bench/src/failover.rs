@@ -51,12 +51,12 @@ pub struct FailoverResults {
 
 /// The time of a kill, and of the first acknowledged booking that was sent after it.
 #[derive(Clone, Copy, Debug)]
-struct Kill {
+struct LeaderKill {
     at: Instant,
     next_booking: Option<Instant>,
 }
 
-type LastKill = Arc<Mutex<Option<Kill>>>;
+type LastKill = Arc<Mutex<Option<LeaderKill>>>;
 
 /// Kills the leader repeatedly under load, then checks every node against the outcomes that clients
 /// observed.
@@ -75,7 +75,7 @@ pub async fn measure_failover(
     let stop = CancellationToken::new();
     let mut callers = JoinSet::new();
     for caller in 0..CONCURRENT_CLIENTS {
-        let caller = Caller {
+        let caller = BookingClient {
             connections: connections.clone(),
             pool: Arc::clone(&pool),
             history: Arc::clone(&history),
@@ -112,7 +112,7 @@ async fn kill_leader(
     let leader = fetch_status(&connections.channel(0)).await?.leader_id.unwrap_or(1);
     let at = Instant::now();
     *last_kill.lock().unwrap_or_else(PoisonError::into_inner) =
-        Some(Kill { at, next_booking: None });
+        Some(LeaderKill { at, next_booking: None });
     servers.kill(leader).await;
     while at.elapsed() < RECOVERY_TIMEOUT {
         tokio::time::sleep(Duration::from_millis(5)).await;
@@ -152,7 +152,7 @@ async fn check_against_history(
 
 /// A client that books continuously and retries each request with the same ID until it gets a final
 /// response.
-struct Caller {
+struct BookingClient {
     connections: Connections,
     pool: Arc<PlacePool>,
     history: Arc<History>,
@@ -161,7 +161,7 @@ struct Caller {
     number: u64,
 }
 
-impl Caller {
+impl BookingClient {
     async fn run(self) -> Measurement {
         let mut measurement = Measurement::new();
         let started = Instant::now();

@@ -4,7 +4,7 @@
 use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::unary::{self, CallOptions};
-use crate::arguments::BenchUnary;
+use crate::arguments::UnaryArgs;
 use demo::{Connections, DemoError, Layout};
 use serde_json::json;
 use std::{fs, io};
@@ -23,7 +23,7 @@ pub fn lift_rate_limits(layout: &Layout) -> io::Result<()> {
 pub async fn measure(
     plain: &TestBed,
     secured: &TestBed,
-    args: &BenchUnary,
+    args: &UnaryArgs,
 ) -> Result<(), DemoError> {
     // Reuse the connections across rounds, as a long-running app would.
     let (to_plain, to_secured) =

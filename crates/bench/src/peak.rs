@@ -8,7 +8,7 @@ use super::measurement::Measurement;
 use super::refer::fetch_hospital_positions;
 use super::search::run_on_one_thread;
 use super::unary::book_request;
-use crate::arguments::BenchAppointments;
+use crate::arguments::AppointmentArgs;
 use demo::{Connections, DemoError};
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
@@ -39,11 +39,11 @@ impl TestBed {
     /// the cluster already has.
     pub(super) async fn measure_morning_peak(
         &self,
-        args: BenchAppointments,
+        args: AppointmentArgs,
         now: Moment,
         booked: u64,
     ) -> Result<(), DemoError> {
-        let places = fetch_hospital_positions(&self.all_servers()?).await?;
+        let places = fetch_hospital_positions(&self.server_connections()?).await?;
         self.wait_until_idle().await;
         let alone = self.measure_search_only(args.seconds, &places, now).await?;
         print_line(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
@@ -124,7 +124,7 @@ impl TestBed {
 /// Sends searches and bookings at a fixed rate (open loop).
 async fn run_open_loop(
     connections: &Connections,
-    args: BenchAppointments,
+    args: AppointmentArgs,
     round: u64,
     mut search: impl FnMut() -> v1::SearchPlacesRequest,
 ) -> [Measurement; 2] {

@@ -24,7 +24,7 @@ pub async fn register_people(
     let mut client = PeopleServiceClient::new(connections.channel(0));
     for (sequence, part) in (1..).zip(curps.chunks(LINES_PER_FEED_REQUEST)) {
         let line = |curp: &String| v1::AffiliationLine {
-            person: Some(by_curp(curp)),
+            person: Some(curp_reference(curp)),
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".to_owned(),
             until_date: String::new(),
@@ -51,7 +51,7 @@ pub fn pick_person<T>(people: &[T], worker: usize, number: usize) -> Option<&T> 
 }
 
 /// Builds a reference to a person by CURP.
-pub fn by_curp(curp: &str) -> v1::PersonReference {
+pub fn curp_reference(curp: &str) -> v1::PersonReference {
     v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() }
 }
 

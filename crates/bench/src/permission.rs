@@ -5,9 +5,9 @@
 use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::measurement::Measurement;
-use super::people::{self, INSTITUTION, by_curp};
+use super::people::{self, INSTITUTION, curp_reference};
 use super::unary::{self, CallOptions};
-use crate::arguments::BenchPeople;
+use crate::arguments::PeopleArgs;
 use bytes::Bytes;
 use demo::people::{consent_request, install_immediate_policy};
 use demo::{Connections, DemoError};
@@ -32,7 +32,7 @@ const CONCURRENT_CONSENT_REQUESTS: usize = 64;
 pub async fn measure(
     without_policy: &TestBed,
     with_policy: &TestBed,
-    args: &BenchPeople,
+    args: &PeopleArgs,
 ) -> Result<(), DemoError> {
     let (plain, checked) = (
         ClusterUnderTest::open(without_policy, args).await?,
@@ -66,7 +66,7 @@ struct ClusterUnderTest<'a> {
 }
 
 impl<'a> ClusterUnderTest<'a> {
-    async fn open(test_bed: &'a TestBed, args: &BenchPeople) -> Result<Self, DemoError> {
+    async fn open(test_bed: &'a TestBed, args: &PeopleArgs) -> Result<Self, DemoError> {
         let connections = test_bed.leader_connections().await?;
         let curps = people::register_people(&connections, args.people).await?;
         let persons: Arc<[Bytes]> = fetch_person_numbers(&connections, &curps).await?.into();
@@ -92,7 +92,7 @@ async fn fetch_person_numbers(
     let mut numbers = Vec::with_capacity(curps.len());
     for batch in curps.chunks(PEOPLE_PER_VERIFY_CALL) {
         let requests = batch.iter().map(|curp| v1::VerifyRequest {
-            person: Some(by_curp(curp)),
+            person: Some(curp_reference(curp)),
             institution_code: INSTITUTION.to_owned(),
             ..Default::default()
         });

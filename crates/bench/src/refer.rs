@@ -5,8 +5,8 @@ use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::measurement::Measurement;
 use super::unary::{self, CallOptions};
-use crate::arguments::BenchUnary;
-use crate::limits::TIMEOUT;
+use crate::arguments::UnaryArgs;
+use crate::limits::CALL_TIMEOUT;
 use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use serde_json::json;
@@ -25,7 +25,7 @@ impl TestBed {
     /// Measures plain bookings alternately with bed referrals near hospitals across the country. A
     /// referral counts towards the rate only if its response shows that a place was held and
     /// offered.
-    pub(super) async fn refer(&self, args: &BenchUnary) -> Result<(), DemoError> {
+    pub(super) async fn measure_referrals(&self, args: &UnaryArgs) -> Result<(), DemoError> {
         let connections = self.leader_connections().await?;
         let places: Arc<[v1::Position]> = fetch_hospital_positions(&connections).await?.into();
         for in_flight in args.in_flight.iter().copied() {
@@ -38,7 +38,7 @@ impl TestBed {
             let mut round = 0;
             let refer = async |seconds| {
                 round += 1;
-                Ok(refer(&connections, &places, calls(seconds), round).await)
+                Ok(measure_referrals(&connections, &places, calls(seconds), round).await)
             };
             let (booked, referred) = interleave(args.scale.seconds, book, refer).await?;
             let parameters =
@@ -86,7 +86,7 @@ pub(super) async fn fetch_hospital_positions(
 /// Keeps `calls.in_flight` referrals in flight and counts those that get a bed held. Then withdraws
 /// all the referrals, outside the measured time. Otherwise tens of thousands of referrals would
 /// fill the same hospitals, and later searches would find no free beds.
-async fn refer(
+async fn measure_referrals(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
     calls: CallOptions,
@@ -118,7 +118,7 @@ async fn run_worker(
     let started = Instant::now();
     while started.elapsed() < seconds {
         let mut request = Request::new(referral_request(*rng.pick(&places)));
-        request.set_timeout(TIMEOUT);
+        request.set_timeout(CALL_TIMEOUT);
         let sent_at = Instant::now();
         match client.create_referral(request).await.map(tonic::Response::into_inner) {
             Ok(referral) => {

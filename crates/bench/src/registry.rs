@@ -5,7 +5,7 @@ use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::unary::{self, CallOptions};
 use super::{people, verify};
-use crate::arguments::BenchPeople;
+use crate::arguments::PeopleArgs;
 use demo::people::install_default_policy;
 use demo::{Connections, DemoError};
 use serde_json::json;
@@ -21,7 +21,7 @@ const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
 impl TestBed {
     /// Measures one patient verification per call. Alternates with calls to the echo server, a
     /// baseline that does no work.
-    pub(super) async fn measure_verifications(&self, args: &BenchPeople) -> Result<(), DemoError> {
+    pub(super) async fn measure_verifications(&self, args: &PeopleArgs) -> Result<(), DemoError> {
         let connections = self.leader_connections().await?;
         install_default_policy(&connections).await?;
         let curps = people::register_people(&connections, args.people).await?;
@@ -52,7 +52,7 @@ impl TestBed {
 
     /// Measures bookings without checkpoints, and then while the leader writes them continuously.
     /// The bookings are for unregistered people, and no policy is set.
-    pub(super) async fn measure_checkpoints(&self, args: &BenchPeople) -> Result<(), DemoError> {
+    pub(super) async fn measure_checkpoints(&self, args: &PeopleArgs) -> Result<(), DemoError> {
         let connections = self.leader_connections().await?;
         people::register_people(&connections, args.people).await?;
         for in_flight in args.in_flight.iter().copied() {
@@ -64,7 +64,7 @@ impl TestBed {
 
     async fn measure_bookings(
         &self,
-        args: &BenchPeople,
+        args: &PeopleArgs,
         connections: &Connections,
         in_flight: u32,
         saving: bool,

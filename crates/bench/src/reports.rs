@@ -25,7 +25,7 @@ use wire::v1::{CapacityItem, ErrorReason, StreamCapacityRequest};
 ///
 /// # Errors
 /// Fails if a stream breaks, which invalidates the measurement.
-pub async fn report(
+pub async fn stream_reports(
     connections: &Connections,
     wards: &[Ward],
     options: BulkOptions,

@@ -4,8 +4,8 @@ use super::command::{TestBed, print_line};
 use super::measurement::Measurement;
 use super::refer::fetch_hospital_positions;
 use super::unary::CallOptions;
-use crate::arguments::BenchUnary;
-use crate::limits::TIMEOUT;
+use crate::arguments::UnaryArgs;
+use crate::limits::CALL_TIMEOUT;
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::io;
@@ -27,9 +27,9 @@ const RESULTS_PER_SEARCH: i32 = 8;
 impl TestBed {
     /// Measures searches for a common bed, a rare bed and an appointment, near hospitals across the
     /// country.
-    pub(super) async fn search(&self, args: &BenchUnary) -> Result<(), DemoError> {
+    pub(super) async fn measure_searches(&self, args: &UnaryArgs) -> Result<(), DemoError> {
         let places: Arc<[v1::Position]> =
-            fetch_hospital_positions(&self.all_servers()?).await?.into();
+            fetch_hospital_positions(&self.server_connections()?).await?.into();
         let bed =
             |area: v1::BedArea| Kind::Bed(v1::BedNeed { area: area.into(), ..Default::default() });
         let specialty = v1::Specialty::GeneralPractice.into();
@@ -46,7 +46,7 @@ impl TestBed {
                 let (addresses, places) = (self.addresses.clone(), Arc::clone(&places));
                 let measured = run_on_one_thread(async move || {
                     let connections = Connections::new(&addresses, 1)?;
-                    Ok(search(&connections, &places, &need, calls).await)
+                    Ok(measure_searches(&connections, &places, &need, calls).await)
                 });
                 let measured = measured.await?;
                 print_line(&measured.to_json(
@@ -76,7 +76,7 @@ pub(super) async fn run_on_one_thread<T: Send + 'static>(
 }
 
 /// Keeps `calls.in_flight` searches in flight. A search without results counts as rejected.
-async fn search(
+async fn measure_searches(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
     need: &Kind,
@@ -108,7 +108,7 @@ async fn run_worker(
     let started = Instant::now();
     while started.elapsed() < seconds && !places.is_empty() {
         let mut request = Request::new(search_request(*rng.pick(&places), need));
-        request.set_timeout(TIMEOUT);
+        request.set_timeout(CALL_TIMEOUT);
         let sent_at = Instant::now();
         let response = measure.record_call(sent_at, client.search_places(request).await);
         measure.rejected +=

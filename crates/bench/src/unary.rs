@@ -5,7 +5,7 @@ use super::json;
 use super::measurement::Measurement;
 use super::people::pick_person;
 use super::pool::PlacePool;
-use crate::limits::TIMEOUT;
+use crate::limits::CALL_TIMEOUT;
 use bytes::Bytes;
 use demo::Connections;
 use demo::people::DESK_AUTHOR;
@@ -176,7 +176,7 @@ pub fn book_request(place: u64, person: Bytes) -> Request<BookRequest> {
         request_id: Uuid::now_v7().to_string(),
         ..BookRequest::default()
     });
-    request.set_timeout(TIMEOUT);
+    request.set_timeout(CALL_TIMEOUT);
     request
 }
 
@@ -187,6 +187,6 @@ fn cancel_request(id: u64) -> Request<CancelBookingRequest> {
         request_id: Uuid::now_v7().to_string(),
         ..CancelBookingRequest::default()
     });
-    request.set_timeout(TIMEOUT);
+    request.set_timeout(CALL_TIMEOUT);
     request
 }

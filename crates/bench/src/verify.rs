@@ -2,9 +2,9 @@
 //! CURP.
 
 use super::measurement::Measurement;
-use super::people::{INSTITUTION, by_curp, pick_person};
+use super::people::{INSTITUTION, curp_reference, pick_person};
 use super::unary::CallOptions;
-use crate::limits::TIMEOUT;
+use crate::limits::CALL_TIMEOUT;
 use demo::Connections;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -51,11 +51,11 @@ async fn run_worker(
         }
         let Some(curp) = pick_person(&people, worker, number) else { break };
         let mut request = Request::new(VerifyRequest {
-            person: Some(by_curp(curp)),
+            person: Some(curp_reference(curp)),
             institution_code: INSTITUTION.to_owned(),
             ..VerifyRequest::default()
         });
-        request.set_timeout(TIMEOUT);
+        request.set_timeout(CALL_TIMEOUT);
         let sent_at = Instant::now();
         match client.verify(request).await {
             Ok(response) if response.get_ref().permitted => {

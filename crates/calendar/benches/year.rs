@@ -117,7 +117,8 @@ fn measure(label: &str, facilities: u32, schedule: &Schedule, days: u64) -> Ledg
         times.push(started.elapsed());
     }
     let agendas = ledger.agendas_from(AgendaId(0));
-    let open: u32 = agendas.map(|(_, agenda)| agenda.shape.count_between(now, Moment::MAX)).sum();
+    let open: u32 =
+        agendas.map(|(_, agenda)| agenda.shape.slot_count_between(now, Moment::MAX)).sum();
     let bytes = (resident_bytes() - before) / f64::from(open);
     println!("{label}: {open} open slots at {bytes:.2} B each, published in {:.2?}", times[0]);
     if let Some(rolled) = times[1..].iter().sum::<Duration>().checked_div(days as u32) {

@@ -61,7 +61,7 @@ impl Hours {
         let at = |minute: u16| {
             let date = date.plus_days(minute / DAY_MINUTES)?;
             let time = LocalTime::from_second_of_day(u32::from(minute) * 60);
-            zone.moment_or_next(date, time).ok()
+            zone.to_moment_lenient(date, time).ok()
         };
         Some((at(self.from_minute)?, at(self.until_minute)?))
     }

@@ -18,7 +18,7 @@ pub(crate) enum ShiftGroup {
 impl ShiftGroup {
     /// Splits a schedule's shifts into lanes (groups of shifts whose slots are generated together),
     /// ordered by staff number.
-    pub fn all(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
+    pub fn from_schedule(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
         let numbers =
             schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner.0);
         if !by_practitioner || numbers.clone().all(|number| number.is_none()) {

@@ -17,18 +17,18 @@ use chrono_tz::Tz::{
 
 /// The zones of Mexico.
 pub const MEXICAN_ZONES: [Zone; 12] = [
-    Zone::from_database(MexicoCity),
-    Zone::from_database(Cancun),
-    Zone::from_database(Merida),
-    Zone::from_database(Monterrey),
-    Zone::from_database(Matamoros),
-    Zone::from_database(Chihuahua),
-    Zone::from_database(CiudadJuarez),
-    Zone::from_database(Ojinaga),
-    Zone::from_database(Mazatlan),
-    Zone::from_database(BahiaBanderas),
-    Zone::from_database(Hermosillo),
-    Zone::from_database(Tijuana),
+    Zone::from_tz(MexicoCity),
+    Zone::from_tz(Cancun),
+    Zone::from_tz(Merida),
+    Zone::from_tz(Monterrey),
+    Zone::from_tz(Matamoros),
+    Zone::from_tz(Chihuahua),
+    Zone::from_tz(CiudadJuarez),
+    Zone::from_tz(Ojinaga),
+    Zone::from_tz(Mazatlan),
+    Zone::from_tz(BahiaBanderas),
+    Zone::from_tz(Hermosillo),
+    Zone::from_tz(Tijuana),
 ];
 
 /// The municipalities that observe US daylight saving time, by INEGI code.
@@ -56,7 +56,7 @@ pub fn zone_of_municipality(code: u16) -> Option<Zone> {
         }
         _ => zone_of_state(code / 1_000)?,
     };
-    Some(Zone::from_database(zone))
+    Some(Zone::from_tz(zone))
 }
 
 /// Returns the main zone of a state, by its INEGI number.

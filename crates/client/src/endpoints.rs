@@ -11,7 +11,7 @@ pub const DEFAULT_ENDPOINTS: &str = "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:740
 /// Returns whether every server in the server list `requested` is also in the server list
 /// `allowed`.
 #[must_use]
-pub fn is_subset(requested: &str, allowed: &str) -> bool {
+pub fn is_endpoint_subset(requested: &str, allowed: &str) -> bool {
     let (requested, allowed) = (parse_endpoints(requested), parse_endpoints(allowed));
     requested.is_ok_and(|requested| {
         allowed.is_ok_and(|allowed| requested.iter().all(|address| allowed.contains(address)))

@@ -373,9 +373,9 @@ fn explain_rejection(status: &Status, request: Uuid) -> Explanation {
         (Some(_), _) => (entry.exit, entry.name.to_owned()),
         // Derive the exit status from the gRPC code, because proxies send no error reason and newer
         // servers may send one that this client does not know.
-        (None, Some(info)) => (Code::exit(status.code().into()), info.reason.clone()),
+        (None, Some(info)) => (Code::exit_status(status.code().into()), info.reason.clone()),
         (None, None) => {
-            (Code::exit(status.code().into()), format!("{:?}", status.code()).to_uppercase())
+            (Code::exit_status(status.code().into()), format!("{:?}", status.code()).to_uppercase())
         }
     };
     Explanation {

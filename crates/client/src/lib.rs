@@ -15,7 +15,7 @@ mod session;
 mod status;
 
 pub use call_kind::CallKind;
-pub use endpoints::{DEFAULT_ENDPOINTS, is_subset};
+pub use endpoints::{DEFAULT_ENDPOINTS, is_endpoint_subset};
 pub use error::ClientError;
 pub use reason::{is_final, is_retryable, reason_of};
 pub use session::{Attempt, Session};

@@ -128,7 +128,7 @@ pub fn most_similar_name<'a>(known: impl Iterator<Item = &'a String>, name: &str
 }
 
 /// Returns all dotted keys of a configuration type, sorted.
-pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
+pub fn config_keys<T: Default + Serialize>() -> Vec<String> {
     let text = toml::to_string(&T::default()).unwrap_or_default();
     let config = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).build();
     config.map(|config| flatten_keys(config.cache).into_keys().collect()).unwrap_or_default()

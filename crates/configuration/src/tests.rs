@@ -134,7 +134,11 @@ fn invalid_configuration_error_names_the_problem() {
         not_loopback,
     );
     let partial_tls = "node = 1\ndata = \"x\"\n[tls]\ncertificate = \"node.pem\"";
-    assert_rejected(CLUSTER_TOML, partial_tls, "tls.key: \"\" is not within the path of a PEM file");
+    assert_rejected(
+        CLUSTER_TOML,
+        partial_tls,
+        "tls.key: \"\" is not within the path of a PEM file",
+    );
     assert_rejected(
         CLUSTER_TOML,
         "node = 1\ndata = \"x\"\nlisten = \"127.0.0.1:0\"",
@@ -257,7 +261,7 @@ fn example_configuration_is_valid() {
 }
 
 #[test]
-fn default_rate_limits_yield_to_explicit_ones() {
+fn explicit_rate_limits_override_defaults() {
     const UNLIMITED: u64 = 1_000_000;
     // Returns the total, institution, desk, anonymous, citizen, facility and operator limits,
     // followed by the two loopback limits (total and per caller).

@@ -2,7 +2,7 @@
 
 use super::error::ConfigurationError;
 use super::node::{Node, VARIABLE_PREFIX};
-use super::origin::{keys_of, most_similar_name};
+use super::origin::{config_keys, most_similar_name};
 
 /// The prefix of all of cupo's variables.
 const CUPO_VARIABLE_PREFIX: &str = "CUPO_";
@@ -41,7 +41,7 @@ impl From<UnknownVariable> for ConfigurationError {
 /// Returns all known variables, sorted.
 #[must_use]
 pub fn known_variables() -> Vec<String> {
-    let keys = keys_of::<Node>();
+    let keys = config_keys::<Node>();
     let node_variables = keys
         .iter()
         .map(|key| format!("{VARIABLE_PREFIX}{}", key.replace('.', "__").to_ascii_uppercase()));

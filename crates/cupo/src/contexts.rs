@@ -2,7 +2,7 @@
 //! command. The file is owner-only because it holds tokens.
 
 use crate::messages::Notice;
-use auth::{FileError, FileProblem, Provider, Secret, Tokens, UnverifiedClaims, secret_text};
+use auth::{FileError, FileProblem, Provider, Secret, Tokens, UnverifiedClaims, read_secret_text};
 use errors::LocalError;
 use i18n::{process, t};
 use input::files::replace;
@@ -94,7 +94,7 @@ impl Contexts {
     fn read_from(file: &Path) -> Result<Self, LocalError> {
         let name = || file.display().to_string();
         let invalid = |texts| LocalError::InvalidFile { file: name(), problem: texts };
-        let text = match secret_text(file) {
+        let text = match read_secret_text(file) {
             Ok(text) => text,
             Err(FileError { problem: FileProblem::Io(error), .. }) => {
                 return match error.kind() {
@@ -180,7 +180,7 @@ impl SavedContext {
 
     /// Parses the saved facility.
     pub fn facility(&self) -> Result<Option<Clues>, LocalError> {
-        parse_saved_value("facility", self.facility.as_deref(), values::clues)
+        parse_saved_value("facility", self.facility.as_deref(), values::parse_clues)
     }
 
     /// Parses the saved institution.

@@ -14,7 +14,7 @@ mod contexts;
 mod limits;
 mod messages;
 
-use arguments::{UsageError, translated_help};
+use arguments::{UsageError, translate_help};
 use clap::error::ErrorKind;
 use errors::{Exit, Explain};
 use i18n::{Language, process};
@@ -29,7 +29,7 @@ fn main() -> ExitCode {
     let arguments: Vec<String> =
         std::env::args_os().map(|argument| argument.to_string_lossy().into_owned()).collect();
     if arguments.windows(2).any(|words| words == ["server", "run"]) {
-        node::survive_hangup();
+        node::install_sighup_handler();
     }
     let language = process::init(&arguments);
     let explanation = match arguments::parse(&arguments) {
@@ -61,7 +61,7 @@ fn is_help_request(error: &clap::Error) -> bool {
 
 /// Prints requested help to stdout, and help shown for a missing command to stderr.
 fn show_help(error: &clap::Error, language: Language) -> Exit {
-    let text = translated_help(&error.render().to_string(), language);
+    let text = translate_help(&error.render().to_string(), language);
     // If the stream is closed, there is nowhere to report the error.
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
         let _ = io::stdout().write_all(text.as_bytes());

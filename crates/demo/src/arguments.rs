@@ -29,7 +29,7 @@ pub struct Demo {
     #[arg(long, help = localize(t!("help-demo-keep-data-exit")))]
     pub keep: bool,
     /// Exit after this duration.
-    #[arg(long = "for", value_parser = values::duration, value_name = "60s",
+    #[arg(long = "for", value_parser = values::parse_duration, value_name = "60s",
         help = localize(t!("help-demo-exit-after-duration")))]
     pub duration: Option<Duration>,
     /// Start without sample appointments and referrals.

@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 use tokio::process::{Child, Command};
 
 /// The pipe that all children read. It stays open for the life of this process.
-static LIFELINE: OnceLock<(PipeReader, PipeWriter)> = OnceLock::new();
+static PARENT_ALIVE_PIPE: OnceLock<(PipeReader, PipeWriter)> = OnceLock::new();
 
 /// Starts a `cupo` process that is killed when its handle is dropped, and that exits when this
 /// process does.
@@ -19,7 +19,7 @@ static LIFELINE: OnceLock<(PipeReader, PipeWriter)> = OnceLock::new();
 /// Fails if the process cannot be spawned.
 pub fn spawn_child(command: &mut Command) -> io::Result<Child> {
     let pipe = io::pipe()?;
-    let (reader, _) = LIFELINE.get_or_init(|| pipe);
+    let (reader, _) = PARENT_ALIVE_PIPE.get_or_init(|| pipe);
     // In its own process group, the child gets neither Ctrl-C nor the terminal's SIGHUP. Only the
     // parent does, and then stops its children in order.
     command.process_group(0).kill_on_drop(true);

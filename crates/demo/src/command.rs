@@ -6,7 +6,7 @@ use super::bootstrap::{
 use super::check::{Capacities, Violation, find_violations, read_commitments};
 use super::connections::Connections;
 use super::counters::Counters;
-use super::desk::Desks;
+use super::desk::LoadGenerator;
 use super::error::DemoError;
 use super::history::{History, Outcome};
 use super::layout::Layout;
@@ -46,7 +46,7 @@ const REDRAW_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Free beds are counted once per this many redraws, because listing the whole country takes
 /// several pages.
-const REDRAWS_PER_BED_COUNT: u32 = 5;
+const BED_RECOUNT_REDRAWS: u32 = 5;
 
 /// Minimum interval between kills of the leader with `--check`.
 const KILL_INTERVAL_MIN: Duration = Duration::from_secs(10);
@@ -183,8 +183,9 @@ impl DemoRun<'_> {
             let cases = samples::run_sample_cases(Arc::clone(&desk_session), own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
         }
-        let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
-            .with_sample_names_at(&manual_facility);
+        let desks =
+            LoadGenerator::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
+                .with_sample_names_at(&manual_facility);
         let booking_stop = stop.clone();
         tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
         self.monitor(&mut screen, &mut events, &counters).await?;
@@ -283,7 +284,7 @@ impl DemoRun<'_> {
             dashboard.previous = std::mem::replace(&mut dashboard.counters, counters.snapshot());
             dashboard.interval = last.elapsed();
             last = Instant::now();
-            if round.is_multiple_of(REDRAWS_PER_BED_COUNT) {
+            if round.is_multiple_of(BED_RECOUNT_REDRAWS) {
                 dashboard.free_beds = self.free_beds().await.unwrap_or(dashboard.free_beds);
             }
             screen.draw(&dashboard)?;

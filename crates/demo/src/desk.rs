@@ -45,7 +45,7 @@ const BOOKING_LIFETIME_SECONDS: u32 = 60;
 
 /// The load generator: all simulated desks.
 #[derive(Debug)]
-pub struct Desks {
+pub struct LoadGenerator {
     session: Arc<Session>,
     counters: Arc<Counters>,
     history: Arc<History>,
@@ -62,7 +62,7 @@ struct LiveBooking {
     person: Person,
 }
 
-impl Desks {
+impl LoadGenerator {
     /// Creates desks that send their requests through `session`.
     #[must_use]
     pub fn new(

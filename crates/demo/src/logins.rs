@@ -77,7 +77,7 @@ impl Logins {
                 issued.file,
                 issued.file.with_extension("key"),
                 authority.certificate_file(),
-                authority.revoked_file(),
+                authority.revocation_file(),
             );
             fs::write(&node.config, config_text)?;
         }
@@ -152,7 +152,7 @@ impl Layout {
 fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
     let signer =
         identity::Issuer::generate(&RandomBytes::new(*b"the key of a demo proves nothing"));
-    let Day(today) = ledger::model::Day::of(output::tables::now()).into();
+    let Day(today) = ledger::model::Day::from_moment(output::tables::now()).into();
     let until = Day(today + i32::from(CERTIFICATE_VALIDITY_DAYS));
     let published = PublishedKey::from_issuer(&signer, Day(today - 1), until, until)
         .and_then(|key| PublishedKeys::new(vec![key]));

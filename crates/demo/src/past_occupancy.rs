@@ -4,7 +4,7 @@
 
 use super::layout::Layout;
 use ledger::model::{Clues, Moment, ServiceKind};
-use occupancy::limits::{DAY_SECONDS, DAYS_KEPT, SAMPLE_SECONDS};
+use occupancy::limits::{DAY_SECONDS, HISTORY_RETENTION_DAYS, SAMPLE_INTERVAL_SECONDS};
 use occupancy::{Beds, History, Region, Sample, Series, SeriesKey, file};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
@@ -15,7 +15,7 @@ use synthetic::{SHORTAGE_STATES, SeededRng, SimulatedWard, SyntheticCountry, usu
 const SHORTAGE_DAYS: f64 = 21.0;
 
 /// How much the shortage has raised occupancy, as a share of the beds.
-const SHORTAGE_RISE: f64 = 0.24;
+const SHORTAGE_OCCUPANCY_RISE: f64 = 0.24;
 
 /// The period in days and the amplitude of each periodic variation in occupancy.
 const OCCUPANCY_CYCLES: [(f64, f64); 4] = [(1.0, 0.025), (4.3, 0.015), (7.0, 0.02), (31.0, 0.03)];
@@ -30,7 +30,7 @@ pub fn write(layout: &Layout, country: SyntheticCountry, now: Moment) -> io::Res
 }
 
 /// Returns each ward as `load_country` first reports it, from the same random stream.
-fn starting_wards(country: SyntheticCountry) -> Vec<(Clues, u8, Beds)> {
+fn initial_ward_counts(country: SyntheticCountry) -> Vec<(Clues, u8, Beds)> {
     let (mut wards, mut rng) = (Vec::new(), SeededRng::new(country.seed, u64::from(u32::MAX)));
     for record in country.establishments().map(|establishment| establishment.record) {
         for service in &record.services {
@@ -50,10 +50,12 @@ fn starting_wards(country: SyntheticCountry) -> Vec<(Clues, u8, Beds)> {
 
 fn generate_history(country: SyntheticCountry, now: u64) -> History {
     let mut history = History::default();
-    let wards = starting_wards(country);
+    let wards = initial_ward_counts(country);
     history.record(now, wards.iter().map(|(clues, area, beds)| (clues.as_str(), *area, *beds)));
-    let days = (2..=DAYS_KEPT).rev().map(|days| days * DAY_SECONDS);
-    let slots = (0..=DAY_SECONDS / SAMPLE_SECONDS).rev().map(|slots| slots * SAMPLE_SECONDS);
+    let days = (2..=HISTORY_RETENTION_DAYS).rev().map(|days| days * DAY_SECONDS);
+    let slots = (0..=DAY_SECONDS / SAMPLE_INTERVAL_SECONDS)
+        .rev()
+        .map(|slots| slots * SAMPLE_INTERVAL_SECONDS);
     let ages: Vec<u64> = days.chain(slots).collect();
     let mut sums = BTreeMap::<SeriesKey, Vec<Beds>>::new();
     let mut rng = SeededRng::new(country.seed, 1 << 41);
@@ -66,7 +68,10 @@ fn generate_history(country: SyntheticCountry, now: u64) -> History {
             OCCUPANCY_CYCLES.map(|(days, _)| if days > 1.0 { rng.below(360).into() } else { 0.0 });
         let wanted = ages.iter().filter(|age| is_state || age.is_multiple_of(DAY_SECONDS));
         let samples: Vec<_> = wanted
-            .map(|age| Sample { time: now - age, beds: beds_at_age(today, *age, phases, is_short) })
+            .map(|age| Sample {
+                time: now - age,
+                beds: past_bed_counts(today, *age, phases, is_short),
+            })
             .collect();
         *series = build_series(region, &samples, now);
         if is_state {
@@ -90,9 +95,10 @@ fn build_series(region: &Region, samples: &[Sample], now: u64) -> Series {
 }
 
 /// Returns the bed counts of `age` seconds ago. `phases` shift the `OCCUPANCY_CYCLES`, in degrees.
-fn beds_at_age(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds {
+fn past_bed_counts(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds {
     let days = age as f64 / DAY_SECONDS as f64;
-    let mut freer = if is_short { SHORTAGE_RISE * (days / SHORTAGE_DAYS).min(1.0) } else { 0.0 };
+    let mut freer =
+        if is_short { SHORTAGE_OCCUPANCY_RISE * (days / SHORTAGE_DAYS).min(1.0) } else { 0.0 };
     for ((period, amplitude), phase) in
         OCCUPANCY_CYCLES.into_iter().zip(phases.map(f64::to_radians))
     {
@@ -105,7 +111,7 @@ fn beds_at_age(today: Beds, age: u64, phases: [f64; 4], is_short: bool) -> Beds 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use occupancy::outlook::Spread;
+    use occupancy::outlook::ForecastSpread;
 
     #[test]
     fn history_ends_at_the_first_reports_after_a_rising_shortage() {
@@ -113,12 +119,12 @@ mod tests {
         let history = generate_history(country, now);
         let nation = &history.0[&(Region::Country, 0)];
         assert_eq!((nation.recent.len(), nation.daily.len()), (97, 57));
-        let free: u32 = starting_wards(country).iter().map(|(.., beds)| beds.free).sum();
+        let free: u32 = initial_ward_counts(country).iter().map(|(.., beds)| beds.free).sum();
         assert_eq!(nation.recent[96].beds.free, free);
         let sonora = &history.0[&(Region::State("SR".to_owned()), 0)].daily;
         assert!(sonora[0].beds.free > sonora[56].beds.free);
         assert!(
-            Spread::from_history(&history.daily_percent_by_state(2, now)).is_some()
+            ForecastSpread::from_history(&history.daily_percent_by_state(2, now)).is_some()
                 && !history.is_due(now)
         );
     }

@@ -203,7 +203,7 @@ impl Hospital {
         let CommitmentChange { service, number, id, .. } = change;
         let Some(ward) = self.wards.iter_mut().find(|ward| ward.service == service) else { return };
         let state = match (kind, status) {
-            (Kind::Ended, _) => return ward.simulated.on_ended(number),
+            (Kind::Ended, _) => return ward.simulated.on_commitment_ended(number),
             (Kind::Granted, CommitmentStatus::Held) => CommitmentState::Held,
             (Kind::Granted | Kind::Booked, _) => CommitmentState::Booked,
             (Kind::Arrived, _) => CommitmentState::Arrived,

@@ -25,7 +25,7 @@ impl Code {
     /// Returns the exit status for the gRPC status code `number`. It is used when an error has no
     /// reason that this version knows, for example if it comes from a proxy or a newer server.
     #[must_use]
-    pub const fn exit(number: i32) -> Exit {
+    pub const fn exit_status(number: i32) -> Exit {
         match number {
             0 => Exit::Success,
             3 | 11 => Exit::Usage,

@@ -2,7 +2,7 @@
 
 use crate::limits::READINESS_INTERVAL;
 use crate::read_audit;
-use crate::services::{Health, Messages};
+use crate::services::{HealthHandler, Messages};
 use crate::state::GatewayState;
 use replica::Instant;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use workers::{Executor, restart_on_panic};
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
     tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
-    tasks.spawn(run_supervised(gateway, Health::TASK_NAME, Health::run_checks));
+    tasks.spawn(run_supervised(gateway, HealthHandler::TASK_NAME, HealthHandler::run_checks));
     tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker));
     tasks.spawn(run_supervised(gateway, crate::bed_monitor::TASK_NAME, |gateway| async move {
         let directory = gateway.settings.occupancy_directory.as_deref();

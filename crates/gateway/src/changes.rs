@@ -18,13 +18,13 @@ type Subscribers = BTreeMap<String, watch::Sender<()>>;
 
 /// Change notifications from one node.
 #[derive(Clone)]
-pub struct Changes {
+pub struct ChangeNotifier {
     gateway: Arc<GatewayState>,
-    /// The subscribers. The [`Changes::follow`] task runs if and only if this map is not empty.
+    /// The subscribers. The [`ChangeNotifier::follow`] task runs if and only if this map is not empty.
     subscribers: Arc<Mutex<Subscribers>>,
 }
 
-impl Changes {
+impl ChangeNotifier {
     pub(crate) fn new(gateway: Arc<GatewayState>) -> Self {
         Self { gateway, subscribers: Arc::default() }
     }
@@ -57,7 +57,7 @@ impl Changes {
             .ok()
     }
 
-    /// Runs [`Changes::follow`]. After a panic all streams end, so that their pages reconnect.
+    /// Runs [`ChangeNotifier::follow`]. After a panic all streams end, so that their pages reconnect.
     async fn supervise(self, watch: Option<replica::Watch>) {
         let follow = self.clone().follow(watch);
         if self.gateway.replica.failures().catch_panic_async("live-pages", follow).await.is_none() {

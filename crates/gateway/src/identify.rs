@@ -114,7 +114,7 @@ pub(crate) fn parse_reference(
             .map_err(|error| error.within("temporary").within(field))?
             .into(),
     };
-    let keys = keys.for_identifiers()?;
+    let keys = keys.tokenization_keys()?;
     let tokens = keys.all_tokens(&identifier);
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the tokens include one for the current key");

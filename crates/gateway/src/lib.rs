@@ -48,7 +48,7 @@ mod tree_head;
 pub use admission::ReloadableLimiters;
 pub use backup_listing::BackupListing;
 pub use backup_progress::BackupProgress;
-pub use changes::Changes;
+pub use changes::ChangeNotifier;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use control::{ControlCall, ControlError, ControlResult, NodeControl, ReloadStatus};
 pub use diagnostics::{Diagnostics, LogLevel};

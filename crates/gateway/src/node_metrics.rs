@@ -10,7 +10,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, UNIX_EPOCH};
 
 /// Returns all of the node's metrics in the Prometheus text format.
-pub(crate) async fn text(gateway: &GatewayState) -> String {
+pub(crate) async fn render(gateway: &GatewayState) -> String {
     let mut samples = samples(gateway).await;
     gateway.monitor.requests.collect_methods(&mut samples);
     samples.into_text()
@@ -21,10 +21,10 @@ pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     let mut samples = gateway.monitor.process.get(process::measure).await;
     samples.extend(service_samples(gateway).await);
     let status = gateway.replica.status();
-    add_consensus(&mut samples, gateway, &status);
-    add_backup(&mut samples, gateway);
-    add_node(&mut samples, gateway, &status);
-    add_tasks(&mut samples, gateway, &status);
+    add_raft_metrics(&mut samples, gateway, &status);
+    add_backup_metrics(&mut samples, gateway);
+    add_node_metrics(&mut samples, gateway, &status);
+    add_task_metrics(&mut samples, gateway, &status);
     gateway.monitor.requests.collect_failures(&mut samples);
     let load = gateway.admission.load();
     samples.set(metric::REQUESTS_RUNNING, load.running);
@@ -43,7 +43,7 @@ async fn service_samples(gateway: &GatewayState) -> Samples {
     gateway.monitor.service.get(move || service::measure(&replica.view(), now)).await
 }
 
-fn add_consensus(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+fn add_raft_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
     let has_leader = status.has_working_leader();
     let mut timeline = gateway.monitor.timeline();
     let time_with_leader = timeline.observe_leader(has_leader.then_some(status.term));
@@ -77,7 +77,7 @@ fn add_consensus(samples: &mut Samples, gateway: &GatewayState, status: &Status)
     samples.set_if_known(metric::INDEXED_REVISION, status.indexed_revision.map(|last| last.0));
 }
 
-fn add_backup(samples: &mut Samples, gateway: &GatewayState) {
+fn add_backup_metrics(samples: &mut Samples, gateway: &GatewayState) {
     let progress = gateway.settings.backup.as_ref().map(|progress| progress.borrow().clone());
     samples.set(metric::BACKUP_CONFIGURED, progress.is_some());
     let progress = progress.unwrap_or_default();
@@ -93,7 +93,7 @@ fn add_backup(samples: &mut Samples, gateway: &GatewayState) {
     series.detail = progress.last_error.unwrap_or_default();
 }
 
-fn add_node(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+fn add_node_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
     let labels = [&status.node.0.to_string(), env!("CARGO_PKG_VERSION")];
     samples.add(metric::NODE_INFO, &labels, true);
     samples.set(metric::READY, gateway.is_ready());
@@ -115,7 +115,7 @@ fn add_node(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
     }
 }
 
-fn add_tasks(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+fn add_task_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
     let failures = gateway.replica.failures();
     samples.set(metric::TASK_FAILURES, failures.total());
     for failure in failures.recent().into_iter().filter(|failure| failure.node == status.node.0) {

@@ -2,7 +2,7 @@
 
 use crate::admission::{Admission, AdmissionLayer, ReloadableLimiters};
 use crate::background;
-use crate::changes::Changes;
+use crate::changes::ChangeNotifier;
 use crate::connections::accept_connections;
 use crate::control::NodeControl;
 use crate::drain;
@@ -18,8 +18,10 @@ use crate::monitoring::Monitor;
 use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Accounts, Audit, Backups, Booking, Capacity, Catalogue, Cluster, Consents, Debugging,
-    Details, Health, Messages, NodeSettings, Occupancy, People, Policies, Referrals, Staff,
+    AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, CapacityHandler,
+    CatalogueHandler, ClusterHandler, ConsentHandler, DebugHandler, DetailsHandler, HealthHandler,
+    Messages, OccupancyHandler, PeopleHandler, PolicyHandler, ReferralHandler, SettingsHandler,
+    StaffHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -57,7 +59,7 @@ use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
 use wire::v1::settings_service_server::SettingsServiceServer;
 use wire::v1::staff_service_server::StaffServiceServer;
-use workers::{Executor, SearchIndex};
+use workers::{Executor, ServiceIndexCache};
 
 /// An error that prevents or ends serving.
 #[derive(Debug, thiserror::Error)]
@@ -101,7 +103,7 @@ impl Gateway {
     #[must_use]
     pub fn new(replica: Replica, clock: Arc<dyn Clock>, settings: Settings) -> Self {
         let closing = watch::Sender::new(false);
-        let service_index = Arc::new(SearchIndex::new(
+        let service_index = Arc::new(ServiceIndexCache::new(
             Arc::clone(&settings.travel_times),
             replica.failures().clone(),
             Executor::BlockingPool,
@@ -130,8 +132,8 @@ impl Gateway {
 
     /// Also serves a web UI, built from the gateway's change notifications.
     #[must_use]
-    pub fn with_site<S: Site>(self, site: impl FnOnce(Changes) -> S) -> Self {
-        Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.gateway))))), ..self }
+    pub fn with_site<S: Site>(self, site: impl FnOnce(ChangeNotifier) -> S) -> Self {
+        Self { site: Some(Arc::new(site(ChangeNotifier::new(Arc::clone(&self.gateway))))), ..self }
     }
 
     /// Lets the settings service call the server process. Only the first call has an effect.
@@ -171,25 +173,25 @@ impl Gateway {
                 .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         };
         let routes = Routes::default()
-            .add_service(admitted!(AccessServiceServer(Access), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(AuditServiceServer(Audit), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(BackupServiceServer(Backups), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(BookingServiceServer(Booking), BOOKING_BYTES_MAX))
-            .add_service(admitted!(CapacityServiceServer(Capacity), CAPACITY_BYTES_MAX))
-            .add_service(admitted!(CatalogueServiceServer(Catalogue), CATALOGUE_BYTES_MAX))
-            .add_service(admitted!(ClusterServiceServer(Cluster), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(ConsentServiceServer(Consents), PERMISSION_BYTES_MAX))
-            .add_service(admitted!(DebugServiceServer(Debugging), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(DetailsServiceServer(Details), PEOPLE_BYTES_MAX))
-            .add_service(admitted!(HealthServiceServer(Health), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(AccessServiceServer(AccessHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(AuditServiceServer(AuditHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(BackupServiceServer(BackupHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(BookingServiceServer(BookingHandler), BOOKING_BYTES_MAX))
+            .add_service(admitted!(CapacityServiceServer(CapacityHandler), CAPACITY_BYTES_MAX))
+            .add_service(admitted!(CatalogueServiceServer(CatalogueHandler), CATALOGUE_BYTES_MAX))
+            .add_service(admitted!(ClusterServiceServer(ClusterHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(ConsentServiceServer(ConsentHandler), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(DebugServiceServer(DebugHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(DetailsServiceServer(DetailsHandler), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(HealthServiceServer(HealthHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(MessageServiceServer(Messages), PERMISSION_BYTES_MAX))
-            .add_service(admitted!(OccupancyServiceServer(Occupancy), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(PeopleServiceServer(People), PEOPLE_BYTES_MAX))
-            .add_service(admitted!(PolicyServiceServer(Policies), PERMISSION_BYTES_MAX))
-            .add_service(admitted!(ReferralServiceServer(Referrals), REFERRAL_BYTES_MAX))
-            .add_service(admitted!(SettingsServiceServer(NodeSettings), CLUSTER_BYTES_MAX))
-            .add_service(admitted!(AccountServiceServer(Accounts), ACCOUNT_BYTES_MAX))
-            .add_service(admitted!(StaffServiceServer(Staff), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(OccupancyServiceServer(OccupancyHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(PeopleServiceServer(PeopleHandler), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(PolicyServiceServer(PolicyHandler), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(ReferralServiceServer(ReferralHandler), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
+            .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)
             // Also serve `v1alpha` reflection, because the Python gRPC client still requests that

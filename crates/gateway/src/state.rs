@@ -23,7 +23,7 @@ use tonic::{Extensions, Request, Status};
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
-use workers::SearchIndex;
+use workers::ServiceIndexCache;
 
 /// The gateway state of one node.
 pub(crate) struct GatewayState {
@@ -39,7 +39,7 @@ pub(crate) struct GatewayState {
     /// Rate limits and quotas.
     pub admission: Arc<Admission>,
     /// The spatial index of services.
-    pub service_index: Arc<SearchIndex>,
+    pub service_index: Arc<ServiceIndexCache>,
     /// The bed totals and their history.
     pub bed_monitor: BedMonitor,
     /// The metrics and the state of the health checks.
@@ -75,7 +75,7 @@ impl GatewayState {
         work: impl Future<Output = Result<T, ApiError>>,
     ) -> Result<T, ApiError> {
         let keys = &self.settings.identity_keys;
-        keys.while_stable(&self.replica, call.deadline, call.not_after, work).await
+        keys.with_stable_key(&self.replica, call.deadline, call.not_after, work).await
     }
 
     fn call_context(
@@ -95,7 +95,7 @@ impl GatewayState {
         if caller.authenticated_author().is_none() {
             return Ok(());
         }
-        self.replica.with_latest_view(|view| caller.check_valid(view, self.clock.now()))
+        self.replica.with_latest_view(|view| caller.check_credentials(view, self.clock.now()))
     }
 
     /// Returns the caller's facility and person for the ledger, if the feature level supports them.
@@ -270,7 +270,7 @@ impl GatewayState {
 
     /// Returns the names of the patient's other holds and bookings that conflict with the
     /// `commitments` granted or confirmed by this change.
-    pub async fn conflicts(
+    pub async fn find_conflicts(
         &self,
         call: &CallContext,
         changed: &AppliedChange,

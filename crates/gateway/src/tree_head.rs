@@ -60,7 +60,7 @@ pub(crate) fn head_at(
     let batches = match revision {
         None => Some(tree.size()),
         Some(0) => Some(0),
-        Some(revision) => tree.leaf_of(Revision(revision))?.map(|leaf| leaf.number + 1),
+        Some(revision) => tree.leaf_containing(Revision(revision))?.map(|leaf| leaf.number + 1),
     };
     let head_found = match batches {
         Some(batches) => tree.head_at(batches)?,

@@ -16,7 +16,7 @@ macro_rules! areas {
 
 /// The name of each Fluent file (an area) and its source in each language. The list is sorted, so
 /// the last area that is a prefix of a message id is also the longest one.
-const AREAS: &[(&str, Texts<&str>)] = areas! {
+const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "api" "auth" "backup" "cli" "client" "column" "config" "debug" "demo" "details"
     "document" "fact" "field" "health" "help" "help-bench" "help-booking" "help-consent"
     "help-credential" "help-facility" "help-place" "help-referral" "help-schedule" "identity"
@@ -26,16 +26,16 @@ const AREAS: &[(&str, Texts<&str>)] = areas! {
     "web-operator" "web-patient" "web-ward" "word"
 };
 
-static BUNDLES: [Texts<OnceLock<Bundle>>; AREAS.len()] =
-    [const { Texts { es: OnceLock::new(), en: OnceLock::new() } }; AREAS.len()];
+static BUNDLES: [Texts<OnceLock<Bundle>>; FLUENT_SOURCES.len()] =
+    [const { Texts { es: OnceLock::new(), en: OnceLock::new() } }; FLUENT_SOURCES.len()];
 
 /// Returns the parsed file that should contain the message `id`: the one whose name is the longest
 /// prefix of the id.
 pub fn bundle(id: &str, language: Language) -> Option<&'static Bundle> {
     let is_prefix = |area| id.strip_prefix(area).is_some_and(|rest| rest.starts_with('-'));
-    let index = AREAS.iter().rposition(|(area, _)| is_prefix(*area))?;
+    let index = FLUENT_SOURCES.iter().rposition(|(area, _)| is_prefix(*area))?;
     Some(BUNDLES[index].get(language).get_or_init(|| {
-        let source = AREAS[index].1.into_language(language);
+        let source = FLUENT_SOURCES[index].1.into_language(language);
         Bundle::parse(source.to_owned()).expect("the catalogue's test parses every file")
     }))
 }

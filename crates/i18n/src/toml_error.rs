@@ -59,7 +59,7 @@ pub fn unexpected_value(value: Unexpected<'_>) -> Texts<String> {
 fn describe(
     text: &str,
     error: &toml::de::Error,
-    typed: Option<TypedError>,
+    typed: Option<DeserializeError>,
     custom: &[Message],
 ) -> Texts<String> {
     let english = error.message();
@@ -85,20 +85,20 @@ fn describe(
 }
 
 #[derive(Debug)]
-struct TypedError {
+struct DeserializeError {
     original: de::value::Error,
     localized: Option<Texts<String>>,
 }
 
-impl fmt::Display for TypedError {
+impl fmt::Display for DeserializeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.original.fmt(f)
     }
 }
 
-impl std::error::Error for TypedError {}
+impl std::error::Error for DeserializeError {}
 
-impl de::Error for TypedError {
+impl de::Error for DeserializeError {
     fn custom<T: fmt::Display>(message: T) -> Self {
         Self { original: de::Error::custom(message), localized: None }
     }
@@ -116,12 +116,12 @@ impl de::Error for TypedError {
     }
 
     fn unknown_variant(name: &str, known: &'static [&'static str]) -> Self {
-        let localized = one_of(known).map(|known| t!("toml-unknown-variant", name, known));
+        let localized = format_choices(known).map(|known| t!("toml-unknown-variant", name, known));
         Self { original: de::Error::unknown_variant(name, known), localized }
     }
 
     fn unknown_field(name: &str, known: &'static [&'static str]) -> Self {
-        let localized = one_of(known).map(|known| t!("toml-unknown-field", name, known));
+        let localized = format_choices(known).map(|known| t!("toml-unknown-field", name, known));
         Self { original: de::Error::unknown_field(name, known), localized }
     }
 
@@ -131,7 +131,7 @@ impl de::Error for TypedError {
     }
 }
 
-fn one_of(names: &[&str]) -> Option<Texts<String>> {
+fn format_choices(names: &[&str]) -> Option<Texts<String>> {
     let names: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     Some(match &names[..] {
         [] => return None,
@@ -141,10 +141,10 @@ fn one_of(names: &[&str]) -> Option<Texts<String>> {
     })
 }
 
-/// Deserializes a parsed value, failing with a [`TypedError`].
+/// Deserializes a parsed value, failing with a [`DeserializeError`].
 struct ValueDeserializer(Value);
 
-impl IntoDeserializer<'_, TypedError> for ValueDeserializer {
+impl IntoDeserializer<'_, DeserializeError> for ValueDeserializer {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -153,9 +153,9 @@ impl IntoDeserializer<'_, TypedError> for ValueDeserializer {
 }
 
 impl<'de> de::Deserializer<'de> for ValueDeserializer {
-    type Error = TypedError;
+    type Error = DeserializeError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypedError> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
         match self.0 {
             Value::String(text) => visitor.visit_string(text),
             Value::Integer(number) => visitor.visit_i64(number),
@@ -172,7 +172,7 @@ impl<'de> de::Deserializer<'de> for ValueDeserializer {
         }
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypedError> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DeserializeError> {
         visitor.visit_some(self)
     }
 
@@ -180,7 +180,7 @@ impl<'de> de::Deserializer<'de> for ValueDeserializer {
         self,
         _: &'static str,
         visitor: V,
-    ) -> Result<V::Value, TypedError> {
+    ) -> Result<V::Value, DeserializeError> {
         visitor.visit_newtype_struct(self)
     }
 
@@ -189,7 +189,7 @@ impl<'de> de::Deserializer<'de> for ValueDeserializer {
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, TypedError> {
+    ) -> Result<V::Value, DeserializeError> {
         match self.0 {
             Value::String(variant) => visitor.visit_enum(variant.into_deserializer()),
             _ => self.deserialize_any(visitor),

@@ -42,7 +42,7 @@ fn keys() -> PublishedKeys {
     PublishedKeys::new(vec![key.expect("dates are in order")]).expect("a single key is valid")
 }
 
-fn tokens(c: &mut Criterion) {
+fn bench_tokens(c: &mut Criterion) {
     let secret = "0123456789abcdef".repeat(4);
     let file = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
     let keys = Keys::parse(&file).expect("valid key file");
@@ -56,7 +56,7 @@ fn tokens(c: &mut Criterion) {
     group.finish();
 }
 
-fn credentials(c: &mut Criterion) {
+fn bench_credentials(c: &mut Criterion) {
     let (issuer, signed, verifier) = (issuer(), signed_credential(), Verifier::new(keys()));
     let text = signed.to_text();
     let presented =
@@ -77,7 +77,7 @@ fn credentials(c: &mut Criterion) {
     group.finish();
 }
 
-fn lists(c: &mut Criterion) {
+fn bench_revocation_lists(c: &mut Criterion) {
     let keys = keys();
     let mut group = c.benchmark_group("revocations");
     group.sample_size(10);
@@ -96,7 +96,7 @@ fn lists(c: &mut Criterion) {
     group.finish();
 }
 
-fn envelopes(c: &mut Criterion) {
+fn bench_envelopes(c: &mut Criterion) {
     let facility = Clues::parse("OCIMB001234").expect("valid CLUES");
     let key = FacilityKey::generate(facility, &bytes(9));
     let destination = Destination { commitment: CommitmentId(42), facility, person: person(7) };
@@ -115,5 +115,5 @@ fn envelopes(c: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, tokens, credentials, lists, envelopes);
+criterion_group!(benches, bench_tokens, bench_credentials, bench_revocation_lists, bench_envelopes);
 criterion_main!(benches);

@@ -9,7 +9,7 @@ const DAYS_PER_400_YEARS: i32 = 146_097;
 pub(crate) const DAY_SECONDS: u64 = 86_400;
 
 /// Formats a Unix time in seconds as a readable UTC date and time.
-pub(crate) fn date_and_time(seconds: u64) -> String {
+pub(crate) fn format_utc(seconds: u64) -> String {
     let day = Day(i32::try_from(seconds / DAY_SECONDS).unwrap_or(i32::MAX));
     let second = seconds % DAY_SECONDS;
     format!("{day} {:02}:{:02}:{:02} UTC", second / 3_600, second / 60 % 60, second % 60)
@@ -135,9 +135,9 @@ mod tests {
 
     #[test]
     fn timestamp_is_formatted_as_utc() {
-        assert_eq!(date_and_time(0), "1970-01-01 00:00:00 UTC");
-        assert_eq!(date_and_time(1_797_491_288), "2026-12-17 07:08:08 UTC");
-        assert!(date_and_time(u64::MAX).ends_with(" UTC"));
+        assert_eq!(format_utc(0), "1970-01-01 00:00:00 UTC");
+        assert_eq!(format_utc(1_797_491_288), "2026-12-17 07:08:08 UTC");
+        assert!(format_utc(u64::MAX).ends_with(" UTC"));
     }
 
     proptest! {

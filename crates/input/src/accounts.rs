@@ -93,7 +93,8 @@ fn parse_row(
     let facility = match row.get(Column::Clues) {
         "" => defaults.facility.clone(),
         text => {
-            let clues = values::clues(text).map_err(|error| column_error(Column::Clues, &error))?;
+            let clues =
+                values::parse_clues(text).map_err(|error| column_error(Column::Clues, &error))?;
             format!("facilities/{clues}")
         }
     };

@@ -64,14 +64,14 @@ impl SyntheticCountry {
 
     fn fill(&mut self, bookings: u64) {
         let before = resident_bytes();
-        while self.ledger.live_count() < bookings {
+        while self.ledger.live_commitment_count() < bookings {
             self.millis += 1;
             let commands: Vec<_> = (0..COMMANDS_PER_BATCH)
                 .map(|_| Command::without_request_id(self.booking()))
                 .collect();
             self.ledger.apply(self.moment(), &commands, &mut Vec::new());
         }
-        report("live booking", resident_bytes() - before, self.ledger.live_count());
+        report("live booking", resident_bytes() - before, self.ledger.live_commitment_count());
     }
 
     /// Applies operations without request IDs, so that the cache of request outcomes does not

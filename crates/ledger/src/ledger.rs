@@ -70,7 +70,7 @@ impl Ledger {
             commands.len() <= COMMANDS_PER_ENTRY_MAX,
             "a log entry must not exceed the command limit"
         );
-        self.state.refresh_openings(moment);
+        self.state.refresh_earliest_openings(moment);
         self.state.moment = moment;
         self.state.requests.evict(moment, EVICTION_BUDGET_MIN.max(2 * commands.len()));
         self.state.prefetch(commands);
@@ -167,7 +167,7 @@ impl Ledger {
 
     /// Returns the next deadline. The leader proposes an [`crate::Operation::Tick`] at that time.
     #[must_use]
-    pub fn next_due(&self) -> Option<Moment> {
+    pub fn next_timer_deadline(&self) -> Option<Moment> {
         self.state.next_timer_due()
     }
 
@@ -264,7 +264,7 @@ impl Ledger {
 
     /// The number of live commitments.
     #[must_use]
-    pub const fn live_count(&self) -> u64 {
+    pub const fn live_commitment_count(&self) -> u64 {
         self.state.commitments.len() - self.state.ended.len()
     }
 
@@ -288,8 +288,8 @@ impl Ledger {
 
     /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
     #[must_use]
-    pub fn start_of(&self, place: Place) -> Moment {
-        self.state.start_of(place)
+    pub fn slot_start_of(&self, place: Place) -> Moment {
+        self.state.slot_start_of(place)
     }
 
     /// The service a place belongs to.

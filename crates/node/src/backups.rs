@@ -81,7 +81,7 @@ pub(crate) fn start(
     Uploader::new(Arc::clone(&archive), replica.clone(), Handle::current(), schedule, publish)
         .start()
         .map_err(StartError::ThreadSpawnFailed)?;
-    let backup_listing = Some(Arc::new(Listing(archive)) as Arc<dyn BackupListing>);
+    let backup_listing = Some(Arc::new(ArchiveListing(archive)) as Arc<dyn BackupListing>);
     Ok(gateway::Settings { backup: Some(progress), backup_listing, ..settings })
 }
 
@@ -105,9 +105,9 @@ fn list_snapshots(archive: &Archive) -> Result<Vec<v1::Backup>, ArchiveError> {
 }
 
 #[derive(Debug)]
-struct Listing(Arc<Archive>);
+struct ArchiveListing(Arc<Archive>);
 
-impl BackupListing for Listing {
+impl BackupListing for ArchiveListing {
     fn list(&self) -> Result<Vec<v1::Backup>, String> {
         list_snapshots(&self.0).map_err(|error| error.to_string())
     }

@@ -1,7 +1,7 @@
 //! A node's data directory: its identity, its exclusive lock and the stores in it.
 
 use super::error::StartError;
-use super::shared_record::{SharedRecord, fingerprint, with_shared_settings};
+use super::shared_record::{SettingsRecord, fingerprint, with_shared_settings};
 use super::signing_key;
 use audit::Signer;
 use configuration::Configuration;
@@ -28,7 +28,7 @@ pub(super) struct DataDirectory {
     /// The node's signing key.
     pub signer: Signer,
     /// The shared settings that the node has accepted.
-    pub shared: SharedRecord,
+    pub shared: SettingsRecord,
     /// The exclusive lock on the directory, held until the process ends.
     pub lock: DirectoryLock,
 }
@@ -67,13 +67,16 @@ impl DataDirectory {
 /// Returns the node's stored record of cluster-wide settings, if it lists the fingerprints of both
 /// the data directory and cluster.toml. Otherwise returns the settings in cluster.toml, whose
 /// fingerprint must then match the data directory's.
-fn accepted_settings(disk: &dyn Disk, config: &Configuration) -> Result<SharedRecord, StartError> {
+fn accepted_settings(
+    disk: &dyn Disk,
+    config: &Configuration,
+) -> Result<SettingsRecord, StartError> {
     let stored = read_identity(disk, IDENTITY_DIR)?;
-    let record = SharedRecord::read(disk, IDENTITY_DIR)?.filter(|record| {
-        record.knows(&config.cluster.fingerprint())
-            && stored.is_some_and(|stored| record.knows(&stored.fingerprint))
+    let record = SettingsRecord::read(disk, IDENTITY_DIR)?.filter(|record| {
+        record.has_accepted(&config.cluster.fingerprint())
+            && stored.is_some_and(|stored| record.has_accepted(&stored.fingerprint))
     });
-    let Some(record) = record else { return Ok(SharedRecord::new(&config.cluster)) };
+    let Some(record) = record else { return Ok(SettingsRecord::new(&config.cluster)) };
     adopt_settings(disk, config, &record)?;
     Ok(record)
 }
@@ -83,7 +86,7 @@ fn accepted_settings(disk: &dyn Disk, config: &Configuration) -> Result<SharedRe
 pub(super) fn adopt_settings(
     disk: &dyn Disk,
     config: &Configuration,
-    record: &SharedRecord,
+    record: &SettingsRecord,
 ) -> Result<(), IdentityError> {
     let identity =
         Identity { fingerprint: fingerprint(&record.settings), ..expected_identity(config) };
@@ -116,6 +119,6 @@ pub fn adopt_cluster_config(config: &Configuration) -> Result<bool, StartError> 
     let configured = expected_identity(config);
     let disk = RealDisk::open(directory)?;
     let stored = adopt_fingerprint(&disk, IDENTITY_DIR, &configured)?;
-    SharedRecord::remove(&disk, IDENTITY_DIR)?;
+    SettingsRecord::remove(&disk, IDENTITY_DIR)?;
     Ok(stored.is_some_and(|stored| stored.fingerprint != configured.fingerprint))
 }

@@ -12,7 +12,7 @@ use i18n::{Texts, t};
 use identity::{Curp, Keys, Token};
 use replica::Replica;
 use replica::checkpoint::identity_keys::{
-    Fingerprints, KeyCheck, compare_fingerprints, is_registered,
+    Fingerprints, KeyCheckResult, compare_fingerprints, is_registered,
 };
 use replica::restore::Recovery;
 use std::path::Path;
@@ -94,7 +94,7 @@ impl KeyFingerprints {
     }
 }
 
-fn find_mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
+fn find_mismatch(fit: KeyCheckResult) -> Option<KeyMismatch> {
     let missing = fit.missing.map(|(version, people)| KeyMismatch::MissingKey { version, people });
     fit.mismatched_version.map(|version| KeyMismatch::DifferentSecret { version }).or(missing)
 }

@@ -2,7 +2,7 @@
 //! and the TLS files.
 
 use super::error::StartError;
-use auth::{Authenticator, Subject, TlsFiles, secret_text};
+use auth::{Authenticator, Subject, TlsFiles, read_secret_text};
 use configuration::Configuration;
 use i18n::Texts;
 use identity::{Bilingual, KeyFile, Keys};
@@ -31,7 +31,7 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
 pub fn read_key_file(file: &Path) -> Result<KeyFile, StartError> {
     let name = file.display().to_string();
     let key_error = |problem| StartError::InvalidIdentityKeys { file: name.clone(), problem };
-    let text = secret_text(file).map_err(|error| key_error(error.problem.texts()))?;
+    let text = read_secret_text(file).map_err(|error| key_error(error.problem.texts()))?;
     KeyFile::parse(&text).map_err(|error| key_error(error.texts()))
 }
 

@@ -34,7 +34,7 @@ pub use data::adopt_cluster_config;
 pub use error::StartError;
 pub use keys::{read_key_file, write_key_file};
 pub use shared_record::shared_settings;
-pub use shutdown::survive_hangup;
+pub use shutdown::install_sighup_handler;
 
 use configuration::Configuration;
 use errors::Exit;

@@ -11,7 +11,7 @@ pub const PEER_WINDOW_BYTES: u32 = 8 << 20;
 
 /// The maximum bytes of log entries that may be queued on a peer connection ahead of a heartbeat:
 /// as much as a slow link can send in one heartbeat interval.
-pub const PEER_HEARTBEAT_BYTES_MAX: usize = 256 << 10;
+pub const BYTES_AHEAD_OF_HEARTBEAT_MAX: usize = 256 << 10;
 
 /// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
@@ -106,7 +106,7 @@ pub const READY_STALENESS_MAX: Duration = Duration::from_secs(2);
 pub const PAST_FINGERPRINTS_MAX: usize = 64;
 
 /// The maximum size of the record of the shared settings, which holds those fingerprints.
-pub const SHARED_RECORD_BYTES_MAX: u64 = 16 << 10;
+pub const SETTINGS_RECORD_BYTES_MAX: u64 = 16 << 10;
 
 /// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six
 /// million pairs; a million covers the 400 nearest to each, in about 32 MiB.

@@ -1,7 +1,7 @@
 //! Opens the channels through which the cluster sends messages to patients.
 
 use super::error::StartError;
-use auth::secret_text;
+use auth::read_secret_text;
 use configuration::Configuration;
 use i18n::{Texts, t};
 use notifications::Messenger;
@@ -21,31 +21,34 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
         return Ok(None);
     }
     if config.node.identity_keys.as_os_str().is_empty() {
-        return Err(invalid("identity_keys", t!("message-settings-need-keys")));
+        return Err(invalid_setting("identity_keys", t!("message-settings-need-keys")));
     }
     let secret = |key, file: &Path| match file.as_os_str().is_empty() {
         true => Ok(None),
-        false => secret_text(file).map(Some).map_err(|error| invalid(key, error.problem.texts())),
+        false => read_secret_text(file)
+            .map(Some)
+            .map_err(|error| invalid_setting(key, error.problem.texts())),
     };
     let (mut mail, mut gateway) = (None, None);
     if !settings.smtp.is_empty() {
         if !SmtpClient::is_mailbox(&settings.mail_from) {
-            return Err(invalid("messages.mail_from", t!("auth-sender-not-mail-address")));
+            return Err(invalid_setting("messages.mail_from", t!("auth-sender-not-mail-address")));
         }
         let login = secret("messages.smtp_login", &settings.smtp_login)?;
         let login = login.as_ref().map(|text| text.as_str());
         let client = SmtpClient::new(&settings.smtp, login, &settings.mail_from);
-        mail = Some(client.map_err(|problem| invalid("messages.smtp", problem))?);
+        mail = Some(client.map_err(|problem| invalid_setting("messages.smtp", problem))?);
     }
     if !settings.gateway.is_empty() {
         let key = "messages.gateway_secret";
         let secret = secret(key, &settings.gateway_secret)?;
-        let secret = secret.ok_or_else(|| invalid(key, t!("message-settings-need-secret")))?;
+        let secret =
+            secret.ok_or_else(|| invalid_setting(key, t!("message-settings-need-secret")))?;
         let webhook = Webhook::new(&settings.gateway, &secret);
-        gateway = Some(webhook.map_err(|problem| invalid("messages.gateway", problem))?);
+        gateway = Some(webhook.map_err(|problem| invalid_setting("messages.gateway", problem))?);
     }
     let quiet = QuietHours::parse(&settings.quiet_hours);
-    let quiet = quiet.map_err(|error| invalid("messages.quiet_hours", error.texts()))?;
+    let quiet = quiet.map_err(|error| invalid_setting("messages.quiet_hours", error.texts()))?;
     let (public_url, reminder_hours) =
         (settings.public_url.clone(), settings.reminder_hours.clone());
     Ok(Some(Arc::new(Messenger { public_url, mail, gateway, reminder_hours, quiet })))
@@ -55,11 +58,11 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
 pub(super) fn hash_secrets(config: &Configuration) -> u64 {
     let (settings, mut hasher) = (&config.cluster.messages, DefaultHasher::new());
     for file in [&settings.smtp_login, &settings.gateway_secret] {
-        secret_text(file).ok().as_deref().hash(&mut hasher);
+        read_secret_text(file).ok().as_deref().hash(&mut hasher);
     }
     hasher.finish()
 }
 
-fn invalid(key: &'static str, problem: impl Into<Texts<String>>) -> StartError {
+fn invalid_setting(key: &'static str, problem: impl Into<Texts<String>>) -> StartError {
     StartError::InvalidMessageSettings { key, problem: problem.into() }
 }

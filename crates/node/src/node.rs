@@ -5,7 +5,7 @@ use super::error::StartError;
 use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::settings::{self, Controller};
-use super::shared_record::{self, SharedRecord};
+use super::shared_record::{self, SettingsRecord};
 use super::shutdown::{self, ShutdownSignal};
 use super::{backups, descriptors, keys, messages, rate_limits, travel_times, web_ui};
 use crate::diagnostics::ProcessDiagnostics;
@@ -78,7 +78,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings)
         .with_metrics_listener(metrics_listener)
         .with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
-    let parts = settings::Parts {
+    let parts = settings::NodeComponents {
         config: config.clone(),
         disk,
         replica: replica.clone(),
@@ -141,7 +141,7 @@ async fn run_until_stopped(
 async fn start_replica(
     config: &Configuration,
     store_id: u128,
-    shared: &SharedRecord,
+    shared: &SettingsRecord,
     keys: &KeyRing,
     dependencies: Dependencies,
 ) -> Result<(Replica, KeyFingerprints), StartError> {
@@ -149,7 +149,7 @@ async fn start_replica(
     let key_record = KeyFingerprints::open(dependencies.disk.clone(), identity_keys.clone());
     let settings = replica::Settings {
         identity_keys,
-        transition_fingerprint: shared.other_side().map(shared_record::fingerprint),
+        transition_fingerprint: shared.transition_settings().map(shared_record::fingerprint),
         ..replica_settings(config, store_id)
     };
     let replica = Replica::start(settings, dependencies).await?;

@@ -171,7 +171,7 @@ pub fn plan(
     for directory in &from.directories {
         for candidate in source_directories(directory)? {
             locks.extend(DirectoryLock::acquire_existing(&candidate).map_err(StartError::from)?);
-            sources.extend(sources_in(config, &candidate)?);
+            sources.extend(find_sources(config, &candidate)?);
         }
     }
     let node_keys = keys::read(&config.node.identity_keys)?;
@@ -325,7 +325,7 @@ fn source_directories(directory: &Path) -> Result<Vec<PathBuf>, RestoreError> {
     Ok(children)
 }
 
-fn sources_in(
+fn find_sources(
     config: &Configuration,
     directory: &Path,
 ) -> Result<Vec<RecoverySource>, RestoreError> {

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
     use futures::FutureExt;
 
-    async fn failure(
+    async fn failure_message(
         serve: impl Future<Output = Result<(), &'static str>> + Send + 'static,
     ) -> String {
         Server::spawn("gateway", serve, CancellationToken::new())
@@ -65,9 +65,9 @@ mod tests {
     #[tokio::test]
     async fn error_panic_and_early_return_are_fatal() {
         let failed = |reason: &str| format!("background task gateway failed: {reason}");
-        assert_eq!(failure(async { Err("no TLS") }).await, failed("no TLS"));
-        assert_eq!(failure(async { Ok(()) }).await, failed("it ended unexpectedly"));
-        let panicked = failure(async { panic!("injected") }).await;
+        assert_eq!(failure_message(async { Err("no TLS") }).await, failed("no TLS"));
+        assert_eq!(failure_message(async { Ok(()) }).await, failed("it ended unexpectedly"));
+        let panicked = failure_message(async { panic!("injected") }).await;
         assert!(panicked.starts_with(&failed("it panicked")), "{panicked}");
     }
 

@@ -4,7 +4,7 @@
 //! data directory, and uses them instead of any version of the file that it accepted earlier. Any
 //! other file is still rejected.
 
-use crate::limits::{PAST_FINGERPRINTS_MAX, SHARED_RECORD_BYTES_MAX};
+use crate::limits::{PAST_FINGERPRINTS_MAX, SETTINGS_RECORD_BYTES_MAX};
 use configuration::Cluster;
 use prost::Message;
 use store::StoreError;
@@ -15,7 +15,7 @@ const FILE_NAME: &str = "shared-settings";
 
 /// The shared settings that a node has accepted.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct SharedRecord {
+pub(crate) struct SettingsRecord {
     /// The settings with which the node starts.
     #[prost(message, required, tag = "1")]
     pub settings: SharedSettings,
@@ -27,7 +27,7 @@ pub(crate) struct SharedRecord {
     fingerprints: Vec<Vec<u8>>,
 }
 
-impl SharedRecord {
+impl SettingsRecord {
     /// Returns the record of a node whose settings have never changed.
     pub fn new(cluster: &Cluster) -> Self {
         let fingerprints = vec![cluster.fingerprint().to_vec()];
@@ -37,13 +37,13 @@ impl SharedRecord {
     /// Reads the record in `directory`, if there is one.
     pub fn read(disk: &dyn Disk, directory: &str) -> Result<Option<Self>, StoreError> {
         let file = format!("{directory}/{FILE_NAME}");
-        let bytes = match read_whole(disk, &file, SHARED_RECORD_BYTES_MAX) {
+        let bytes = match read_whole(disk, &file, SETTINGS_RECORD_BYTES_MAX) {
             Err(StoreError::FileNotFound { .. }) => return Ok(None),
             bytes => bytes?,
         };
         // The fingerprint serves as a checksum of the settings.
         let record = Self::decode(&*bytes).ok();
-        let record = record.filter(|record| record.knows(&fingerprint(&record.settings)));
+        let record = record.filter(|record| record.has_accepted(&fingerprint(&record.settings)));
         let reason = "the record is invalid; `cupo config adopt` discards it";
         record.map(Some).ok_or(StoreError::Corrupt { file, offset: 0, reason })
     }
@@ -62,7 +62,7 @@ impl SharedRecord {
     }
 
     /// Returns whether the node has accepted settings with this fingerprint.
-    pub fn knows(&self, fingerprint: &[u8; 32]) -> bool {
+    pub fn has_accepted(&self, fingerprint: &[u8; 32]) -> bool {
         self.fingerprints.iter().any(|known| known == fingerprint)
     }
 
@@ -79,7 +79,7 @@ impl SharedRecord {
 
     /// Of the old and the new settings of the unfinished change, returns those that the node does
     /// not start with.
-    pub fn other_side(&self) -> Option<&SharedSettings> {
+    pub fn transition_settings(&self) -> Option<&SharedSettings> {
         let SharedSettingsChange { before, after } = self.change.as_ref()?;
         [before, after].into_iter().flatten().find(|settings| **settings != self.settings)
     }
@@ -123,24 +123,27 @@ mod tests {
     use store::disk::MemoryDisk;
 
     #[test]
-    fn record_knows_both_sides_of_a_change_and_detects_corruption() {
+    fn record_accepts_old_and_new_settings_and_detects_corruption() {
         let cluster = Cluster { name: "three".into(), ..Cluster::default() };
         let before = shared_settings(&cluster);
         assert_eq!(fingerprint(&before), cluster.fingerprint());
         let after = SharedSettings { peer_port_offset: 101, ..before.clone() };
         let change = SharedSettingsChange { before: Some(before), after: Some(after.clone()) };
-        let mut record = SharedRecord::new(&cluster).with_change(change);
-        assert!(record.knows(&cluster.fingerprint()) && record.knows(&fingerprint(&after)));
-        assert_eq!(record.other_side(), Some(&after));
+        let mut record = SettingsRecord::new(&cluster).with_change(change);
+        assert!(
+            record.has_accepted(&cluster.fingerprint())
+                && record.has_accepted(&fingerprint(&after))
+        );
+        assert_eq!(record.transition_settings(), Some(&after));
 
         let disk = MemoryDisk::new(1);
         disk.create_directory("node").unwrap();
         record.write(&disk, "node").unwrap();
-        assert_eq!(SharedRecord::read(&disk, "node").unwrap().as_ref(), Some(&record));
+        assert_eq!(SettingsRecord::read(&disk, "node").unwrap().as_ref(), Some(&record));
         record.settings.heartbeat_milliseconds += 1;
         record.write(&disk, "node").unwrap();
-        assert!(matches!(SharedRecord::read(&disk, "node"), Err(StoreError::Corrupt { .. })));
-        SharedRecord::remove(&disk, "node").unwrap();
-        assert_eq!(SharedRecord::read(&disk, "node").unwrap(), None);
+        assert!(matches!(SettingsRecord::read(&disk, "node"), Err(StoreError::Corrupt { .. })));
+        SettingsRecord::remove(&disk, "node").unwrap();
+        assert_eq!(SettingsRecord::read(&disk, "node").unwrap(), None);
     }
 }

@@ -44,7 +44,7 @@ pub(super) fn reload_signal() -> io::Result<Signal> {
 }
 
 /// Keeps `SIGHUP` from killing this process. Call it first, before the configuration is read.
-pub fn survive_hangup() {
+pub fn install_sighup_handler() {
     // The signal handler stays installed after this temporary runtime is dropped. Errors are
     // ignored here, because the node installs the handler again at start and reports them then.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();

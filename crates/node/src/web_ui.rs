@@ -5,7 +5,7 @@ use crate::error::StartError;
 use auth::PublicCertificate;
 use configuration::Configuration;
 use futures::future::BoxFuture;
-use gateway::{Changes, Site};
+use gateway::{ChangeNotifier, Site};
 use replica::Clock;
 use std::path::Path;
 use std::sync::Arc;
@@ -35,7 +35,7 @@ pub(super) fn public_certificate(
 }
 
 /// Creates the node's web UI.
-pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: Changes) -> impl Site {
+pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: ChangeNotifier) -> impl Site {
     WebSite(WebUi::new(settings, move || clock.now(), move |name| changes.subscribe(name)))
 }
 

@@ -24,7 +24,7 @@ pub mod timing;
 mod visit;
 
 pub use error::Error;
-pub use messenger::{Announcement, Messenger, Outgoing};
+pub use messenger::{Announcement, Messenger, OutgoingMessage};
 
 #[cfg(test)]
 mod tests;

@@ -26,7 +26,7 @@ pub struct Messenger {
 
 /// A message for one recipient. It is also the JSON body that the gateway receives.
 #[derive(Serialize)]
-pub struct Outgoing {
+pub struct OutgoingMessage {
     /// The idempotency key: the same on a resend, and different for any other message.
     pub id: String,
     /// The phone number in E.164 form, or the e-mail address.
@@ -83,7 +83,7 @@ impl Messenger {
     ///
     /// # Errors
     /// If the receiver does not accept it, or the medium is not configured.
-    pub fn send(&self, medium: Medium, message: &Outgoing) -> Result<(), DeliveryError> {
+    pub fn send(&self, medium: Medium, message: &OutgoingMessage) -> Result<(), DeliveryError> {
         match (medium, &self.mail, &self.gateway) {
             (Medium::Mail, Some(mail), _) => {
                 let subject = t!(message.language, "cli-appointment");

@@ -183,7 +183,7 @@ impl Outbox {
             // about this visit, and this outbox cannot see them.
             let is_shared = !own.is_empty() && reading.has_participant_outside(own);
             let entry = self.stored.appointments.get_mut(&reading.id)?;
-            entry.news |= entry.start_differs_from_known();
+            entry.news |= entry.has_unannounced_start();
             complete_known_details(entry, reading, facts);
             entry.unsure |= entry.attempt.as_ref().is_some_and(|attempt| attempt.facts != *facts)
                 || (is_shared && entry.news && entry.booked);

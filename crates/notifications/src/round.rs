@@ -10,7 +10,7 @@ use crate::outbox::{DuePatient, Outbox};
 use crate::plan::{Message, Options};
 use crate::text::Reminder;
 use crate::timing::parse_zone_or_default;
-use crate::visit::{FetchedBooking, facility_of};
+use crate::visit::{FetchedBooking, visit_facility};
 use errors::LocalError;
 use i18n::{Texts, t};
 use ledger::model::{Clues, Moment};
@@ -21,7 +21,7 @@ use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 /// The outside services that a round of reminders uses: the clock, the cluster and the delivery
 /// channel.
 #[allow(async_fn_in_trait, reason = "a round runs on one thread, so no future must be `Send`")]
-pub trait Environment {
+pub trait RoundIo {
     /// The current time.
     fn now(&self) -> Moment;
 
@@ -70,7 +70,7 @@ struct Round<'a, E> {
 
 /// Runs one round. The caller saves the outbox afterwards, also after an error.
 pub async fn run(
-    environment: &impl Environment,
+    environment: &impl RoundIo,
     options: Options<'_>,
     outbox: &mut Outbox,
 ) -> Result<DeliveryCounts, Error> {
@@ -108,11 +108,11 @@ pub async fn run(
     Ok(round.counts)
 }
 
-async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result<(), Error> {
+async fn catch_up(environment: &impl RoundIo, outbox: &mut Outbox) -> Result<(), Error> {
     let (facility, next) = (outbox.stored.facility.clone(), outbox.stored.next);
     if outbox.stored.lacks_patients {
         let identify = |batch: &_| {
-            outbox.identify_patients(batch);
+            outbox.backfill_patient_hashes(batch);
             Ok(())
         };
         environment.read_journal(facility.clone(), 0, identify).await?;
@@ -136,7 +136,7 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
     Ok(())
 }
 
-impl<E: Environment> Round<'_, E> {
+impl<E: RoundIo> Round<'_, E> {
     /// Plans a patient's messages. Cancellations come first, so that the last message states what
     /// is still booked.
     async fn plan(&mut self, patient: DuePatient) -> Result<Vec<Message>, Error> {
@@ -159,7 +159,7 @@ impl<E: Environment> Round<'_, E> {
     async fn read_booking(&self, id: u64) -> Result<Option<FetchedBooking>, Error> {
         let response = self.environment.fetch_booking(id).await?;
         let stored = self.outbox.stored.appointments.get(&id);
-        let facility = stored.and_then(|stored| facility_of(&response, stored));
+        let facility = stored.and_then(|stored| visit_facility(&response, stored));
         let Some(Ok(clues)) = facility.map(|name| Clues::parse(last_segment(&name))) else {
             return Ok(None);
         };

@@ -23,7 +23,8 @@ impl QuietHours {
             return Ok(Self::default());
         }
         let (from, until) = text.split_once('-').ok_or(INVALID_QUIET_HOURS)?;
-        let second = |text: &str| time::time_of_day(text.trim()).map(|time| time.second_of_day());
+        let second =
+            |text: &str| time::parse_time_of_day(text.trim()).map(|time| time.second_of_day());
         let from_second = second(from)?;
         let duration_seconds = (DAY_SECONDS + second(until)? - from_second) % DAY_SECONDS;
         (60..=DAY_SECONDS - HOUR_SECONDS)

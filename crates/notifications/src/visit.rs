@@ -29,7 +29,7 @@ pub struct FetchedBooking {
 }
 
 /// The name of the facility where the patient of a booking goes.
-pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Option<String> {
+pub fn visit_facility(response: &GetBookingResponse, stored: &Appointment) -> Option<String> {
     let booking = response.commitment.as_ref()?;
     let teleconsultation = response.teleconsultation.as_ref();
     let participant = teleconsultation

@@ -1,7 +1,7 @@
 //! The history of bed counts: frequent samples for the last 24 hours, and one sample per day for
 //! eight weeks.
 
-use crate::limits::{DAY_SECONDS, DAYS_KEPT, SAMPLE_SECONDS};
+use crate::limits::{DAY_SECONDS, HISTORY_RETENTION_DAYS, SAMPLE_INTERVAL_SECONDS};
 use std::collections::BTreeMap;
 use std::ops::AddAssign;
 
@@ -76,7 +76,7 @@ const fn mexico_city_day_of(time: u64) -> u64 {
 }
 
 const fn sampling_interval_of(time: u64) -> u64 {
-    time / SAMPLE_SECONDS
+    time / SAMPLE_INTERVAL_SECONDS
 }
 
 /// The samples of one region and bed area, oldest first.
@@ -107,7 +107,7 @@ impl Series {
         self.recent.retain(|old| {
             sampling_interval_of(old.time + DAY_SECONDS) >= sampling_interval_of(now)
         });
-        self.daily.retain(|old| old.day() + DAYS_KEPT >= mexico_city_day_of(now));
+        self.daily.retain(|old| old.day() + HISTORY_RETENTION_DAYS >= mexico_city_day_of(now));
     }
 
     /// Returns the bed counts 24 hours before `now`, or `None` if no sample is within two sampling
@@ -116,7 +116,7 @@ impl Series {
     pub fn beds_a_day_ago(&self, now: u64) -> Option<Beds> {
         let distance = |sample: &&Sample| (sample.time + DAY_SECONDS).abs_diff(now);
         let nearest = self.recent.iter().min_by_key(distance)?;
-        (distance(&nearest) <= 2 * SAMPLE_SECONDS).then_some(nearest.beds)
+        (distance(&nearest) <= 2 * SAMPLE_INTERVAL_SECONDS).then_some(nearest.beds)
     }
 }
 
@@ -155,10 +155,11 @@ impl History {
     }
 
     /// Returns one map per state, from day number to the occupancy of `area` in percent. Covers the
-    /// last [`DAYS_KEPT`] days, excluding the day of `now`.
+    /// last [`HISTORY_RETENTION_DAYS`] days, excluding the day of `now`.
     #[must_use]
     pub fn daily_percent_by_state(&self, area: u8, now: u64) -> Vec<BTreeMap<u64, f64>> {
-        let kept = mexico_city_day_of(now).saturating_sub(DAYS_KEPT)..mexico_city_day_of(now);
+        let kept =
+            mexico_city_day_of(now).saturating_sub(HISTORY_RETENTION_DAYS)..mexico_city_day_of(now);
         let days = |series: &Series| {
             let finished = series.daily.iter().filter(|sample| kept.contains(&sample.day()));
             finished.filter_map(|sample| Some((sample.day(), sample.beds.percent()?))).collect()
@@ -200,17 +201,20 @@ mod tests {
         let mut history = History::default();
         history.record(START_UNIX_SECONDS, [("DFIMS000013", 2, beds(1))]);
         let end = START_UNIX_SECONDS + 60 * DAY_SECONDS;
-        for time in (START_UNIX_SECONDS..=end).step_by(SAMPLE_SECONDS as usize) {
+        for time in (START_UNIX_SECONDS..=end).step_by(SAMPLE_INTERVAL_SECONDS as usize) {
             history.record(time, [("OCIMB000011", 2, beds(3))]);
         }
         let lengths = history.0.values().map(|series| (series.recent.len(), series.daily.len()));
         let expected = [(97, 57), (97, 57), (97, 57), (97, 57), (0, 57), (0, 57)];
         assert_eq!(lengths.collect::<Vec<_>>(), expected);
-        assert!(!history.is_due(end + SAMPLE_SECONDS - 1) && history.is_due(end + SAMPLE_SECONDS));
+        assert!(
+            !history.is_due(end + SAMPLE_INTERVAL_SECONDS - 1)
+                && history.is_due(end + SAMPLE_INTERVAL_SECONDS)
+        );
     }
 
     #[test]
-    fn day_keeps_its_last_sample_and_today_is_not_finished() {
+    fn daily_history_uses_each_days_last_sample_and_excludes_today() {
         let mut history = History::default();
         for (seconds, free) in [(0, 9), (DAY_SECONDS - 1, 5), (DAY_SECONDS, 1)] {
             history.record(START_UNIX_SECONDS + seconds, [("OCIMB000011", 2, beds(free))]);

@@ -4,15 +4,15 @@
 pub const DAY_SECONDS: u64 = 86_400;
 
 /// The interval between samples. Wards report about twice an hour, so more would add no detail.
-pub const SAMPLE_SECONDS: u64 = 15 * 60;
+pub const SAMPLE_INTERVAL_SECONDS: u64 = 15 * 60;
 
 /// The number of days of history to keep. Eight weeks give enough past forecast errors for a stable
 /// forecast range.
-pub const DAYS_KEPT: u64 = 56;
+pub const HISTORY_RETENTION_DAYS: u64 = 56;
 
 /// How many days ahead occupancy is forecast. Beyond three days, the forecast range is too wide to
 /// act on.
-pub const OUTLOOK_DAYS: u64 = 3;
+pub const FORECAST_DAYS: u64 = 3;
 
 /// The minimum number of past forecast errors needed to compute a forecast range. The range
 /// excludes the lowest and the highest tenth of the errors, so with fewer, each tenth would have

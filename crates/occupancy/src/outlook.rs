@@ -5,7 +5,7 @@
 //! a state's occupancy at most a few percent better than assuming no change. `tests/replay.rs`
 //! checks both rules against that data.
 
-use crate::limits::{FORECAST_ERRORS_MIN, OUTLOOK_DAYS};
+use crate::limits::{FORECAST_DAYS, FORECAST_ERRORS_MIN};
 use std::collections::BTreeMap;
 
 /// A state's occupancy in percent, by day number. Days may be missing.
@@ -14,16 +14,16 @@ pub type OccupancyByDay = BTreeMap<u64, f64>;
 /// The 10th and 90th percentiles of past three-day changes in occupancy, in percentage points.
 /// These changes are the errors of forecasting that occupancy stays the same.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spread([f64; 2]);
+pub struct ForecastSpread([f64; 2]);
 
-impl Spread {
+impl ForecastSpread {
     /// Computes the spread from the three-day occupancy changes of all states together. Returns
     /// `None` if there are fewer than [`FORECAST_ERRORS_MIN`] changes.
     #[must_use]
     pub fn from_history(states: &[OccupancyByDay]) -> Option<Self> {
         let mut errors = Vec::new();
         for days in states {
-            let change = |(day, before)| Some(days.get(&(day + OUTLOOK_DAYS))? - before);
+            let change = |(day, before)| Some(days.get(&(day + FORECAST_DAYS))? - before);
             errors.extend(days.iter().map(|(day, percent)| (*day, *percent)).filter_map(change));
         }
         errors.sort_unstable_by(f64::total_cmp);
@@ -51,7 +51,7 @@ pub struct Thresholds {
 
 /// Counts of past occupancy warnings, and of those that came true.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct TrackRecord {
+pub struct WarningAccuracy {
     /// The number of warnings: one for each state and day on which occupancy was near a limit.
     pub warnings: u32,
     /// The number of warnings after which the state reached the limit within three days.
@@ -68,27 +68,27 @@ impl Thresholds {
     /// Returns the lowest limit above the occupancy `percent`, if that limit is at most `margin`
     /// points away.
     #[must_use]
-    pub fn nearby_limit(&self, percent: f64) -> Option<u32> {
+    pub fn approaching_threshold(&self, percent: f64) -> Option<u32> {
         let next = self.limits.into_iter().filter(|limit| percent < f64::from(*limit)).min()?;
         (percent + f64::from(self.margin) >= f64::from(next)).then_some(next)
     }
 
     /// Returns the highest limit that the occupancy has reached.
     #[must_use]
-    pub fn reached_limit(&self, percent: f64) -> Option<u32> {
+    pub fn reached_threshold(&self, percent: f64) -> Option<u32> {
         self.limits.into_iter().filter(|limit| percent >= f64::from(*limit)).max()
     }
 
     /// Counts past warnings, and those that came true within three days. Warnings less than three
     /// days old are left out.
     #[must_use]
-    pub fn track_record(&self, states: &[OccupancyByDay]) -> TrackRecord {
-        let mut record = TrackRecord::default();
+    pub fn warning_accuracy(&self, states: &[OccupancyByDay]) -> WarningAccuracy {
+        let mut record = WarningAccuracy::default();
         for days in states {
             let last = days.last_key_value().map_or(0, |(day, _)| *day);
-            for (day, percent) in days.iter().filter(|(day, _)| **day + OUTLOOK_DAYS <= last) {
-                let Some(limit) = self.nearby_limit(*percent) else { continue };
-                let next = days.range(day + 1..=day + OUTLOOK_DAYS).map(|(_, percent)| *percent);
+            for (day, percent) in days.iter().filter(|(day, _)| **day + FORECAST_DAYS <= last) {
+                let Some(limit) = self.approaching_threshold(*percent) else { continue };
+                let next = days.range(day + 1..=day + FORECAST_DAYS).map(|(_, percent)| *percent);
                 if let Some(peak) = next.reduce(f64::max) {
                     record.warnings += 1;
                     record.right += u32::from(peak >= f64::from(limit));
@@ -107,10 +107,10 @@ mod tests {
     fn range_leaves_out_a_tenth_of_the_errors_on_each_side() {
         let state = |change: i32| OccupancyByDay::from([(1, 50.0), (4, 50.0 + f64::from(change))]);
         let states: Vec<_> = (-20..30).map(state).collect();
-        let spread = Spread::from_history(&states).expect("fifty errors are enough");
+        let spread = ForecastSpread::from_history(&states).expect("fifty errors are enough");
         assert_eq!(spread.range(50.0), [35.0, 74.0]);
         assert_eq!(spread.range(90.0), [75.0, 100.0]);
-        assert_eq!(Spread::from_history(&states[1..]), None);
+        assert_eq!(ForecastSpread::from_history(&states[1..]), None);
     }
 
     #[test]
@@ -124,16 +124,16 @@ mod tests {
             (100.0, None, Some(90)),
         ] {
             assert_eq!(
-                (thresholds.nearby_limit(percent), thresholds.reached_limit(percent)),
+                (thresholds.approaching_threshold(percent), thresholds.reached_threshold(percent)),
                 (near, reached)
             );
         }
     }
 
     #[test]
-    fn track_record_skips_warnings_that_are_still_open() {
+    fn warning_accuracy_ignores_warnings_with_unknown_outcome() {
         let days = (1..).zip([66.0, 60.0, 60.0, 67.0, 71.0, 68.0, 69.0]).collect();
-        let record = Thresholds::default().track_record(&[days]);
-        assert_eq!(record, TrackRecord { warnings: 2, right: 1 });
+        let record = Thresholds::default().warning_accuracy(&[days]);
+        assert_eq!(record, WarningAccuracy { warnings: 2, right: 1 });
     }
 }

@@ -2,8 +2,8 @@
 //! IRAG (Mexico's hospital network for severe respiratory infections) published in 2020 and 2021.
 //! Only days from 1 September 2020 on are evaluated.
 
-use occupancy::limits::{DAY_SECONDS, OUTLOOK_DAYS};
-use occupancy::outlook::{OccupancyByDay, Spread, Thresholds};
+use occupancy::limits::{DAY_SECONDS, FORECAST_DAYS};
+use occupancy::outlook::{ForecastSpread, OccupancyByDay, Thresholds};
 use occupancy::{Beds, History};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -50,9 +50,10 @@ fn forecast_range_covers_80_percent_of_outcomes() {
             Some((code.as_str(), GENERAL_BED_AREA, Beds { reporting: 10_000, free, stale: 0 }))
         });
         history.record(noon, wards);
-        let spread = Spread::from_history(&history.daily_percent_by_state(GENERAL_BED_AREA, noon));
+        let spread =
+            ForecastSpread::from_history(&history.daily_percent_by_state(GENERAL_BED_AREA, noon));
         for days in states.iter().filter(|_| day >= day_number("2020-09-01")) {
-            if let (Some(today), Some(later)) = (days.get(&day), days.get(&(day + OUTLOOK_DAYS))) {
+            if let (Some(today), Some(later)) = (days.get(&day), days.get(&(day + FORECAST_DAYS))) {
                 let [low, high] = spread.expect("there are past errors").range(*today);
                 ranges += 1;
                 held += u32::from((low..=high).contains(later));
@@ -72,19 +73,20 @@ fn most_limit_crossings_are_preceded_by_a_warning() {
     let first = day_number("2020-09-01");
     let (mut states, mut warned, mut onsets) = (read_states(), 0, 0);
     for days in &states {
-        for (day, percent) in days.range(first + OUTLOOK_DAYS..) {
+        for (day, percent) in days.range(first + FORECAST_DAYS..) {
             let before = |count| days.range(day - count..*day).map(|(_, percent)| *percent);
             let was_calm =
                 before(7).reduce(f64::max).is_some_and(|peak| peak < LIMIT_PERCENT.into());
-            if was_calm && thresholds.reached_limit(*percent).is_some() {
+            if was_calm && thresholds.reached_threshold(*percent).is_some() {
                 onsets += 1;
-                warned +=
-                    u32::from(before(OUTLOOK_DAYS).any(|p| thresholds.nearby_limit(p).is_some()));
+                warned += u32::from(
+                    before(FORECAST_DAYS).any(|p| thresholds.approaching_threshold(p).is_some()),
+                );
             }
         }
     }
     states.iter_mut().for_each(|days| days.retain(|day, _| *day >= first));
-    let record = thresholds.track_record(&states);
+    let record = thresholds.warning_accuracy(&states);
     println!("{warned} of {onsets} onsets were warned of; {record:?}");
     assert!(onsets == 16 && warned >= 14);
     assert!(record.right * 100 >= record.warnings * 35);

@@ -5,7 +5,7 @@
 //! of the data.
 
 use criterion::Criterion;
-use replica::checkpoint::{Restoration, write};
+use replica::checkpoint::{CheckpointRestorer, write};
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::time::Instant;
@@ -38,7 +38,7 @@ impl EncodedCheckpoint {
 
     fn restore(&self) -> ledger::Ledger {
         let mut restoration =
-            Restoration::begin(&self.meta).expect("the checkpoint metadata is valid");
+            CheckpointRestorer::begin(&self.meta).expect("the checkpoint metadata is valid");
         for chunk in &self.chunks {
             restoration.add_chunk(chunk).expect("the chunk is valid");
         }
@@ -49,14 +49,14 @@ impl EncodedCheckpoint {
 fn main() {
     let scale = std::env::var("CUPO_BENCH_SCALE").ok().and_then(|s| s.parse().ok()).unwrap_or(1.0);
     let mut country = fixture::SyntheticCountry::new((FACILITY_COUNT * scale) as u32);
-    while (country.ledger.live_count() as f64) < BOOKING_COUNT * scale {
+    while (country.ledger.live_commitment_count() as f64) < BOOKING_COUNT * scale {
         country.book(10_000);
         country.events.clear();
     }
     println!(
         "{} facilities, {} live commitments, {} requests",
         country.ledger.facility_count(),
-        country.ledger.live_count(),
+        country.ledger.live_commitment_count(),
         country.ledger.request_counts().0
     );
 

@@ -187,7 +187,7 @@ fn person(number: u64) -> PersonId {
 async fn bootstrap(node: &Replica) {
     let put = |code: &str| {
         let institution = Institution::with_name(text(code));
-        Operation::PutInstitution(PutInstitution { code: code_of(code), institution })
+        Operation::PutInstitution(PutInstitution { code: institution_code(code), institution })
     };
     apply_all(node, vec![put("IMS"), put("IMB")]).await;
     apply_all(node, (0..FACILITY_COUNT).map(facility).collect()).await;
@@ -215,7 +215,7 @@ async fn bootstrap(node: &Replica) {
             until: Day::MAX,
         };
         let lines = (part * 250..(part + 1) * 250).map(line).collect();
-        let (institution, sequence) = (code_of("IMS"), part + 1);
+        let (institution, sequence) = (institution_code("IMS"), part + 1);
         Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
     };
     apply_all(node, (0..PERSON_COUNT / 250).map(feed).collect()).await;
@@ -248,7 +248,7 @@ fn policy() -> Policy {
     Policy {
         source: text("a bench"),
         rules: vec![rule(BasisKind::Consent), rule(BasisKind::JudicialOrder)],
-        unaffiliated: Some(code_of("IMB")),
+        unaffiliated: Some(institution_code("IMB")),
         person_required: Moment::MAX,
         emergency: Triage::Orange,
         answer_seconds: 900,
@@ -291,7 +291,7 @@ fn now() -> Moment {
     Moment::from_micros(since.as_micros() as u64)
 }
 
-fn code_of(text: &str) -> InstitutionCode {
+fn institution_code(text: &str) -> InstitutionCode {
     InstitutionCode::parse(text).expect("three letters")
 }
 

@@ -11,13 +11,13 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// This node's accepted configuration fingerprints and identity key fingerprints, and the keys that
 /// its peers last reported by gossip.
 #[derive(Debug)]
-pub struct Agreement {
+pub struct PeerCompatibility {
     fingerprint: [u8; 32],
-    state: Mutex<State>,
+    state: Mutex<CompatibilityState>,
 }
 
 #[derive(Debug, Default)]
-struct State {
+struct CompatibilityState {
     transition_fingerprint: Option<[u8; 32]>,
     identity_keys: Fingerprints,
     current_key: Option<u32>,
@@ -36,17 +36,17 @@ pub struct KeyReport {
     pub received_at: Instant,
 }
 
-impl Agreement {
+impl PeerCompatibility {
     pub(crate) fn new(settings: &Settings) -> Self {
-        let state = State {
+        let state = CompatibilityState {
             transition_fingerprint: settings.transition_fingerprint,
             identity_keys: settings.identity_keys.clone(),
-            ..State::default()
+            ..CompatibilityState::default()
         };
         Self { fingerprint: settings.cluster_identity.fingerprint, state: Mutex::new(state) }
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, CompatibilityState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

@@ -1,10 +1,10 @@
 //! The state shared by most components of a replica.
 
-use crate::agreement::Agreement;
+use crate::agreement::PeerCompatibility;
 use crate::gate::AdmissionGate;
 use crate::member::{ClusterIdentity, NodeId, Residency};
 use crate::peers::Peers;
-use crate::peers::clocks::Clocks;
+use crate::peers::clocks::MemberClocks;
 use crate::raft::config::{Metrics, Raft};
 use crate::raft::members;
 use crate::runtime::background::supervisor::Supervisor;
@@ -31,7 +31,7 @@ pub(crate) struct Core {
     /// located.
     pub residency: Residency,
     /// The accepted configuration fingerprints, and the identity keys' fingerprints.
-    pub agreement: Arc<Agreement>,
+    pub agreement: Arc<PeerCompatibility>,
     /// The raft instance.
     pub raft: Raft,
     /// The raft metrics.
@@ -39,7 +39,7 @@ pub(crate) struct Core {
     /// The client for calls to other nodes.
     pub peers: Peers,
     /// The estimates of the members' clocks.
-    pub clocks: Arc<Clocks>,
+    pub clocks: Arc<MemberClocks>,
     /// The state that this node publishes to readers.
     pub published: Arc<PublishedState>,
     /// The flags that decide whether this node accepts commands.
@@ -60,7 +60,7 @@ impl Core {
 /// The cluster's clock: the time according to a quorum of the voters' clocks, or this node's own
 /// time if it has sampled too few of those clocks.
 pub(crate) struct ClusterClock {
-    pub clocks: Arc<Clocks>,
+    pub clocks: Arc<MemberClocks>,
     pub metrics: watch::Receiver<Metrics>,
 }
 

@@ -45,7 +45,7 @@ mod status;
 mod views;
 
 pub use crate::handle::Replica;
-pub use agreement::{Agreement, KeyReport};
+pub use agreement::{KeyReport, PeerCompatibility};
 pub use backup::CheckpointBackup;
 pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,
@@ -64,7 +64,7 @@ pub use runtime::clock::{Clock, SystemClock};
 pub use runtime::dependencies::{Dependencies, Network, PeerCall, Unreachable};
 pub use runtime::fatal::Fatal;
 pub use runtime::{Instant, TaskGroup};
-pub use settings::{CheckpointPolicy, ElectionTiming, RingLimits, Settings};
+pub use settings::{CheckpointPolicy, ElectionTiming, EventRingLimits, Settings};
 pub use status::{LogStatus, Measurements, MemberStatus, Role, Status};
 pub use views::ring::EventBatch;
 pub use views::watch::Watch;

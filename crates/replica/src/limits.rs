@@ -32,7 +32,7 @@ pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 /// The maximum number of times that the proposer yields to other ready tasks, to gather more
 /// commands, before it sends a group while none is in flight. It stops as soon as a yield brings no
 /// new commands.
-pub const GATHER_YIELDS_MAX: usize = 16;
+pub const BATCHING_YIELDS_MAX: usize = 16;
 
 /// The maximum number of groups of commands that a follower has forwarded to the leader and is
 /// awaiting responses for. The leader batches the forwarded commands into its own log entries.

@@ -54,7 +54,7 @@ impl Default for Residency {
 impl Residency {
     /// Returns the allowed jurisdictions as a comma-separated list.
     #[must_use]
-    pub fn allowed_text(&self) -> String {
+    pub fn format_allowed(&self) -> String {
         let names: Vec<&str> = self.allowed.iter().map(Jurisdiction::as_str).collect();
         names.join(", ")
     }

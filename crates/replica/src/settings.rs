@@ -28,14 +28,14 @@ pub struct Settings {
     pub supported_level: FeatureLevel,
     /// The fingerprints of the keys that turn people's identifiers into tokens, by key version. If
     /// members had different keys for one version, they would register the same person as two
-    /// people. Empty if there are no keys. [`crate::Agreement`] replaces them at run time.
+    /// people. Empty if there are no keys. [`crate::PeerCompatibility`] replaces them at run time.
     pub identity_keys: BTreeMap<u32, u64>,
     /// The heartbeat interval and election timeouts.
     pub election: ElectionTiming,
     /// The conditions that trigger a checkpoint.
     pub checkpoint: CheckpointPolicy,
     /// The size of the in-memory buffer of recent events for watchers.
-    pub event_buffer: RingLimits,
+    pub event_buffer: EventRingLimits,
     /// The interval at which nodes gossip their time, digests and revisions.
     pub gossip_interval: Duration,
     /// The size at which the log or the journal rolls to a new segment, in bytes.
@@ -77,7 +77,7 @@ pub struct CheckpointPolicy {
 
 /// The limits of the in-memory buffer of recent events.
 #[derive(Clone, Copy, Debug)]
-pub struct RingLimits {
+pub struct EventRingLimits {
     /// The maximum number of events.
     pub events: usize,
     /// The maximum size of the events as encoded in the journal, in bytes.
@@ -105,7 +105,7 @@ impl Settings {
             identity_keys: BTreeMap::new(),
             election: ElectionTiming::default(),
             checkpoint: CheckpointPolicy::default(),
-            event_buffer: RingLimits::default(),
+            event_buffer: EventRingLimits::default(),
             gossip_interval: Duration::from_millis(500),
             segment_bytes: 64 << 20,
             free_bytes_min: crate::limits::FREE_BYTES_MIN,
@@ -140,7 +140,7 @@ impl Default for CheckpointPolicy {
     }
 }
 
-impl Default for RingLimits {
+impl Default for EventRingLimits {
     fn default() -> Self {
         Self { events: 262_144, bytes: 64 << 20 }
     }

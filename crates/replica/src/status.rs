@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn named_leader_works_only_while_it_has_a_quorum() {
+    fn has_working_leader_requires_a_quorum() {
         assert!(read_replica(&[3], 60).has_working_leader(), "a lagging node has a leader");
         assert!(read_replica(&[2, 3], 0).has_working_leader(), "the leader still confirms");
         assert!(!read_replica(&[2, 3], 60).has_working_leader());

@@ -30,5 +30,7 @@ pub use ranking::remedy::{Alternatives, find_alternatives};
 pub use ranking::{Ranking, rank};
 pub use referrals::dispatch_queue::{DispatchQueue, PlannedOffers};
 pub use referrals::nearer::plan_nearer_bed;
-pub use referrals::plan::{RecomputedCandidate, is_ordered, plan, plan_initial_offers, recompute};
+pub use referrals::plan::{
+    RecomputedCandidate, is_sorted_by_cost, plan, plan_initial_offers, recompute_costs,
+};
 pub use referrals::preferred::plan_preferred_ward;

@@ -28,7 +28,7 @@ pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 /// The number of places that a search for a referral ranks: the place that gets the offer, and the
 /// runners-up. More are ranked if the policy invites more facilities at once. The decision record
 /// contains the cost of each.
-pub const PLACES_RANKED: usize = 5;
+pub const REFERRAL_CANDIDATES_MAX: usize = 5;
 
 /// Minimum seconds between two "no place found" journal records for the same referral. The journal
 /// should explain why a patient waits, without repeating that every second.

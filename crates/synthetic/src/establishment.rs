@@ -29,14 +29,14 @@ pub struct Establishment {
     /// The facility's catalogue record.
     pub record: PutFacility,
     /// The weekly schedules of its appointment services.
-    pub patterns: Vec<Pattern>,
+    pub patterns: Vec<WeeklySchedule>,
     /// The facility's time zone.
     pub zone: Zone,
 }
 
 /// The weekly schedule of one service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pattern {
+pub struct WeeklySchedule {
     /// The service's code.
     pub service: ServiceCode,
     /// The opening days and hours.
@@ -72,7 +72,7 @@ impl SyntheticCountry {
         let profile = FacilityProfile {
             institution: InstitutionCode::parse(institution).expect("three letters"),
             name: Text::new(&name).expect("town names are short"),
-            level: level(kind),
+            level: care_level(kind),
             position: site.position,
             municipality: site.municipality,
             zone: Text::new(zone.name()).expect("time zone names are short"),
@@ -108,7 +108,7 @@ fn build_clues(site: &Site, institution: &str, serial: u32) -> Clues {
     with_digit(with_digit(0).check_digit())
 }
 
-const fn level(kind: FacilityKind) -> Level {
+const fn care_level(kind: FacilityKind) -> Level {
     match kind {
         FacilityKind::FirstLevel => Level::First,
         FacilityKind::Clinic | FacilityKind::CommunityHospital | FacilityKind::GeneralHospital => {
@@ -165,7 +165,7 @@ mod tests {
         for service in &record.services {
             text += &format!(" {}={}", service.code, service.beds.unwrap_or(0));
         }
-        for Pattern { service, weekly } in patterns {
+        for WeeklySchedule { service, weekly } in patterns {
             let (opening, capacity) = (weekly.opening, weekly.capacity);
             let days: Vec<bool> = Weekday::ALL.map(|day| weekly.days.contains(day)).to_vec();
             text += &format!(" {service}:{days:?}:{opening}-{}", weekly.closing);

@@ -19,7 +19,7 @@ mod services;
 mod site;
 mod ward;
 
-pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Pattern, SyntheticCountry};
+pub use establishment::{ESTABLISHMENTS_MAX, Establishment, SyntheticCountry, WeeklySchedule};
 pub use occupancy::{SHORTAGE_STATES, usual_occupancy};
 pub use people::{SamplePerson, sample_person};
 pub use rng::SeededRng;

@@ -33,7 +33,7 @@ impl SeededRng {
     }
 
     /// Returns a number within `max_offset` of zero, with a triangular distribution.
-    pub fn around_zero(&mut self, max_offset: u32) -> i32 {
+    pub fn random_offset(&mut self, max_offset: u32) -> i32 {
         let (first, other) = (self.below(max_offset + 1), self.below(max_offset + 1));
         i32::try_from(first).unwrap_or(0) - i32::try_from(other).unwrap_or(0)
     }
@@ -76,13 +76,13 @@ mod tests {
     fn output_for_a_seed_is_stable() {
         let mut rng = SeededRng::new(42, 7);
         let values: Vec<u32> = (0..6).map(|_| rng.below(1_000)).collect();
-        assert_eq!(values, EXPECTED);
+        assert_eq!(values, EXPECTED_OUTPUT);
         let mut other = SeededRng::new(42, 8);
         let others: Vec<u32> = (0..6).map(|_| other.below(1_000)).collect();
         assert_ne!(others, values);
     }
 
-    const EXPECTED: [u32; 6] = [634, 185, 810, 580, 397, 945];
+    const EXPECTED_OUTPUT: [u32; 6] = [634, 185, 810, 580, 397, 945];
 
     #[test]
     fn values_stay_within_their_bounds() {
@@ -90,7 +90,7 @@ mod tests {
         let mut seen = [false; 3];
         for _ in 0..1_000 {
             assert!((5..=7).contains(&rng.between(5, 7)));
-            assert!(rng.around_zero(10).abs() <= 10);
+            assert!(rng.random_offset(10).abs() <= 10);
             assert_eq!(rng.weighted_index([0, 5, 0].into_iter()), 1);
             seen[*rng.pick(&[0, 1, 2])] = true;
             assert_ne!(rng.nonzero_u128(), 0);

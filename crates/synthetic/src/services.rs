@@ -1,6 +1,6 @@
 //! Generates a facility's services: beds by type, and weekly consultation schedules.
 
-use super::establishment::Pattern;
+use super::establishment::WeeklySchedule;
 use super::names::FacilityKind;
 use super::rng::SeededRng;
 use calendar::{LocalTime, Weekday, Weekdays, WeeklyPattern};
@@ -13,7 +13,7 @@ pub struct ServiceSet {
     /// The service records.
     pub services: Vec<PutService>,
     /// The weekly schedules of the appointment services.
-    pub patterns: Vec<Pattern>,
+    pub patterns: Vec<WeeklySchedule>,
 }
 
 const fn bed(area: BedArea, age: AgeGroup) -> BedType {
@@ -84,7 +84,7 @@ const SHIFT_HOURS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
 pub fn service_set(facility_kind: FacilityKind, urban: bool, rng: &mut SeededRng) -> ServiceSet {
     let mut service_set = ServiceSet::default();
     match facility_kind {
-        FacilityKind::FirstLevel => add_first_level(&mut service_set, urban, rng),
+        FacilityKind::FirstLevel => add_primary_care(&mut service_set, urban, rng),
         FacilityKind::Clinic => add_specialists(&mut service_set, 4, rng),
         FacilityKind::CommunityHospital => {
             add_wards(&mut service_set, rng.between(10, 30));
@@ -103,7 +103,7 @@ pub fn service_set(facility_kind: FacilityKind, urban: bool, rng: &mut SeededRng
     service_set
 }
 
-fn add_first_level(service_set: &mut ServiceSet, urban: bool, rng: &mut SeededRng) {
+fn add_primary_care(service_set: &mut ServiceSet, urban: bool, rng: &mut SeededRng) {
     let (code, number) = if urban { ("family-medicine", 2) } else { ("general-practice", 1) };
     let rooms = if urban { rng.between(1, 6) } else { 1 };
     let kind = ServiceKind::Outpatient(Specialty(number));
@@ -202,7 +202,7 @@ fn add_schedule(
     rooms: u32,
 ) {
     let hour = |hour| LocalTime::new(hour, 0, 0).expect("shift hours are valid times");
-    service_set.patterns.push(Pattern {
+    service_set.patterns.push(WeeklySchedule {
         service: service_code(code),
         weekly: WeeklyPattern {
             days,

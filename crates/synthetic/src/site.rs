@@ -51,7 +51,7 @@ pub fn choose_site(index: u32, rng: &mut SeededRng) -> Site {
         }
     };
     let urban = (index as usize) < town_count() || rng.percent_chance(48);
-    locate(state, town, urban, rng)
+    site_near_town(state, town, urban, rng)
 }
 
 fn nth_town(index: usize) -> Option<(usize, usize)> {
@@ -59,7 +59,7 @@ fn nth_town(index: usize) -> Option<(usize, usize)> {
     all.flat_map(|(state, s)| (0..s.towns.len()).map(move |town| (state, town))).nth(index)
 }
 
-fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
+fn site_near_town(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
     let state_data = &STATES[state];
     let own_town = &state_data.towns[town];
     let radius = if urban { TOWN_RADIUS_MICRODEGREES } else { VILLAGE_OFFSET_MAX_MICRODEGREES };
@@ -81,8 +81,8 @@ fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
             * hundredths;
     }
     let position = Position {
-        latitude_e6: north + rng.around_zero(radius),
-        longitude_e6: -west + rng.around_zero(radius),
+        latitude_e6: north + rng.random_offset(radius),
+        longitude_e6: -west + rng.random_offset(radius),
     };
     let number = u16::try_from(state + 1).unwrap_or(0);
     Site {

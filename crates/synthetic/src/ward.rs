@@ -26,7 +26,7 @@ pub struct SimulatedWard {
     /// bed, or 0 if a walk-in patient had it.
     dirty: Vec<u64>,
     /// Commitments for which a bed is set aside, by number.
-    set_aside_beds: BTreeMap<u64, Bed>,
+    set_aside_beds: BTreeMap<u64, ReservedBed>,
     /// Received commitments for which no bed is set aside yet, by number.
     pending: BTreeMap<u64, ReceivedCommitment>,
     /// The highest commitment number received.
@@ -57,14 +57,14 @@ pub enum CommitmentState {
 
 /// A bed set aside for a commitment.
 #[derive(Clone, Copy, Debug)]
-struct Bed {
+struct ReservedBed {
     /// The commitment's ID, used to report arrivals and discharges.
     id: u64,
-    stage: Stage,
+    stage: BedStage,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Stage {
+enum BedStage {
     Held,
     Expected,
     Arrived,
@@ -72,7 +72,7 @@ enum Stage {
     Leaving,
 }
 
-impl Stage {
+impl BedStage {
     const fn is_occupied(self) -> bool {
         matches!(self, Self::Arrived | Self::Leaving)
     }
@@ -133,7 +133,7 @@ impl SimulatedWard {
     /// Creates a ward whose usual occupancy is within ten percentage points of `percent`.
     #[must_use]
     pub fn with_occupancy(beds: u32, percent: u32, rng: &mut SeededRng) -> Self {
-        let percent = percent.saturating_add_signed(rng.around_zero(10));
+        let percent = percent.saturating_add_signed(rng.random_offset(10));
         // Round at random, so that small wards have the right occupancy on average.
         let walk_ins = ((beds * percent + rng.below(100)) / 100).min(beds);
         Self {
@@ -163,23 +163,23 @@ impl SimulatedWard {
                 // A patient who has arrived already occupies a bed.
                 self.pending.remove(&number);
                 self.set_aside_beds
-                    .insert(number, Bed { id: commitment.id, stage: Stage::Arrived });
+                    .insert(number, ReservedBed { id: commitment.id, stage: BedStage::Arrived });
             }
             (None, _) => {
                 self.pending.insert(number, commitment);
             }
-            (Some(bed), CommitmentState::Arrived) if bed.stage != Stage::Leaving => {
-                bed.stage = Stage::Arrived;
+            (Some(bed), CommitmentState::Arrived) if bed.stage != BedStage::Leaving => {
+                bed.stage = BedStage::Arrived;
             }
-            (Some(bed), CommitmentState::Booked) if bed.stage == Stage::Held => {
-                bed.stage = Stage::Expected;
+            (Some(bed), CommitmentState::Booked) if bed.stage == BedStage::Held => {
+                bed.stage = BedStage::Expected;
             }
             (Some(_), _) => {}
         }
     }
 
     /// Handles the end of a commitment, whatever the cause.
-    pub fn on_ended(&mut self, number: u64) {
+    pub fn on_commitment_ended(&mut self, number: u64) {
         self.received_through = self.received_through.max(number);
         self.pending.remove(&number);
         if self.set_aside_beds.remove(&number).is_some() {
@@ -194,7 +194,7 @@ impl SimulatedWard {
     pub fn resync(&mut self, live: &BTreeMap<u64, ReceivedCommitment>) {
         let known = self.set_aside_beds.keys().chain(self.pending.keys());
         let gone: Vec<u64> = known.filter(|number| !live.contains_key(number)).copied().collect();
-        gone.into_iter().for_each(|number| self.on_ended(number));
+        gone.into_iter().for_each(|number| self.on_commitment_ended(number));
         live.iter().for_each(|(number, commitment)| self.on_commitment(*number, *commitment));
     }
 
@@ -209,13 +209,13 @@ impl SimulatedWard {
         self.clean_beds(rates, rng, &mut events, &mut count_changed);
         for bed in self.set_aside_beds.values_mut() {
             match bed.stage {
-                Stage::Expected if rng.percent_chance(rates.arrival_rate) => {
-                    bed.stage = Stage::Arrived;
+                BedStage::Expected if rng.percent_chance(rates.arrival_rate) => {
+                    bed.stage = BedStage::Arrived;
                     events.push(WardEvent::Arrived(bed.id));
                     count_changed = true;
                 }
-                Stage::Arrived if rng.percent_chance(rates.discharge_rate) => {
-                    bed.stage = Stage::Leaving;
+                BedStage::Arrived if rng.percent_chance(rates.discharge_rate) => {
+                    bed.stage = BedStage::Leaving;
                     events.push(WardEvent::Discharged(bed.id));
                 }
                 _ => {}
@@ -271,11 +271,11 @@ impl SimulatedWard {
     fn reserve_bed(&mut self, number: u64) {
         if let Some(commitment) = self.pending.remove(&number) {
             let stage = match commitment.state {
-                CommitmentState::Held => Stage::Held,
-                CommitmentState::Booked => Stage::Expected,
-                CommitmentState::Arrived => Stage::Arrived,
+                CommitmentState::Held => BedStage::Held,
+                CommitmentState::Booked => BedStage::Expected,
+                CommitmentState::Arrived => BedStage::Arrived,
             };
-            self.set_aside_beds.insert(number, Bed { id: commitment.id, stage });
+            self.set_aside_beds.insert(number, ReservedBed { id: commitment.id, stage });
         }
     }
 
@@ -444,10 +444,10 @@ mod tests {
             for number in 1..200 {
                 if rng.percent_chance(30) {
                     model.last = number;
-                    ward.on_commitment(number, booked(number));
+                    ward.on_commitment(number, booked_commitment(number));
                 }
                 if rng.percent_chance(20) {
-                    ward.on_ended(number.saturating_sub(u64::from(rng.below(9))));
+                    ward.on_commitment_ended(number.saturating_sub(u64::from(rng.below(9))));
                     model.last = model.last.max(number);
                 }
                 ward.simulate_round(WardRates { walk_in_rate: 60, ..BUSY_RATES }, &mut rng);
@@ -459,8 +459,8 @@ mod tests {
 
     fn deliver(ward: &mut SimulatedWard, notification: Notification) {
         match notification {
-            Notification::Granted(number) => ward.on_commitment(number, booked(number)),
-            Notification::Ended(number) => ward.on_ended(number),
+            Notification::Granted(number) => ward.on_commitment(number, booked_commitment(number)),
+            Notification::Ended(number) => ward.on_commitment_ended(number),
         }
     }
 
@@ -487,10 +487,10 @@ mod tests {
     fn resync_recovers_missed_events() {
         let mut ward = SimulatedWard::new(10, &mut SeededRng::new(1, 1));
         ward.resume(7, 3);
-        ward.on_commitment(4, booked(104));
-        ward.on_commitment(5, booked(105));
+        ward.on_commitment(4, booked_commitment(104));
+        ward.on_commitment(5, booked_commitment(105));
         ward.on_commitment(5, ReceivedCommitment { id: 105, state: CommitmentState::Arrived });
-        ward.resync(&BTreeMap::from([(5, booked(105)), (6, booked(106))]));
+        ward.resync(&BTreeMap::from([(5, booked_commitment(105)), (6, booked_commitment(106))]));
         let census = ward.take_census();
         assert_eq!((census.sequence, census.accounted_through), (8, 6));
         assert_eq!(census.exceptions, [6]);
@@ -512,7 +512,7 @@ mod tests {
         assert_eq!(ward.simulate_round(eager, &mut rng), [WardEvent::Counted]);
         assert_eq!(ward.available(), free - 1);
         assert_eq!(ward.simulate_round(eager, &mut rng), []);
-        ward.on_commitment(1, booked(101));
+        ward.on_commitment(1, booked_commitment(101));
         assert_eq!(
             ward.simulate_round(eager, &mut rng),
             [WardEvent::Arrived(101), WardEvent::Counted]
@@ -520,7 +520,7 @@ mod tests {
         assert_eq!(ward.available(), free - 1);
     }
 
-    const fn booked(id: u64) -> ReceivedCommitment {
+    const fn booked_commitment(id: u64) -> ReceivedCommitment {
         ReceivedCommitment { id, state: CommitmentState::Booked }
     }
 }

@@ -77,7 +77,7 @@ fn next_step(
             (t!("web-message-cancel-title"), are_you_sure(t!("web-message-cancel-yes")))
         }
         Status::Held => {
-            let until = context.short_time(booking.deadline_time, &booking.time_zone);
+            let until = context.format_short_time(booking.deadline_time, &booking.time_zone);
             let choices = html! {
                 p { (t!(context, "web-message-held-until", until)) }
                 @if !booking.replaces.is_empty() { p { (t!(context, "web-message-replaces")) } }
@@ -134,7 +134,7 @@ fn appointment(
     html! {
         div.card.linked.over[is_over] {
             p.when {
-                span { (crate::translation::capitalize(&context.day_of(start, zone))) } " "
+                span { (crate::translation::capitalize(&context.format_date(start, zone))) } " "
                 strong { (datetime::format_hour(start, zone)) }
             }
             p.hint { (context.zone_label(zone)) }

@@ -111,8 +111,8 @@ impl Settings {
                 .map_err(|e| settings_error(&file, e.texts()))
         });
         let signer = resolve(&config.credential_signing_key).map(|file| {
-            let secret =
-                auth::secret_text(&file).map_err(|e| settings_error(&file, e.problem.texts()))?;
+            let secret = auth::read_secret_text(&file)
+                .map_err(|e| settings_error(&file, e.problem.texts()))?;
             Issuer::parse(&secret).map_err(|e| settings_error(&file, e.texts()))
         });
         let logo = resolve(&config.logo).map(|file| read_logo(&file)).transpose()?;

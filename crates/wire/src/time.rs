@@ -56,7 +56,7 @@ pub fn parse_day(field: &str, given: &str) -> Result<Day, FieldError> {
         return Err(invalid());
     }
     let noon: Timestamp = format!("{given}T12:00:00Z").parse().map_err(|_| invalid())?;
-    let day = Day::of(moment(field, &noon).map_err(|_| invalid())?);
+    let day = Day::from_moment(moment(field, &noon).map_err(|_| invalid())?);
     if day_text(day) == given { Ok(day) } else { Err(invalid()) }
 }
 

@@ -19,7 +19,7 @@ use wire::names;
 const REVIEW_LEAD_TIME_FACTOR: u64 = 2;
 
 /// The worker that reviews bookings whose patient's coverage ends before the appointment.
-pub(crate) const REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
+pub(crate) const COVERAGE_REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
     initial_cursor: CommitmentId(0),
     scan_fn: scan,
     idle_delay: REVIEW_INTERVAL,

@@ -2,7 +2,7 @@
 
 use crate::executor::Executor;
 use crate::limits::PROPOSAL_TIMEOUT;
-use crate::search_index::SearchIndex;
+use crate::search_index::ServiceIndexCache;
 use crate::supervisor::report_proposal;
 use ledger::model::Moment;
 use ledger::{Applied, Command, View};
@@ -20,7 +20,7 @@ pub struct Node {
     /// The cluster's clock.
     pub clock: Arc<dyn Clock>,
     /// The search index, shared with the searches that API callers run.
-    pub search_index: Arc<SearchIndex>,
+    pub search_index: Arc<ServiceIndexCache>,
     /// Where the workers run their scanning and planning.
     pub executor: Executor,
     /// Becomes true when the node stops.

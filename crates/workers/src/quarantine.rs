@@ -61,7 +61,7 @@ impl Quarantine {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::CLINIC_WORKER;
+    use crate::schedules::SCHEDULE_WORKER;
     use crate::supervisor::fake_failures;
     use ledger::model::{
         AgendaShape, Author, FeatureLevel, Institution, Moment, PersonId, PlannedSlot, Role,
@@ -159,12 +159,20 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn later_clinics_are_served_after_a_panic_in_an_earlier_one() {
         let (view, mut quarantine) = (two_clinics(), Quarantine::fake());
-        let (all, _) =
-            (CLINIC_WORKER.scan_fn)(&view, CLINIC_WORKER.initial_cursor, at(18), &mut quarantine);
+        let (all, _) = (SCHEDULE_WORKER.scan_fn)(
+            &view,
+            SCHEDULE_WORKER.initial_cursor,
+            at(18),
+            &mut quarantine,
+        );
         assert_eq!(all.len(), 2);
         panic_on(&mut quarantine, 0);
-        let (rest, _) =
-            (CLINIC_WORKER.scan_fn)(&view, CLINIC_WORKER.initial_cursor, at(18), &mut quarantine);
+        let (rest, _) = (SCHEDULE_WORKER.scan_fn)(
+            &view,
+            SCHEDULE_WORKER.initial_cursor,
+            at(18),
+            &mut quarantine,
+        );
         assert_eq!(rest, all[1..]);
     }
 }

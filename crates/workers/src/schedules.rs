@@ -22,7 +22,7 @@ use std::time::Duration;
 use wire::names;
 
 /// The worker that extends schedules and offers free slots to waiting patients.
-pub(crate) const CLINIC_WORKER: ScanWorker<ServiceId> = ScanWorker {
+pub(crate) const SCHEDULE_WORKER: ScanWorker<ServiceId> = ScanWorker {
     initial_cursor: ServiceId(0),
     scan_fn: scan,
     idle_delay: CLINIC_IDLE_INTERVAL,
@@ -106,8 +106,8 @@ fn waiting_list_operations(
     // because quotas may make different slots available to each.
     let (mut operations, mut free_by_booker) = (Vec::new(), [None, None]);
     for entry in service.waiting_entries() {
-        let (person, until) = (entry.person, view.latest_useful_start(id, entry));
-        if view.is_entry_exhausted(id, entry, now) {
+        let (person, until) = (entry.person, view.latest_offer_start(id, entry));
+        if view.is_waiting_entry_exhausted(id, entry, now) {
             operations.push(Operation::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.earliest_opening(id) < until && view.offered_hold(entry, now).is_none() {
             // Make no offer at night to a patient who left the last one unanswered. Otherwise all
@@ -149,11 +149,11 @@ fn candidate_slots(
         .live_commitments_of_person(entry.person)
         .filter_map(|id| Some(view.commitment(id)?.place));
     let taken: Vec<Moment> =
-        own.chain(entry.offered.iter().copied()).map(|place| view.start_of(place)).collect();
+        own.chain(entry.offered.iter().copied()).map(|place| view.slot_start_of(place)).collect();
     let is_apart = |start: &Moment| {
         taken.iter().all(|other| start.seconds().abs_diff(other.seconds()) >= OFFER_SPACING_SECONDS)
     };
-    let first = free_slots.partition_point(|(start, _)| *start < entry.earliest_offer(now));
+    let first = free_slots.partition_point(|(start, _)| *start < entry.earliest_offer_start(now));
     let new = free_slots[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
     let [apart, close] =
         [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn no_night_offer_follows_an_unanswered_one() {
+    fn patient_who_ignored_an_offer_gets_none_at_night() {
         let room = PutService::new("room", ServiceKind::Outpatient(Specialty(1)));
         let clinic = PutFacility::example("OCIMB000011", vec![room]);
         let (code, name) =

@@ -10,7 +10,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 use tokio::sync::Mutex;
 
 /// The spatial index of services, rebuilt when the catalogue changes.
-pub struct SearchIndex {
+pub struct ServiceIndexCache {
     /// The measured travel times, if any.
     travel_times: Arc<MeasuredTravelTimes>,
     cached_index: RwLock<Option<(Instant, Arc<ServiceIndex>)>>,
@@ -19,7 +19,7 @@ pub struct SearchIndex {
     executor: Executor,
 }
 
-impl SearchIndex {
+impl ServiceIndexCache {
     /// Creates a cache whose index is built on first use.
     pub fn new(
         travel_times: Arc<MeasuredTravelTimes>,

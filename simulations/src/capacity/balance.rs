@@ -226,13 +226,14 @@ mod tests {
     use std::collections::BTreeSet;
     use synthetic::SeededRng;
 
-    fn code(letters: &str) -> InstitutionCode {
+    fn institution_code(letters: &str) -> InstitutionCode {
         InstitutionCode::parse(letters).expect("three letters")
     }
 
     #[test]
     fn totals_match_the_added_counts() {
-        let (mut balance, all) = (TreatmentBalance::default(), [code("IMS"), code("IST")]);
+        let (mut balance, all) =
+            (TreatmentBalance::default(), [institution_code("IMS"), institution_code("IST")]);
         for (home, treated_by, state, times) in
             [(0, 0, 9, 40), (0, 1, 9, 12), (1, 0, 9, 30), (1, 1, 1, 7)]
         {

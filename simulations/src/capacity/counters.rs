@@ -29,7 +29,7 @@ pub struct GroupKey {
 /// The outcomes of a group. Each request is counted in exactly one of `near`, `far`, `late` and
 /// `none`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Counts {
+pub struct OutcomeCounts {
     /// Number of requests.
     pub requests: u64,
     /// Patients who got a nearby place within the target time for their triage level.
@@ -50,7 +50,7 @@ pub struct Counts {
     pub kilometres: Histogram,
 }
 
-impl Counts {
+impl OutcomeCounts {
     /// Adds the counts of another group.
     pub fn merge(&mut self, other: &Self) {
         let Self {
@@ -77,7 +77,7 @@ impl Counts {
 
     /// Returns the number of patients without a timely, nearby place.
     #[must_use]
-    pub const fn unmet(&self) -> u64 {
+    pub const fn unmet_count(&self) -> u64 {
         self.requests - self.near
     }
 }
@@ -91,7 +91,7 @@ pub struct Counters {
     home_institutions: BTreeMap<PersonId, InstitutionCode>,
     open: BTreeMap<ReferralId, OpenCase>,
     booked: BTreeMap<CommitmentId, ReferralId>,
-    groups: BTreeMap<GroupKey, Counts>,
+    groups: BTreeMap<GroupKey, OutcomeCounts>,
     daily: BTreeMap<(Category, u32), [u64; 2]>,
     balance: TreatmentBalance,
 }
@@ -230,14 +230,14 @@ impl Counters {
 
     /// Returns the outcomes of each group.
     #[must_use]
-    pub const fn groups(&self) -> &BTreeMap<GroupKey, Counts> {
+    pub const fn groups(&self) -> &BTreeMap<GroupKey, OutcomeCounts> {
         &self.groups
     }
 
     /// Returns the summed outcomes of a category's groups that match `filter`.
     #[must_use]
-    pub fn sum(&self, category: Category, filter: impl Fn(&GroupKey) -> bool) -> Counts {
-        let mut sum = Counts::default();
+    pub fn sum(&self, category: Category, filter: impl Fn(&GroupKey) -> bool) -> OutcomeCounts {
+        let mut sum = OutcomeCounts::default();
         let chosen =
             self.groups.iter().filter(|(group, _)| group.category == category && filter(group));
         chosen.for_each(|(_, counts)| sum.merge(counts));
@@ -275,7 +275,7 @@ impl OpenCase {
     }
 
     /// Adds the case's outcome to `counts`. Returns whether the place was timely and nearby.
-    fn count_outcome(&self, triage: Triage, counts: &mut Counts) -> bool {
+    fn count_outcome(&self, triage: Triage, counts: &mut OutcomeCounts) -> bool {
         let Some(placement) = self.place else {
             counts.unplaced += 1;
             return false;

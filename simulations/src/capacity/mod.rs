@@ -26,11 +26,11 @@ mod scenario;
 mod world;
 
 pub use balance::{Cell, MIN_PUBLISHED_COUNT, PublishedTables, TreatmentBalance};
-pub use counters::{Counters, Counts, GroupKey};
+pub use counters::{Counters, GroupKey, OutcomeCounts};
 pub use exchange::{EXCHANGE_MODES, ExchangeMode};
 pub use histogram::Histogram;
 pub use patient::{Category, Patient, PatientNeed};
-pub use scenario::{Assumption, Closure, Demand, InitialPatient, Scenario, Surge};
+pub use scenario::{Assumption, Demand, FacilityClosure, InitialPatient, Scenario, Surge};
 pub use world::{FinalState, Listener, simulate};
 
 use std::panic::resume_unwind;

@@ -22,7 +22,7 @@ pub struct Scenario {
     /// The patients who are in beds at the start.
     pub initial_patients: Vec<InitialPatient>,
     /// Facilities that close.
-    pub closures: Vec<Closure>,
+    pub closures: Vec<FacilityClosure>,
     /// Given a day and a facility's index, returns whether that facility sends no reports on that
     /// day.
     pub is_silent: Box<dyn Fn(u32, usize) -> bool + Sync>,
@@ -68,7 +68,7 @@ pub struct InitialPatient {
 
 /// The closure of a facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Closure {
+pub struct FacilityClosure {
     /// Index of the facility.
     pub establishment: usize,
     /// The day at whose start it closes, counted from 0.
@@ -131,8 +131,8 @@ pub fn exchange_institutions() -> Vec<(InstitutionCode, &'static str)> {
 pub fn behaviour_assumptions() -> Vec<Assumption> {
     use super::world::behaviour;
     let assumption = |subject, value: String, source| Assumption { subject, value, source };
-    let accepted = behaviour::ACCEPTED_PERMILLE / 10;
-    let declined = behaviour::DECLINED_PERMILLE / 10;
+    let accepted = behaviour::OFFER_ACCEPT_PERMILLE / 10;
+    let declined = behaviour::OFFER_DECLINE_PERMILLE / 10;
     vec![
         assumption(
             "Answers to offers",
@@ -147,7 +147,7 @@ pub fn behaviour_assumptions() -> Vec<Assumption> {
         ),
         assumption(
             "Departure",
-            format!("{} minutes after acceptance", behaviour::DEPARTURE_SECONDS / 60),
+            format!("{} minutes after acceptance", behaviour::DEPARTURE_DELAY_SECONDS / 60),
             "assumed",
         ),
         assumption("No-shows", format!("{} %", behaviour::NO_SHOW_PERMILLE / 10), "assumed"),

@@ -5,7 +5,7 @@ use super::trace::Trace;
 use replica::Replica;
 use std::sync::Arc;
 use tokio::sync::watch;
-use workers::{Executor, Node, Observer, SearchIndex};
+use workers::{Executor, Node, Observer, ServiceIndexCache};
 
 /// Runs the workers until the node is killed, and records what they propose.
 pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
@@ -16,7 +16,7 @@ pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
             let outcome = result.as_ref().map(|applied| &applied[index].outcome);
             counters.count_write(
                 &command.operation,
-                outcome.map_or(CallResult::Unknown, CallResult::of),
+                outcome.map_or(CallResult::Unknown, CallResult::classify),
             );
         }
     });
@@ -25,7 +25,7 @@ pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
     let (_sender, closing) = watch::channel(false);
     let executor = Executor::Inline;
     let search_index =
-        Arc::new(SearchIndex::new(Arc::default(), replica.failures().clone(), executor));
+        Arc::new(ServiceIndexCache::new(Arc::default(), replica.failures().clone(), executor));
     let (clock, observer) = (replica.clock(), Some(observer));
     workers::run(Node { replica, clock, search_index, executor, closing, observer }).await;
 }

@@ -155,7 +155,7 @@ impl Freshness {
     const ALL: [Self; 3] = [Self::Linearizable, Self::AtLeast, Self::Stale];
 
     /// Returns the `Freshness` under which a read with this consistency is counted.
-    pub const fn of(consistency: Consistency) -> Self {
+    pub const fn classify(consistency: Consistency) -> Self {
         match consistency {
             Consistency::Linearizable => Self::Linearizable,
             Consistency::AtLeast(_) => Self::AtLeast,
@@ -217,7 +217,7 @@ impl WriteKind {
     ];
 
     /// Returns the kind of an operation, or `None` if no simulated client sends it.
-    pub const fn of(operation: &Operation) -> Option<Self> {
+    pub const fn classify(operation: &Operation) -> Option<Self> {
         Some(match operation {
             Operation::Hold(_) => Self::Hold,
             Operation::Confirm(_) => Self::Confirm,
@@ -262,7 +262,7 @@ impl WriteKind {
 
 impl CallResult {
     /// Returns the result for a command's outcome.
-    pub const fn of(outcome: &Outcome) -> Self {
+    pub const fn classify(outcome: &Outcome) -> Self {
         match outcome {
             Outcome::Done(_) => Self::Done,
             Outcome::Rejected(_) => Self::Rejected,
@@ -390,7 +390,7 @@ impl Counters {
 
     /// Counts the result of a write, if it is of a kind that clients send.
     pub fn count_write(&self, operation: &Operation, result: CallResult) {
-        if let Some(kind) = WriteKind::of(operation) {
+        if let Some(kind) = WriteKind::classify(operation) {
             self.count(Activity::Write(kind, result));
         }
     }

@@ -10,16 +10,16 @@ use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService}
 use ledger::{Command, Operation};
 
 /// Number of facilities.
-pub const FACILITIES: u32 = 3;
+pub const FACILITY_COUNT: u32 = 3;
 /// Initial number of beds in each facility's ward.
-pub const BEDS: u32 = 3;
+pub const BEDS_PER_WARD: u32 = 3;
 /// Number of slots in each facility's agenda.
-pub const SLOTS: u16 = 4;
+pub const SLOTS_PER_AGENDA: u16 = 4;
 /// Capacity of each slot.
 pub const SLOT_CAPACITY: u8 = 2;
 
 /// The last facility's teleconsultation service, whose slots come from its schedule.
-pub const REMOTE_SERVICE: ServiceId = ServiceId(2 * FACILITIES);
+pub const TELECONSULTATION_SERVICE: ServiceId = ServiceId(2 * FACILITY_COUNT);
 
 /// Returns the commands that create the initial data.
 pub fn bootstrap_commands() -> Vec<Command> {
@@ -28,8 +28,8 @@ pub fn bootstrap_commands() -> Vec<Command> {
         let (code, institution) = (institution(number), Institution::with_name(text(name)));
         operations.push(Operation::PutInstitution(PutInstitution { code, institution }));
     }
-    operations.extend((0..FACILITIES).map(|number| put_facility(number, institution(number))));
-    operations.extend((0..FACILITIES).map(publish_agenda));
+    operations.extend((0..FACILITY_COUNT).map(|number| put_facility(number, institution(number))));
+    operations.extend((0..FACILITY_COUNT).map(publish_agenda));
     let by_operator =
         |operation| Command { author: Some(operator()), ..Command::without_request_id(operation) };
     operations.into_iter().map(by_operator).chain(people::bootstrap_commands()).collect()
@@ -42,9 +42,10 @@ pub fn operator() -> Author {
 
 /// Returns all places.
 pub fn places() -> Vec<Place> {
-    let beds = (0..FACILITIES).map(|facility| Place::Bed(ward(facility)));
-    let slots = (0..FACILITIES).flat_map(|facility| {
-        (0..SLOTS).map(move |index| Place::Slot(SlotId { agenda: AgendaId(facility), index }))
+    let beds = (0..FACILITY_COUNT).map(|facility| Place::Bed(ward(facility)));
+    let slots = (0..FACILITY_COUNT).flat_map(|facility| {
+        (0..SLOTS_PER_AGENDA)
+            .map(move |index| Place::Slot(SlotId { agenda: AgendaId(facility), index }))
     });
     beds.chain(slots).collect()
 }
@@ -63,17 +64,17 @@ pub const fn facility_index(facility: FacilityId) -> u32 {
 pub fn institution_of(place: Place) -> InstitutionCode {
     institution(match place {
         Place::Bed(service) => service.0 / 2,
-        Place::Slot(slot) => slot.agenda.0.min(FACILITIES - 1),
+        Place::Slot(slot) => slot.agenda.0.min(FACILITY_COUNT - 1),
     })
 }
 
 fn put_facility(number: u32, institution: InstitutionCode) -> Operation {
     let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
-    let ward = PutService::new("general-adult", beds).with_beds(BEDS);
+    let ward = PutService::new("general-adult", beds).with_beds(BEDS_PER_WARD);
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
     let mut put = PutFacility::example(clues(number).as_str(), vec![ward, agenda]);
     put.profile.institution = institution;
-    if number == FACILITIES - 1 {
+    if number == FACILITY_COUNT - 1 {
         put.services.push(PutService::new("remote", ServiceKind::Teleconsultation(Specialty(1))));
     }
     Operation::PutFacility(put)
@@ -89,7 +90,7 @@ fn publish_agenda(facility: u32) -> Operation {
         start: Moment::from_seconds(START_SECONDS + 36_000),
         step_seconds: 1_200,
         length_seconds: 1_200,
-        columns: SLOTS,
+        columns: SLOTS_PER_AGENDA,
         row_seconds: 86_400,
         rows: 1,
         capacity: SLOT_CAPACITY,

@@ -51,18 +51,18 @@ const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Tracks the first acknowledged booking that was sent after a given time.
 #[derive(Clone, Default)]
-struct GapTracker(Arc<Mutex<Option<GapWindow>>>);
+struct DowntimeTracker(Arc<Mutex<Option<DowntimeWindow>>>);
 
 #[derive(Clone, Copy)]
-struct GapWindow {
+struct DowntimeWindow {
     begin: Instant,
     first_booked_at: Option<Instant>,
 }
 
-impl GapTracker {
+impl DowntimeTracker {
     /// Starts tracking now.
     fn begin(&self) {
-        let since = GapWindow { begin: Instant::now(), first_booked_at: None };
+        let since = DowntimeWindow { begin: Instant::now(), first_booked_at: None };
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(since);
     }
 
@@ -73,7 +73,7 @@ impl GapTracker {
         }
     }
 
-    fn gap(&self) -> Option<Duration> {
+    fn downtime(&self) -> Option<Duration> {
         let tracker = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         tracker.and_then(|since| Some(since.first_booked_at? - since.begin))
     }
@@ -107,7 +107,7 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
         .machines
         .values()
         .for_each(|machine| machine.latency().set_stalls(config.stall_permille, micros));
-    let tracker = GapTracker::default();
+    let tracker = DowntimeTracker::default();
     for number in 0..DESK_COUNT {
         let (mesh, tracker) = (world.mesh.clone(), tracker.clone());
         tokio::spawn(run_desk(number, mesh, tracker, seed.stream(&format!("desk {number}"))));
@@ -123,11 +123,11 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
     tracker.begin();
     world.machine(leader).power_cut(&mesh);
     let until = Instant::now() + FAILOVER_TIMEOUT;
-    while tracker.gap().is_none() && Instant::now() < until {
+    while tracker.downtime().is_none() && Instant::now() < until {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     world.shut_down();
-    FailoverResult { gap: tracker.gap(), spurious_elections, time_before_cut }
+    FailoverResult { gap: tracker.downtime(), spurious_elections, time_before_cut }
 }
 
 async fn load_country(world: &World) {
@@ -147,7 +147,7 @@ fn newest_term(world: &World) -> u64 {
 }
 
 /// Repeatedly books and cancels a slot, at any running node.
-async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: GapTracker, mut rng: ChaCha8Rng) {
+async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: DowntimeTracker, mut rng: ChaCha8Rng) {
     let slots: Vec<_> = places().into_iter().filter(|p| matches!(p, Place::Slot(_))).collect();
     let started = Instant::now();
     let mut request_count = 0_u128;

@@ -2,7 +2,7 @@
 //! name and CURP contains a canary: a fixed string for which all disks and messages are scanned to
 //! detect leaks.
 
-use super::clients::people::PEOPLE;
+use super::clients::people::PEOPLE_COUNT;
 use super::country::clues;
 use identity::{Curp, Destination, FacilityKey, Identifier, Keys, RandomBytes, seal};
 use ledger::model::{CommitmentId, Link, PersonId, Sealed};
@@ -24,7 +24,7 @@ pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
         let keys = Keys::parse(IDENTITY_KEYS_TOML).expect("the key file is valid");
-        (0..PEOPLE).map(|number| curp_link(&keys, number)).collect()
+        (0..PEOPLE_COUNT).map(|number| curp_link(&keys, number)).collect()
     });
     links[number as usize]
 }
@@ -85,7 +85,7 @@ pub fn find_canary(bytes: &[u8]) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::{CURP_CANARY, NAME_CANARY, curp, find_canary, link, sealed_envelope};
-    use crate::cluster::clients::people::PEOPLE;
+    use crate::cluster::clients::people::PEOPLE_COUNT;
     use identity::Curp;
     use std::collections::BTreeSet;
 
@@ -107,8 +107,8 @@ mod tests {
     #[test]
     fn tokens_and_envelopes_contain_no_canary() {
         let (curps, tokens): (BTreeSet<_>, BTreeSet<_>) =
-            (0..PEOPLE).map(|number| (curp(number), link(number).token)).unzip();
-        assert_eq!((curps.len(), tokens.len()), (PEOPLE as usize, PEOPLE as usize));
+            (0..PEOPLE_COUNT).map(|number| (curp(number), link(number).token)).unzip();
+        assert_eq!((curps.len(), tokens.len()), (PEOPLE_COUNT as usize, PEOPLE_COUNT as usize));
         assert!(curps.iter().all(|curp| Curp::parse(curp).is_ok()));
         assert!(curps.iter().all(|curp| find_canary(curp.as_bytes()).is_some()));
         assert!(tokens.iter().all(|token| find_canary(token).is_none()));

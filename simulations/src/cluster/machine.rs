@@ -11,8 +11,8 @@ use rand::{Rng, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use replica::history::MemoryStorage;
 use replica::{
-    BackgroundExecutor, CheckpointPolicy, ClusterIdentity, Dependencies, ElectionTiming, Fatal,
-    Job, NodeId, Replica, RingLimits, Settings, StartError, TaskGroup,
+    BackgroundExecutor, CheckpointPolicy, ClusterIdentity, Dependencies, ElectionTiming,
+    EventRingLimits, Fatal, Job, NodeId, Replica, Settings, StartError, TaskGroup,
 };
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -35,7 +35,7 @@ pub struct Machine {
     /// The node's checkpoint policy.
     pub checkpoint: CheckpointPolicy,
     segment_bytes: u64,
-    ring_limits: RingLimits,
+    ring_limits: EventRingLimits,
     /// Whether a checkpoint was requested and the observer has not yet seen it.
     pub checkpoint_requested: bool,
     /// Whether its disk is nearly full or read-only.
@@ -79,7 +79,7 @@ const CHECKPOINT_POLICY: CheckpointPolicy = CheckpointPolicy {
     retained_entries: 20,
 };
 /// Sync duration range of a healthy disk, in microseconds.
-pub const HEALTHY_SYNC: (u64, u64) = (300, 2_000);
+pub const HEALTHY_SYNC_MICROS: (u64, u64) = (300, 2_000);
 
 impl DiskLatency {
     /// Returns a simulated scheduling delay for a worker thread, usually zero.
@@ -110,7 +110,7 @@ impl DiskLatency {
     }
 
     /// Sets the range of sync durations. Returns whether it changed.
-    pub fn set_sync(&self, micros: (u64, u64)) -> bool {
+    pub fn set_sync_duration(&self, micros: (u64, u64)) -> bool {
         let mut sync = self.sync_micros.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut *sync, micros) != micros
     }
@@ -150,7 +150,7 @@ impl Machine {
     pub fn new(id: u64, seed: Seed, clock: NodeClock) -> Self {
         let latency = Arc::new(DiskLatency {
             owed_micros: AtomicU64::new(0),
-            sync_micros: Mutex::new(HEALTHY_SYNC),
+            sync_micros: Mutex::new(HEALTHY_SYNC_MICROS),
             stalls: Mutex::new((0, 0)),
             rng: Mutex::new(seed.stream(&format!("pace {id}"))),
         });
@@ -164,7 +164,7 @@ impl Machine {
             election: ElectionTiming::default(),
             checkpoint: CHECKPOINT_POLICY,
             segment_bytes: 32 << 10,
-            ring_limits: RingLimits::default(),
+            ring_limits: EventRingLimits::default(),
             checkpoint_requested: false,
             disk_restricted: false,
             failures_at_start: FaultCounters::default(),
@@ -217,7 +217,8 @@ impl Machine {
             wait_max: millis(rng.random_range(400..=450)),
         };
         self.segment_bytes = rng.random_range(16..=64) << 10;
-        self.ring_limits = RingLimits { events: rng.random_range(64..=4_096), ..self.ring_limits };
+        self.ring_limits =
+            EventRingLimits { events: rng.random_range(64..=4_096), ..self.ring_limits };
     }
 
     /// Returns the disk's latency model.
@@ -226,7 +227,7 @@ impl Machine {
     }
 
     /// Returns the fatal error that the node reported, if any.
-    pub fn fatal(&self) -> Option<Fatal> {
+    pub fn fatal_error(&self) -> Option<Fatal> {
         self.fatal.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 

@@ -126,8 +126,8 @@ impl Mesh {
     }
 
     /// Blocks messages in these `(from, to)` directions between nodes. Returns an ID for this cut,
-    /// for use with `was_triggered`.
-    pub fn cut(&self, directions: impl IntoIterator<Item = (u64, u64)>) -> u64 {
+    /// for use with `has_cut_blocked_message`.
+    pub fn cut_links(&self, directions: impl IntoIterator<Item = (u64, u64)>) -> u64 {
         let mut state = self.state();
         state.next_cut_id += 1;
         let number = state.next_cut_id;
@@ -137,7 +137,7 @@ impl Mesh {
 
     /// Returns whether the link cut with this ID has blocked a message, or the `InstallTrap` with
     /// this ID has cut a node's power.
-    pub fn was_triggered(&self, cut: u64) -> bool {
+    pub fn has_cut_blocked_message(&self, cut: u64) -> bool {
         self.state().triggered_ids.contains(&cut)
     }
 
@@ -147,7 +147,7 @@ impl Mesh {
     }
 
     /// Sets a trap that cuts the power of the next node to install a checkpoint, `delay` after it
-    /// starts. Returns the trap's ID for `was_triggered`.
+    /// starts. Returns the trap's ID for `has_cut_blocked_message`.
     pub fn set_install_trap(&self, delay: Duration, disks: BTreeMap<u64, MemoryDisk>) -> u64 {
         let mut state = self.state();
         state.next_cut_id += 1;
@@ -164,7 +164,7 @@ impl Mesh {
 
     /// Returns the nodes that lost power while installing a checkpoint, through an `InstallTrap`,
     /// since the last call.
-    pub fn take_trapped(&self) -> Vec<u64> {
+    pub fn take_power_cut_nodes(&self) -> Vec<u64> {
         std::mem::take(&mut self.state().trapped_nodes)
     }
 
@@ -294,7 +294,7 @@ impl Mesh {
         Some(response)
     }
 
-    async fn exchange(
+    async fn round_trip(
         self: &Arc<Self>,
         (from, to): (u64, u64),
         call: PeerCall,
@@ -336,7 +336,7 @@ impl Network for Link {
         body: Bytes,
         until: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let exchange = self.mesh.exchange((self.from, to.id.0), call, body);
+        let exchange = self.mesh.round_trip((self.from, to.id.0), call, body);
         let response = match tokio::time::timeout_at(until, exchange).await {
             Ok(response) => response,
             Err(_) => {

@@ -2,7 +2,7 @@
 
 use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_AHEAD_SECONDS};
 use super::counters::{Activity, CallResult};
-use super::machine::HEALTHY_SYNC;
+use super::machine::HEALTHY_SYNC_MICROS;
 use super::mesh::{HEALTHY_NETWORK, NetworkConditions};
 use super::mutant::Mutant;
 use super::world::World;
@@ -150,7 +150,7 @@ enum FaultEffect {
 /// The operator who raises the feature level.
 const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
 /// Timeout for raising the feature level.
-const RAISE_LEVEL_TIMEOUT: Duration = Duration::from_secs(3);
+const FEATURE_LEVEL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time for all healthy nodes to learn the leader and each other's progress.
 const GOSSIP_SETTLE_TIME: Duration = Duration::from_millis(1_500);
 /// Time for a node with a rolled-back disk to be detected and replaced.
@@ -198,7 +198,7 @@ impl Nemesis {
         }
         for (fault, effect) in std::mem::take(&mut self.pending) {
             let effective = match effect {
-                FaultEffect::Cut(number) => world.mesh.was_triggered(number),
+                FaultEffect::Cut(number) => world.mesh.has_cut_blocked_message(number),
                 FaultEffect::Disk(id, before) => {
                     world.machines.get(&id).is_some_and(|m| m.disk.fault_counters() != before)
                 }
@@ -253,12 +253,12 @@ impl Nemesis {
                 let others = ids.into_iter().filter(|id| *id != any);
                 let directions =
                     others.map(|other| if block_outbound { (any, other) } else { (other, any) });
-                FaultEffect::Cut(world.mesh.cut(directions))
+                FaultEffect::Cut(world.mesh.cut_links(directions))
             }
             Fault::CutRandomLinks => {
                 let mut links = directed_pairs(&ids);
                 links.retain(|_| self.rng.random_ratio(1, 3));
-                FaultEffect::Cut(world.mesh.cut(links))
+                FaultEffect::Cut(world.mesh.cut_links(links))
             }
             Fault::HealLinks => world.mesh.heal().into(),
             Fault::UnreliableNetwork => {
@@ -286,8 +286,8 @@ impl Nemesis {
                 let max_drift = DRIFT_MAX_PARTS_PER_MILLION.cast_signed();
                 machine.clock.set_drift(self.rng.random_range(-max_drift..=max_drift)).into()
             }
-            Fault::SlowDisk => machine.latency().set_sync((1_000, 400_000)).into(),
-            Fault::FastDisk => machine.latency().set_sync(HEALTHY_SYNC).into(),
+            Fault::SlowDisk => machine.latency().set_sync_duration((1_000, 400_000)).into(),
+            Fault::FastDisk => machine.latency().set_sync_duration(HEALTHY_SYNC_MICROS).into(),
             Fault::FullDisk => {
                 let left = self.rng.random_range(0..=40_000);
                 machine.disk.set_capacity(Some(machine.disk.used_bytes() + left));
@@ -418,7 +418,7 @@ impl Nemesis {
     async fn raise_level(&mut self, world: &mut World) -> bool {
         let Some((_, replica)) = world.mesh.random_node(&mut self.rng) else { return false };
         let before = std::mem::replace(&mut world.level_raised, true);
-        let until = Instant::now() + RAISE_LEVEL_TIMEOUT;
+        let until = Instant::now() + FEATURE_LEVEL_TIMEOUT;
         let raising = tokio::spawn(async move {
             let raised = replica.raise_level(Some(OPERATOR), until);
             tokio::time::timeout_at(until, raised).await
@@ -440,7 +440,7 @@ impl Nemesis {
 
     fn isolate(&self, world: &World, id: u64) -> FaultEffect {
         let others = world.ids().into_iter().filter(|other| *other != id);
-        FaultEffect::Cut(world.mesh.cut(others.flat_map(|other| [(id, other), (other, id)])))
+        FaultEffect::Cut(world.mesh.cut_links(others.flat_map(|other| [(id, other), (other, id)])))
     }
 
     fn unreliable_conditions(&mut self) -> NetworkConditions {

@@ -1,8 +1,8 @@
 //! One simulation run, fully determined by its seed.
 
-use super::checkers::{Checker, Evidence, Violation, check};
+use super::checkers::{Checker, RunEvidence, Violation, check};
 use super::clients::citizens::CITIZENS;
-use super::clients::clinic::CLINIC;
+use super::clients::clinic::CLINIC_STAFF;
 use super::clients::desk::{ClientContext, Desk};
 use super::clients::referrals::REFERRERS;
 use super::clients::registry::{add_capacity, vary_capacity};
@@ -11,7 +11,7 @@ use super::clients::ward::Ward;
 use super::clients::watcher::{WatchLog, watch};
 use super::clock::true_time;
 use super::counters::Activity;
-use super::country::{FACILITIES, bootstrap_commands, operator};
+use super::country::{FACILITY_COUNT, bootstrap_commands, operator};
 use super::liveness::check_liveness;
 use super::mutant::Mutant;
 use super::nemesis::{Fault, FaultCounts, Nemesis};
@@ -156,7 +156,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     }
     let histories = read_histories(&world).await;
     world.machines.values().for_each(|machine| machine.scan_for_leaks(&world.mesh));
-    let evidence = Evidence {
+    let evidence = RunEvidence {
         histories,
         leaks: world.mesh.leaks(),
         watch_logs: watch_logs.iter().map(WatchLog::read).collect(),
@@ -192,10 +192,10 @@ fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks,
     desks.push(tokio::spawn(run_visitors(context.clone(), seed.stream("visitors"), until)));
     tokio::spawn(CITIZENS.run(context.clone(), seed.stream("citizens"), until));
     tokio::spawn(vary_capacity(context.clone(), seed.stream("registry"), until));
-    tokio::spawn(CLINIC.run(context.clone(), seed.stream("clinic"), until));
+    tokio::spawn(CLINIC_STAFF.run(context.clone(), seed.stream("clinic"), until));
     tokio::spawn(REFERRERS.run(context.clone(), seed.stream("referrals"), until));
     let mut wards = Tasks::new();
-    for facility in 0..FACILITIES {
+    for facility in 0..FACILITY_COUNT {
         let rng = seed.stream(&format!("ward {facility}"));
         wards.push(tokio::spawn(Ward::new(facility, context.clone(), rng).run()));
     }
@@ -273,7 +273,7 @@ async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
     let late = true_time(trace.elapsed_micros()).micros().saturating_sub(TIMER_SLACK_MICROS);
     for replica in world.replicas() {
         let view = replica.view();
-        if let Some(due) = view.next_due().filter(|due| due.micros() < late) {
+        if let Some(due) = view.next_timer_deadline().filter(|due| due.micros() < late) {
             let node = replica.status().node.0;
             return Some(format!("node {node} did not fire the timer due at {due:?}"));
         }
@@ -333,7 +333,7 @@ async fn has_converged(world: &World) -> bool {
 }
 
 /// One node's complete history and final state.
-pub struct History {
+pub struct NodeHistory {
     /// The node's ID.
     pub node: u64,
     /// All events up to `revision`.
@@ -361,7 +361,7 @@ pub struct History {
 }
 
 /// Reads every running node's journal up to its current revision.
-async fn read_histories(world: &World) -> Vec<History> {
+async fn read_histories(world: &World) -> Vec<NodeHistory> {
     let mut histories = Vec::new();
     for machine in world.machines.values() {
         let Some(replica) = machine.replica() else { continue };
@@ -369,7 +369,7 @@ async fn read_histories(world: &World) -> Vec<History> {
         let voters = status.members.iter().filter(|member| member.is_voter);
         let integrity = replica.check_integrity();
         let corruption = !integrity.is_intact() && !world.is_corrupted(status.node.0);
-        let mut history = History {
+        let mut history = NodeHistory {
             node: status.node.0,
             voters: voters.map(|voter| voter.member.id.0).collect(),
             events: Vec::new(),

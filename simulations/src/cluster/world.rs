@@ -3,7 +3,7 @@
 use super::checkers::{Checker, Violation};
 use super::clients::operator::{Operator, member};
 use super::clock::NodeClock;
-use super::machine::{HEALTHY_SYNC, Machine};
+use super::machine::{HEALTHY_SYNC_MICROS, Machine};
 use super::mesh::{HEALTHY_NETWORK, Mesh};
 use super::mutant::Mutant;
 use super::observer::Observer;
@@ -251,7 +251,7 @@ impl World {
     pub async fn supervise(&mut self) {
         self.track_clock_skew();
         let mesh = self.mesh.clone();
-        for id in mesh.take_trapped() {
+        for id in mesh.take_power_cut_nodes() {
             if self.machines.get_mut(&id).is_some_and(|machine| machine.power_cut(&mesh)) {
                 self.schedule_start(id, Duration::from_millis(300));
             }
@@ -261,7 +261,7 @@ impl World {
             let machine = self.machines.get_mut(&id).expect("the machine exists");
             self.observer.poll(machine, installed);
             if self.machine(id).replica().is_some()
-                && let Some(fatal) = self.machine(id).fatal()
+                && let Some(fatal) = self.machine(id).fatal_error()
             {
                 self.handle_fatal(id, &fatal);
             }
@@ -357,7 +357,7 @@ impl World {
             machine.disk.set_read_only(false);
             // Cancel any pending sync failure.
             machine.disk.fail_sync_after(u64::MAX);
-            machine.latency().set_sync(HEALTHY_SYNC);
+            machine.latency().set_sync_duration(HEALTHY_SYNC_MICROS);
         }
         for id in self.ids() {
             if self.machine(id).replica().is_none() {

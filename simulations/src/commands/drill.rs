@@ -2,7 +2,7 @@
 
 use super::{compare_and_report, parse_seed};
 use crate::capacity::Surge;
-use crate::capacity::model::{Options, scenario, state_of_letters};
+use crate::capacity::model::{Options, scenario, state_number_from_code};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use synthetic::ESTABLISHMENTS_MAX;
@@ -62,8 +62,8 @@ fn parse_surge(text: &str) -> Result<Surge, String> {
          most 20, and days from 1, e.g. OC:2.5:3-5";
     let parts: Vec<&str> = text.split(':').collect();
     let [letters, times, days] = parts[..] else { return Err(usage.into()) };
-    let state =
-        state_of_letters(letters).ok_or_else(|| format!("unknown state {letters}: {usage}"))?;
+    let state = state_number_from_code(letters)
+        .ok_or_else(|| format!("unknown state {letters}: {usage}"))?;
     let permille = parse_permille(times).filter(|permille| *permille <= 20_000);
     let (first, last) = days.split_once('-').unwrap_or((days, days));
     let day = |text: &str| text.parse::<u32>().ok().and_then(|day| day.checked_sub(1));

@@ -1,7 +1,7 @@
 //! `simulations hunt`: runs seeds until they detect a source mutant, which is a deliberate bug
 //! compiled into this binary.
 
-use super::mutants::source::{Tier, load_mutants};
+use super::mutants::source::{SimulationTier, load_mutants};
 use super::run::node_count;
 use super::{exit_code, outln};
 use crate::cluster::{Checker, RunConfig, run as live};
@@ -42,8 +42,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     };
     let mut seeds = mutant.first_seed..mutant.first_seed + mutant.seed_limit;
     let violation = match &mutant.tier {
-        Tier::Model => seeds.find_map(|seed| Some((seed, run_model_seed(seed - 1)?))),
-        Tier::Cluster(checkers) => {
+        SimulationTier::Model => seeds.find_map(|seed| Some((seed, run_model_seed(seed - 1)?))),
+        SimulationTier::Cluster(checkers) => {
             seeds.find_map(|seed| Some((seed, run_cluster_seed(seed, checkers)?)))
         }
     };

@@ -18,7 +18,7 @@ pub struct Limits {
 
 /// The number of seeds to run, or a time limit.
 #[derive(Clone, Copy, Debug, clap::Args)]
-pub struct Seeds {
+pub struct SeedBudget {
     /// Number of seeds
     #[arg(long, default_value_t = 100, value_parser = parse_seed_count, conflicts_with = "lasting")]
     seeds: u64,
@@ -45,7 +45,7 @@ impl Limits {
     }
 }
 
-impl Seeds {
+impl SeedBudget {
     /// Calls `run_seed` for each seed starting at `from`, on all processors, until it returns false
     /// or a limit is reached. Returns the number of seeds run and whether that is enough.
     pub fn run_each(&self, from: u64, run_seed: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
@@ -97,7 +97,7 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Limits, Seeds, parse_duration};
+    use super::{Limits, SeedBudget, parse_duration};
     use std::collections::BTreeSet;
     use std::sync::Mutex;
     use std::time::Duration;
@@ -116,7 +116,7 @@ mod tests {
     fn each_seed_runs_once_until_stopped() {
         let seen = Mutex::new(BTreeSet::new());
         let note = |seed| seen.lock().unwrap().insert(seed);
-        let some = Seeds { seeds: 50, bounds: Limits::default() };
+        let some = SeedBudget { seeds: 50, bounds: Limits::default() };
         assert_eq!(some.run_each(7, note), (50, true));
         assert_eq!(*seen.lock().unwrap(), (7..57).collect());
         let (done, enough) = some.run_each(7, |seed| seed != 7);
@@ -127,7 +127,7 @@ mod tests {
     fn too_few_seeds_within_the_time_limit_fail() {
         let within = |least| {
             let bounds = Limits { lasting: Some(Duration::from_millis(20)), least };
-            Seeds { seeds: 1, bounds }.run_each(0, |_| true)
+            SeedBudget { seeds: 1, bounds }.run_each(0, |_| true)
         };
         let ((done, enough), (_, impossible)) = (within(2), within(u64::MAX));
         assert!(done > 1 && enough && !impossible, "{done}");

@@ -1,8 +1,8 @@
 //! `simulations model`: compares the ledger with the model.
 
-use super::limits::Seeds;
+use super::limits::SeedBudget;
 use super::{exit_code, outln, parse_seed};
-use crate::model_test::{self, Coverage, Failure, replay, shrink, significant_commands};
+use crate::model_test::{self, Coverage, Failure, non_tick_command_count, replay, shrink};
 use ledger::{Command, Operation};
 use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
@@ -17,7 +17,7 @@ const COLUMNS_MAX: usize = 600;
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
-    seeds: Seeds,
+    seeds: SeedBudget,
     /// The first seed
     #[arg(long, default_value_t = 0, value_parser = parse_seed)]
     from: u64,
@@ -56,11 +56,11 @@ pub fn run(arguments: &Arguments) -> ExitCode {
          {reached} of {possible} outcomes reached, no difference",
         commands as f64 * 60.0 / seconds / 1e6,
     );
-    exit_code(is_covered(&coverage, arguments.partial) && enough)
+    exit_code(check_coverage(&coverage, arguments.partial) && enough)
 }
 
 /// Returns whether all expected outcomes and no others were reached, and prints the exceptions.
-fn is_covered(coverage: &Coverage, partial: bool) -> bool {
+fn check_coverage(coverage: &Coverage, partial: bool) -> bool {
     let (missing, unexpected) = (coverage.missing(), coverage.unexpected());
     for (operation, outcome) in &unexpected {
         eprintln!("reached an unexpected outcome: {operation} {outcome}");
@@ -88,7 +88,7 @@ fn print_failure(failure: &Failure) {
     std::panic::set_hook(Box::new(|_| {}));
     let shorter = shrink(scenario, None);
     if let Some(mismatch) = replay(&shorter, None) {
-        eprintln!("shrunk to {} commands; {mismatch}", significant_commands(&shorter));
+        eprintln!("shrunk to {} commands; {mismatch}", non_tick_command_count(&shorter));
     }
     print_scenario("last commands of the shrunk scenario", &shorter);
 }

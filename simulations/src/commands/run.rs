@@ -1,6 +1,6 @@
 //! `simulations run`: runs cluster simulations for a range of seeds.
 
-use super::limits::Seeds;
+use super::limits::SeedBudget;
 use super::{exit_code, outln, parse_seed};
 use crate::cluster::{Activity, Fault, FaultCounts, RunConfig, RunResult, run as live};
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ const FULL_COVERAGE_SEEDS: u64 = 100;
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
-    seeds: Seeds,
+    seeds: SeedBudget,
     /// The first seed
     #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
@@ -81,8 +81,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         "{done} seeds, {failed} failed; {requests} requests, {revisions} committed, {seconds} \
          simulated s in {took:.1} s: {rate:.0} seeds per minute"
     );
-    totals.show();
-    let missing = if done < FULL_COVERAGE_SEEDS { Vec::new() } else { totals.missing() };
+    totals.print_counts();
+    let missing = if done < FULL_COVERAGE_SEEDS { Vec::new() } else { totals.missing_coverage() };
     missing.iter().for_each(|name| outln!("never happened: {name}"));
     exit_code(failed == 0 && missing.is_empty() && enough)
 }
@@ -123,7 +123,7 @@ impl Totals {
     }
 
     /// Prints the counts of activities and faults.
-    fn show(&self) {
+    fn print_counts(&self) {
         for (activity, count) in &self.activities {
             outln!("{activity:<32} {count:>9}");
         }
@@ -134,7 +134,7 @@ impl Totals {
     }
 
     /// Returns the expected activities and faults that never occurred.
-    fn missing(&self) -> Vec<String> {
+    fn missing_coverage(&self) -> Vec<String> {
         let activities = Activity::all_expected()
             .into_iter()
             .filter(|activity| !self.activities.contains_key(activity));

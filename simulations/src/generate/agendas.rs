@@ -19,10 +19,10 @@ impl Agenda {
 impl CommandDraft<'_> {
     pub fn publish_agenda(&mut self) -> Operation {
         let service = self.pick_service(|service| !service.profile.kind.is_bed());
-        let mut shape = self.random_shape();
+        let mut shape = self.random_agenda_shape();
         match self.rng.below(10) {
             0 | 1 => self.invalidate_shape(&mut shape),
-            2 => self.start_in_past(&mut shape),
+            2 => self.move_shape_to_past(&mut shape),
             // Start the slots so far ahead that recording a patient's arrival for them is rejected
             // as too early.
             3 => shape.start = shape.start.plus_seconds(ARRIVAL_EARLY_SECONDS_MAX),
@@ -32,7 +32,7 @@ impl CommandDraft<'_> {
     }
 
     /// Generates a few slots within the next hours.
-    pub fn random_shape(&mut self) -> AgendaShape {
+    pub fn random_agenda_shape(&mut self) -> AgendaShape {
         let step_seconds = self.rng.one_of([60, 300, 1_200]);
         let length_seconds = self.rng.one_of([step_seconds, step_seconds / 2, 5]);
         let columns = self.rng.between(1, 4) as u16;
@@ -52,7 +52,7 @@ impl CommandDraft<'_> {
 
     /// Changes the shape to one row of slots per day, starting one to three days ago. Today's row
     /// may already be in progress.
-    fn start_in_past(&mut self, shape: &mut AgendaShape) {
+    fn move_shape_to_past(&mut self, shape: &mut AgendaShape) {
         let days = self.rng.between(1, 3);
         shape.rows = days as u16 + 1;
         shape.row_seconds = 86_400;

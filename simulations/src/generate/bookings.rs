@@ -149,7 +149,7 @@ impl CommandDraft<'_> {
     /// Generates a `Correct` operation, which undoes an arrival or ending that was recorded by
     /// mistake, usually for a booking in that state. If the feature level does not support
     /// corrections yet, sometimes returns the operation that raises it instead.
-    pub fn correct(&mut self) -> Operation {
+    pub fn correct_booking(&mut self) -> Operation {
         if !self.model.level.supports(Feature::Corrections) && self.rng.once_in(4) {
             return Operation::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });
         }
@@ -163,7 +163,7 @@ impl CommandDraft<'_> {
     }
 
     /// Generates an operation that swaps two patients' places, usually their beds.
-    pub fn exchange(&mut self) -> Operation {
+    pub fn exchange_places(&mut self) -> Operation {
         let is_in_bed = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
         Operation::Exchange(Exchange {
             one: self.pick_commitment(is_in_bed),

@@ -12,7 +12,7 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation};
 
-const BED: ServiceKind = ServiceKind::Bed(BedType {
+const BED_SERVICE_KIND: ServiceKind = ServiceKind::Bed(BedType {
     ventilator: true,
     censable: false,
     ..BedType::standard(BedArea::Intensive)
@@ -20,11 +20,11 @@ const BED: ServiceKind = ServiceKind::Bed(BedType {
 
 /// The services that a facility may have, with their kinds.
 const SERVICES: [(&str, ServiceKind); 5] = [
-    ("icu", BED),
-    ("ward", BED),
+    ("icu", BED_SERVICE_KIND),
+    ("ward", BED_SERVICE_KIND),
     ("card", ServiceKind::Outpatient(Specialty(3))),
     ("tele", ServiceKind::Teleconsultation(Specialty(3))),
-    ("er", BED),
+    ("er", BED_SERVICE_KIND),
 ];
 
 impl CommandDraft<'_> {
@@ -42,7 +42,7 @@ impl CommandDraft<'_> {
             if kind.is_bed() {
                 Operation::Report(Report { service, ..self.valid_report(service) })
             } else {
-                let shape = self.random_shape();
+                let shape = self.random_agenda_shape();
                 Operation::PublishAgenda(PublishAgenda { service, shape })
             }
         });
@@ -82,7 +82,7 @@ impl CommandDraft<'_> {
             3 => operation.aliases = vec![self.alias(); ALIASES_PER_FACILITY_MAX + 1],
             4 => {
                 operation.services =
-                    vec![PutService::new("icu", BED); SERVICES_PER_FACILITY_MAX + 1]
+                    vec![PutService::new("icu", BED_SERVICE_KIND); SERVICES_PER_FACILITY_MAX + 1]
             }
             5 | 6 => operation.profile.institution = institution_code("ZZZ"),
             7 => operation.profile.municipality = self.rng.one_of([1_001, 32_999]),

@@ -128,7 +128,7 @@ impl CommandDraft<'_> {
         Operation::RevokeConsent(RevokeConsent { consent, bookings, channel, witness })
     }
 
-    pub fn answer_request(&mut self) -> Operation {
+    pub fn answer_consent_request(&mut self) -> Operation {
         let pending: Vec<_> = self.model.consent_requests.keys().map(|id| id.0).collect();
         let next = self.model.next_consent_request;
         let request =
@@ -162,7 +162,7 @@ impl CommandDraft<'_> {
         Operation::ReviewBooking(ReviewBooking { commitment: self.pick_commitment(is_booked) })
     }
 
-    pub fn enter_order(&mut self) -> Operation {
+    pub fn enter_judicial_order(&mut self) -> Operation {
         let mut texts = ["Juzgado 3", "118/2027"];
         if self.rng.once_in(12) {
             texts[self.rng.below(2) as usize] = "";

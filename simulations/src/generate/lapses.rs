@@ -7,7 +7,9 @@ use super::catalogue::{facility_profile, put_institution};
 use super::draft::CommandDraft;
 use super::people::person_number;
 use super::policies::permissive_rule;
-use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, build_hold, facility, one_slot};
+use super::stress::{
+    PATIENT_INDEX, SINGLE_PATIENT_INSTITUTION, TELECONSULTATION, build_hold, facility, one_slot,
+};
 use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposition,
     InstitutionCode, Moment, PersonStatus, Place, Policy, PolicyVersion, Role, SlotId,
@@ -30,21 +32,21 @@ impl CommandDraft<'_> {
     /// deadline to decide about those bookings.
     pub fn coverage_lapse(&mut self, renewed: bool) -> Vec<Entry> {
         let model = self.model;
-        let person = person_number(PATIENT);
+        let person = person_number(PATIENT_INDEX);
         let put = PutFacility {
-            profile: facility_profile(OWN_INSTITUTION),
+            profile: facility_profile(SINGLE_PATIENT_INSTITUTION),
             ..facility(vec![PutService::new("tele", TELECONSULTATION)])
         };
-        let tele = self.next_service();
+        let tele = self.next_service_id();
         let mut operations = vec![
-            put_institution(OWN_INSTITUTION),
+            put_institution(SINGLE_PATIENT_INSTITUTION),
             Operation::PutFacility(put),
             Operation::RegisterPerson(RegisterPerson {
                 person,
                 status: PersonStatus::Registered,
                 link: None,
             }),
-            affiliation_feed(1, Day(Day::of(self.now).0 + 1)),
+            affiliation_feed(1, Day(Day::from_moment(self.now).0 + 1)),
             self.consent_only_policy(),
         ];
         let first = CommitmentId(model.next_commitment);
@@ -78,7 +80,7 @@ impl CommandDraft<'_> {
             Command::without_request_id(review(1)),
         ];
         vec![
-            self.single_entry(operations.into_iter().map(with_author).collect()),
+            self.single_entry(operations.into_iter().map(authorised_command).collect()),
             Entry { moment: due, commands: after },
         ]
     }
@@ -99,14 +101,15 @@ impl CommandDraft<'_> {
 }
 
 fn affiliation_feed(sequence: u64, until: Day) -> Operation {
-    let (person, link, coverage) = (person_number(PATIENT), None, Coverage::Active);
+    let (person, link, coverage) = (person_number(PATIENT_INDEX), None, Coverage::Active);
     let line = AffiliationLine { person, link, coverage, from: Day(0), until };
-    let institution = InstitutionCode::parse(OWN_INSTITUTION).expect("the code has three letters");
+    let institution =
+        InstitutionCode::parse(SINGLE_PATIENT_INSTITUTION).expect("the code has three letters");
     Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines: vec![line] })
 }
 
 /// Builds a command with the role that the operation needs.
-fn with_author(operation: Operation) -> Command {
+fn authorised_command(operation: Operation) -> Command {
     let role = match operation {
         Operation::PutPolicy(_) => Role::Operator,
         Operation::DecideBooking(_) => Role::Citizen,

@@ -29,7 +29,7 @@ mod stress_referrals;
 mod wards;
 
 pub use rng::SeededRng;
-pub use stress::STRESS_KINDS;
+pub use stress::STRESS_KIND_COUNT;
 
 use crate::model::Model;
 use draft::CommandDraft;
@@ -79,7 +79,7 @@ pub struct Generator {
 type GenerateFn = fn(&mut CommandDraft<'_>) -> Operation;
 
 /// The function that generates each kind of operation, with its relative probability.
-const OPERATIONS: &[(u32, GenerateFn)] = &[
+const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (12, |_| Operation::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -95,17 +95,17 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (14, |draft| draft.confirm_capacity()),
     (90, |draft| draft.report()),
     (30, |draft| draft.heartbeat()),
-    (30, |draft| draft.acknowledge()),
+    (30, |draft| draft.acknowledge_freed_bed()),
     (45, |draft| draft.count_beds()),
     (45, |draft| draft.publish_agenda()),
     (24, |draft| draft.block_slots()),
     (12, |draft| draft.withdraw_agenda()),
     (30, |draft| draft.scheduling_operation(CommandDraft::put_schedule)),
     (16, |draft| draft.scheduling_operation(CommandDraft::roll_schedule)),
-    (24, |draft| draft.scheduling_operation(CommandDraft::attend)),
+    (24, |draft| draft.scheduling_operation(CommandDraft::confirm_attendance)),
     (60, |draft| draft.scheduling_operation(CommandDraft::message_operation)),
-    (30, |draft| draft.scheduling_operation(CommandDraft::join_waiting)),
-    (12, |draft| draft.scheduling_operation(CommandDraft::leave_waiting)),
+    (30, |draft| draft.scheduling_operation(CommandDraft::join_waiting_list)),
+    (12, |draft| draft.scheduling_operation(CommandDraft::leave_waiting_list)),
     (24, |draft| draft.scheduling_operation(CommandDraft::offer_place)),
     (24, |draft| draft.scheduling_operation(CommandDraft::book_series)),
     (16, |draft| draft.scheduling_operation(CommandDraft::set_modality)),
@@ -126,10 +126,10 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (25, |draft| draft.no_show()),
     (60, |draft| draft.transfer()),
     (24, |draft| draft.dispute()),
-    (30, |draft| draft.correct()),
-    (24, |draft| draft.exchange()),
+    (30, |draft| draft.correct_booking()),
+    (24, |draft| draft.exchange_places()),
     (40, |draft| draft.record_death()),
-    (24, |draft| draft.represent()),
+    (24, |draft| draft.add_representative()),
     (12, |draft| draft.end_representation()),
     (18, |draft| draft.register_person()),
     (15, |draft| draft.link_person()),
@@ -143,16 +143,16 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (12, |draft| draft.countersign_consent()),
     (8, |draft| draft.dispute_consent()),
     (6, |draft| draft.close_consent_dispute()),
-    (25, |draft| draft.answer_request()),
+    (25, |draft| draft.answer_consent_request()),
     (20, |draft| draft.decide_booking()),
     (12, |draft| draft.review_booking()),
-    (36, |draft| draft.enter_order()),
+    (36, |draft| draft.enter_judicial_order()),
     (26, |draft| draft.countersign_order()),
     (12, |draft| draft.end_order()),
     (12, |draft| draft.justify()),
     (14, |draft| draft.put_policy()),
-    (8, |draft| draft.raise_level()),
-    (12, |draft| draft.end_logins()),
+    (8, |draft| draft.raise_feature_level()),
+    (12, |draft| draft.revoke_logins()),
     (16, |draft| draft.put_calendar()),
     (20, |draft| draft.publish_envelope_key()),
     (34, |draft| draft.attach_envelope()),
@@ -192,7 +192,7 @@ impl Generator {
     /// Returns the number of commands in the scenario's stress sequence, a scripted run of commands
     /// that comes on top of the randomly generated ones.
     #[must_use]
-    pub const fn stress_commands(&self) -> u64 {
+    pub const fn stress_command_count(&self) -> u64 {
         self.stress_commands
     }
 
@@ -207,7 +207,7 @@ impl Generator {
         if self.entries <= 2 {
             return Entry { moment, commands: draft.bootstrap_commands(self.entries == 1) };
         }
-        if self.entries >= stress::stress_start(self.seed) && !self.stress_done {
+        if self.entries >= stress::stress_start_entry(self.seed) && !self.stress_done {
             self.stress_done = true;
             self.queue = draft.stress_sequence(self.seed).into();
             let commands = self.queue.iter().map(|entry| entry.commands.len() as u64);
@@ -225,7 +225,7 @@ impl Generator {
         } else {
             MEAN_ENTRIES_PER_SCENE
         }) {
-            self.queue = draft.scene().into();
+            self.queue = draft.generate_scene().into();
             if let Some(entry) = self.queue.pop_front() {
                 return entry;
             }
@@ -249,8 +249,8 @@ impl Generator {
         if let Some(retry) = self.sender.retry(&mut draft) {
             return retry;
         }
-        let (_, operation) =
-            OPERATIONS[draft.rng.weighted_index(OPERATIONS.iter().map(|(weight, _)| *weight))];
+        let (_, operation) = WEIGHTED_GENERATORS
+            [draft.rng.weighted_index(WEIGHTED_GENERATORS.iter().map(|(weight, _)| *weight))];
         let operation = operation(&mut draft);
         let author = draft.author(&operation);
         let not_after = draft.command_deadline();
@@ -272,10 +272,10 @@ impl Generator {
             45..72 => now.plus_seconds(u64::from(rng.between(1, 5))),
             72..76 => now.plus_seconds(u64::from(rng.between(6, 120))),
             76..80 => Moment::from_micros(now.micros() + u64::from(rng.below(2_000_000))),
-            80..97 => self.near_deadline(model, now),
+            80..97 => self.moment_near_deadline(model, now),
             97 => now.plus_seconds(rng.one_of([60, 299, 300, 600, 601])),
             98 if rng.once_in(2) => now.plus_seconds(rng.one_of([1_200, 3_600, 7_201])),
-            98 => self.near_report_expiry(model, now),
+            98 => self.moment_near_report_expiry(model, now),
             _ if rng.once_in(6) => {
                 now.plus_seconds(rng.one_of([86_399, 86_400, 86_401, 3 * 86_400]))
             }
@@ -284,7 +284,7 @@ impl Generator {
     }
 
     /// Picks the time at which a ward's last report becomes too old, plus or minus a second.
-    fn near_report_expiry(&mut self, model: &Model, now: Moment) -> Moment {
+    fn moment_near_report_expiry(&mut self, model: &Model, now: Moment) -> Moment {
         let wards = model.services.values().filter_map(|service| service.ward.as_ref());
         let reported_at: Vec<_> =
             wards.map(|ward| ward.reported_at).filter(|at| *at > Moment::ZERO).collect();
@@ -295,7 +295,7 @@ impl Generator {
     }
 
     /// Picks a time just before, at or just after an upcoming deadline.
-    fn near_deadline(&mut self, model: &Model, now: Moment) -> Moment {
+    fn moment_near_deadline(&mut self, model: &Model, now: Moment) -> Moment {
         let horizon = now.plus_seconds(self.rng.one_of([60, 120, 600, 7_200]));
         let deadlines = model.commitments.values().map(|c| c.deadline);
         let begins = model.agendas.values().map(|agenda| agenda.shape.start);
@@ -306,7 +306,7 @@ impl Generator {
         let ends: Vec<_> = consents.filter(|_| self.rng.once_in(4)).collect();
         let rules = model.policies.last().into_iter().flat_map(|policy| &policy.rules);
         let rules = rules.map(|rule| rule.from);
-        let due = deadlines.chain(begins).chain(silent).chain(model.next_due());
+        let due = deadlines.chain(begins).chain(silent).chain(model.next_timer_deadline());
         let referrals = model.referrals.values().map(|referral| referral.deadline);
         let due = due.chain(ends).chain(rules).chain(referrals);
         let due = due.filter(|at| *at > now);

@@ -17,7 +17,7 @@ use std::num::{NonZeroU8, NonZeroU128};
 
 /// Most operations pick their person from this many of the most recently registered people, so that
 /// consents and booking requests often concern the same person.
-const RECENT_PEOPLE: usize = 6;
+const RECENT_PEOPLE_COUNT: usize = 6;
 /// Number of distinct personal identifiers (such as CURPs, stored as tokens) that can be linked to
 /// people.
 const DISTINCT_IDENTIFIER_COUNT: u32 = 40;
@@ -36,7 +36,7 @@ impl CommandDraft<'_> {
         let pool = match self.rng.below(60) {
             0 => Vec::new(),
             1..6 => existing(false),
-            _ => active[active.len().saturating_sub(RECENT_PEOPLE)..].to_vec(),
+            _ => active[active.len().saturating_sub(RECENT_PEOPLE_COUNT)..].to_vec(),
         };
         self.rng.pick(&pool).unwrap_or_else(|| person_number(900 + u64::from(self.rng.below(3))))
     }
@@ -66,11 +66,11 @@ impl CommandDraft<'_> {
         Operation::RegisterPerson(RegisterPerson { person: self.new_person(), status, link })
     }
 
-    pub fn represent(&mut self) -> Operation {
+    pub fn add_representative(&mut self) -> Operation {
         let (person, representative) = (self.random_person(), self.random_person());
         let kind = self.rng.one_of(RepresentationKind::ALL);
         let days = self.rng.one_of([0, 1, 30, 365, 6_575, 6_576]);
-        let until = Day(Day::of(self.now).0.saturating_add(days));
+        let until = Day(Day::from_moment(self.now).0.saturating_add(days));
         Operation::Represent(Representation { person, representative, kind, until })
     }
 
@@ -136,7 +136,7 @@ impl CommandDraft<'_> {
     }
 
     fn affiliation(&mut self) -> AffiliationLine {
-        let today = Day::of(self.now).0;
+        let today = Day::from_moment(self.now).0;
         let start = today - 3 + self.rng.below(5) as u16;
         let until = match self.rng.below(8) {
             0 => today,

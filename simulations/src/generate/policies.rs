@@ -64,7 +64,7 @@ impl CommandDraft<'_> {
 
     /// Generates a `RaiseLevel` operation to a random existing feature level, which the cluster may
     /// already have reached.
-    pub fn raise_level(&mut self) -> Operation {
+    pub fn raise_feature_level(&mut self) -> Operation {
         let newest = FeatureLevel::NEWEST.0.into();
         let to = FeatureLevel(u16::try_from(self.rng.between(1, newest)).unwrap_or(1));
         Operation::RaiseLevel(RaiseLevel { to })
@@ -72,7 +72,7 @@ impl CommandDraft<'_> {
 
     /// Generates an `EndLogins` operation, which revokes a user's tokens. It picks from only a few
     /// users, so that the same user's tokens are revoked repeatedly.
-    pub fn end_logins(&mut self) -> Operation {
+    pub fn revoke_logins(&mut self) -> Operation {
         let role = self.rng.one_of([Role::Desk, Role::Citizen, Role::Operator]);
         let principal = u64::from(self.rng.below(3));
         Operation::EndLogins(EndLogins { author: Author { principal, role } })

@@ -46,7 +46,7 @@ impl CommandDraft<'_> {
             }
             14 | 15 => {
                 let (person, earliest, latest) =
-                    (self.regular_patient(service), self.now, Moment::MAX);
+                    (self.pick_returning_patient(service), self.now, Moment::MAX);
                 Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest })
             }
             16..19 => self.offer_place(),
@@ -65,11 +65,11 @@ impl CommandDraft<'_> {
     }
 
     pub fn cancel_series(&mut self) -> Operation {
-        Operation::CancelSeries(CancelSeries { commitment: self.series_visit() })
+        Operation::CancelSeries(CancelSeries { commitment: self.pick_series_visit() })
     }
 
     pub fn transfer_series(&mut self) -> Operation {
-        let commitment = self.series_visit();
+        let commitment = self.pick_series_visit();
         let own = self.model.commitments.get(&commitment).map(|visit| visit.place);
         let service = own.and_then(|place| self.model.service_of(place));
         let service = service.unwrap_or_else(|| self.pick_clinic_service());
@@ -162,7 +162,7 @@ impl CommandDraft<'_> {
     }
 
     /// Picks a patient, usually one who is already booked or waiting at the service.
-    fn regular_patient(&mut self, service: ServiceId) -> PersonId {
+    fn pick_returning_patient(&mut self, service: ServiceId) -> PersonId {
         let booked = self.model.commitments.values().filter(|item| {
             item.status == Status::Booked && self.model.service_of(item.place) == Some(service)
         });
@@ -179,7 +179,7 @@ impl CommandDraft<'_> {
             .upcoming_slots(service, slots)
             .into_iter()
             .map(|place| HoldItem { candidates: vec![place] });
-        let person = (!self.rng.once_in(4)).then(|| self.regular_patient(service));
+        let person = (!self.rng.once_in(4)).then(|| self.pick_returning_patient(service));
         Operation::Hold(Hold {
             items: legs.collect(),
             ..Hold::with_defaults(Vec::new(), Terms::Book, person)
@@ -214,7 +214,7 @@ impl CommandDraft<'_> {
         let first = first.map_or(self.now, |(_, time)| time.start);
         Operation::BookSeries(BookSeries {
             service,
-            person: self.rng.once_in(2).then(|| self.regular_patient(service)),
+            person: self.rng.once_in(2).then(|| self.pick_returning_patient(service)),
             starts: vec![first, first.plus_seconds(86_400)],
             best_effort: true,
             practitioner: AddedField(None),
@@ -225,7 +225,7 @@ impl CommandDraft<'_> {
         self.pick_commitment(|item| item.status == status && matches!(item.place, Place::Slot(_)))
     }
 
-    fn series_visit(&mut self) -> CommitmentId {
+    fn pick_series_visit(&mut self) -> CommitmentId {
         self.pick_commitment(|item| item.status == Status::Booked && item.extras.series.0.is_some())
     }
 }

@@ -54,7 +54,7 @@ impl CommandDraft<'_> {
         self.rng.one_of(levels)
     }
 
-    fn suggestion(&mut self) -> Option<Suggestion> {
+    fn triage_suggestion(&mut self) -> Option<Suggestion> {
         let triage = self.triage_level();
         self.rng.once_in(3).then_some(Suggestion { triage, rules: 3, reasons: 5 })
     }
@@ -89,7 +89,7 @@ impl CommandDraft<'_> {
             person: (!self.rng.once_in(8)).then(|| self.random_person()),
             need: self.need(),
             triage,
-            suggested: self.suggestion(),
+            suggested: self.triage_suggestion(),
             known_at: AddedField(self.rng.once_in(4).then(|| self.pick_facility())),
             initial_offering: InitialOffering(
                 self.rng.once_in(2).then(|| self.offering(urgent, &[])),
@@ -107,17 +107,17 @@ impl CommandDraft<'_> {
     /// Generates a triage operation. One in three comes with an initial offering: candidate places
     /// to offer at once, generated as for an emergency.
     fn generate_triage(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
-        let (suggested, advised) = (self.suggestion(), self.rng.once_in(3));
+        let (suggested, advised) = (self.triage_suggestion(), self.rng.once_in(3));
         let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
         TriageReferral { referral, triage, suggested, initial_offering }
     }
 
     pub fn make_offers(&mut self) -> Operation {
         let referral = self.pick_referral(|referral| referral.stage == Stage::Searching);
-        self.offers_for(referral)
+        self.make_offers_for(referral)
     }
 
-    fn offers_for(&mut self, id: ReferralId) -> Operation {
+    fn make_offers_for(&mut self, id: ReferralId) -> Operation {
         let existing = self.model.referrals.get(&id);
         let round = existing.map_or(0, |referral| referral.round);
         let round = if self.rng.once_in(12) { round.wrapping_sub(1) } else { round };
@@ -186,10 +186,10 @@ impl CommandDraft<'_> {
     pub fn advance_referral(&mut self) -> Operation {
         let in_progress = |r: &Referral| r.stage >= Stage::Accepted && r.stage <= Stage::Arrived;
         let referral = self.pick_referral(in_progress);
-        self.advance(referral)
+        self.advance_operation(referral)
     }
 
-    fn advance(&mut self, referral: ReferralId) -> Operation {
+    fn advance_operation(&mut self, referral: ReferralId) -> Operation {
         let stage = self.model.referrals.get(&referral).map(|existing| existing.stage);
         let ahead = [0, 1, 60, 3_600, ARRIVAL_SECONDS_MAX, ARRIVAL_SECONDS_MAX + 1];
         let expected = self.now.plus_seconds(self.rng.one_of(ahead).into());
@@ -321,12 +321,12 @@ impl CommandDraft<'_> {
                 let level = self.triage_level();
                 (Role::Desk, Operation::TriageReferral(self.generate_triage(id, Some(level))))
             }
-            (Stage::Searching, _) => (Role::Operator, self.offers_for(id)),
+            (Stage::Searching, _) => (Role::Operator, self.make_offers_for(id)),
             (Stage::Offered, _) => (Role::Facility, self.generate_answer(id)),
             (Stage::Accepted | Stage::TransportArranged, 0 | 1) => {
-                (Role::Operator, self.advance(id))
+                (Role::Operator, self.advance_operation(id))
             }
-            (Stage::Arrived, 0 | 1) => (Role::Facility, self.advance(id)),
+            (Stage::Arrived, 0 | 1) => (Role::Facility, self.advance_operation(id)),
             (Stage::Arrived | Stage::Admitted, _) => (Role::Facility, done),
             (Stage::ReturnOwed, _) => (Role::Desk, self.counter_referral_for(id)),
             (Stage::Returned, 0) => (Role::Facility, done),

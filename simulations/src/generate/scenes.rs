@@ -20,7 +20,7 @@ use ledger::{Command, Operation};
 
 /// A scene (a short scripted sequence of commands) under construction: its state and its log
 /// entries so far.
-struct Scene {
+struct ScriptedScene {
     person: PersonId,
     place: Place,
     /// A time a few seconds ahead, used as the expiry of a legal basis that ends too early.
@@ -43,9 +43,9 @@ struct Scene {
 impl CommandDraft<'_> {
     /// Generates the log entries of a scene: a scripted sequence in which a patient gets a place at
     /// another institution, its legal basis changes, and someone then acts on the booking.
-    pub fn scene(&mut self) -> Vec<Entry> {
+    pub fn generate_scene(&mut self) -> Vec<Entry> {
         let model = self.model;
-        let mut scene = Scene {
+        let mut scene = ScriptedScene {
             person: person_number(model.people.len() as u64 + 1),
             place: self.pick_place(),
             early_expiry: self.now.plus_seconds(self.rng.one_of([2, 10, 20])),
@@ -66,13 +66,13 @@ impl CommandDraft<'_> {
             self.change_basis(&mut scene);
         }
         for _ in 0..self.rng.between(1, 3) {
-            self.follow_up(&mut scene);
+            self.add_follow_up_step(&mut scene);
         }
         scene.entries
     }
 
     /// Sets up the person, the policy and a legal basis.
-    fn set_up_basis(&mut self, scene: &mut Scene) {
+    fn set_up_basis(&mut self, scene: &mut ScriptedScene) {
         let person = scene.person;
         let soon = self.rng.once_in(4);
         let no_policy = self.model.policies.is_empty();
@@ -107,7 +107,7 @@ impl CommandDraft<'_> {
         match self.rng.below(5) {
             0 | 1 => scene.grant_consent(scope),
             2 | 3 => {
-                scene.enter_order(scope);
+                scene.enter_judicial_order(scope);
                 if self.rng.once_in(2) {
                     scene.countersign_order();
                 }
@@ -117,7 +117,7 @@ impl CommandDraft<'_> {
     }
 
     /// Adds a policy version with these rules.
-    fn put_rules(&mut self, scene: &mut Scene, rules: Vec<Rule>, person_required: Moment) {
+    fn put_rules(&mut self, scene: &mut ScriptedScene, rules: Vec<Rule>, person_required: Moment) {
         let usual = self.policy();
         let replaces = (scene.policies > 0).then_some(PolicyVersion(scene.policies));
         scene.policies += 1;
@@ -125,7 +125,7 @@ impl CommandDraft<'_> {
         scene.push_as(Some(Role::Operator), Operation::PutPolicy(PutPolicy { replaces, policy }));
     }
 
-    fn reserve_place(&mut self, scene: &mut Scene) {
+    fn reserve_place(&mut self, scene: &mut ScriptedScene) {
         scene.fencing = Revision(scene.next_revision);
         let books = self.rng.once_in(2);
         let hold = Hold {
@@ -147,7 +147,7 @@ impl CommandDraft<'_> {
     }
 
     /// Adds a change that ends, weakens or replaces the legal basis.
-    fn change_basis(&mut self, scene: &mut Scene) {
+    fn change_basis(&mut self, scene: &mut ScriptedScene) {
         let later = self.now.plus_seconds(3_600);
         let (channel, witness) = (Channel::App, None);
         let disposition =
@@ -157,7 +157,7 @@ impl CommandDraft<'_> {
             14 => {
                 // Replace the consent with a judicial order that no second officer has
                 // countersigned, so that the order is not yet valid.
-                scene.enter_order(full_scope(self.now));
+                scene.enter_judicial_order(full_scope(self.now));
                 scene.revoke_consent(disposition);
             }
             12 | 13 => {
@@ -197,13 +197,13 @@ impl CommandDraft<'_> {
                 scene.push_as(Some(Role::Citizen), Operation::AnswerConsentRequest(answer));
             }
             10 => scene.countersign_order(),
-            _ => scene.wait(scene.early_expiry),
+            _ => scene.advance_time_to(scene.early_expiry),
         }
     }
 
     /// Adds the scene's last step: an operation on the commitment after its legal basis has
     /// changed.
-    fn follow_up(&mut self, scene: &mut Scene) {
+    fn add_follow_up_step(&mut self, scene: &mut ScriptedScene) {
         let (commitment, fencing, person) = (scene.hold, scene.fencing, scene.person);
         if scene.has_envelope && self.rng.once_in(2) {
             let release = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });
@@ -249,7 +249,7 @@ fn full_scope(now: Moment) -> Scope {
     }
 }
 
-impl Scene {
+impl ScriptedScene {
     /// Appends a log entry with one command, whose author has this `role`.
     fn push_as(&mut self, role: Option<Role>, operation: Operation) {
         let author = role.map(|role| Author { principal: 1, role });
@@ -287,7 +287,7 @@ impl Scene {
         self.has_envelope = true;
     }
 
-    fn enter_order(&mut self, scope: Scope) {
+    fn enter_judicial_order(&mut self, scope: Scope) {
         let [issuer, case] =
             ["Juzgado 3", "118/2027"].map(|text| Text::new(text).unwrap_or_default());
         let order = EnterOrder { person: self.person, scope, issuer, case };
@@ -300,7 +300,7 @@ impl Scene {
         self.push(author, Operation::CountersignOrder(CountersignOrder { order }));
     }
 
-    fn wait(&mut self, until: Moment) {
+    fn advance_time_to(&mut self, until: Moment) {
         self.moment = until.max(self.moment);
         self.push(None, Operation::Tick);
     }

@@ -63,7 +63,7 @@ impl CommandDraft<'_> {
         })
     }
 
-    pub fn attend(&mut self) -> Operation {
+    pub fn confirm_attendance(&mut self) -> Operation {
         let commitment = self.pick_commitment(|item| {
             item.status != Status::Held
                 && item.status.is_live()
@@ -72,9 +72,9 @@ impl CommandDraft<'_> {
         Operation::Attend(Attend { commitment })
     }
 
-    pub fn join_waiting(&mut self) -> Operation {
+    pub fn join_waiting_list(&mut self) -> Operation {
         let (service, person) = if self.rng.once_in(4) {
-            self.waiting_entry()
+            self.pick_waiting_entry()
         } else {
             (self.pick_clinic_service(), self.random_person())
         };
@@ -83,13 +83,13 @@ impl CommandDraft<'_> {
         Operation::JoinWaiting(JoinWaiting { service, person, earliest: self.now, latest })
     }
 
-    pub fn leave_waiting(&mut self) -> Operation {
-        let (service, person) = self.waiting_entry();
+    pub fn leave_waiting_list(&mut self) -> Operation {
+        let (service, person) = self.pick_waiting_entry();
         Operation::LeaveWaiting(LeaveWaiting { service, person })
     }
 
     pub fn offer_place(&mut self) -> Operation {
-        let (service, person) = self.waiting_entry();
+        let (service, person) = self.pick_waiting_entry();
         let mut slots = self.model.slots_of(service);
         slots.retain(|(_, slot)| slot.start > self.now.plus_seconds(6_000));
         let place =
@@ -219,7 +219,7 @@ impl CommandDraft<'_> {
     }
 
     /// Picks a service and a person, usually a person who is on that service's waiting list.
-    pub(super) fn waiting_entry(&mut self) -> (ServiceId, PersonId) {
+    pub(super) fn pick_waiting_entry(&mut self) -> (ServiceId, PersonId) {
         let services = self.model.services.iter();
         let existing: Vec<_> = services
             .flat_map(|(id, item)| item.waiting_list.iter().map(|waiter| (*id, waiter.person)))
@@ -243,7 +243,8 @@ impl CommandDraft<'_> {
         }
         let until = self.now.plus_seconds(self.rng.one_of([3_600, 86_400, 400_000]));
         let previous = self.model.slots_of(service).into_iter().map(|(_, slot)| slot);
-        let mut slots: Vec<_> = previous.chain(self.random_shape().planned_slots()).collect();
+        let mut slots: Vec<_> =
+            previous.chain(self.random_agenda_shape().planned_slots()).collect();
         slots.retain(|slot| self.now < slot.start && slot.start < until && !self.rng.once_in(4));
         slots.sort_unstable();
         slots.dedup_by(|next, item| next.start < item.end);
@@ -266,7 +267,7 @@ impl CommandDraft<'_> {
         let previous = self.model.agendas.values().filter(|item| item.service == service);
         let previous = previous.map(|item| item.shape).filter(|shape| shape.columns < 9).take(2);
         let mut rows = Vec::new();
-        for shape in previous.chain([self.random_shape()]) {
+        for shape in previous.chain([self.random_agenda_shape()]) {
             let weeks = shape.rows.min(3) + self.rng.below(3) as u16;
             rows.extend(
                 AgendaShape { row_seconds: WEEK_SECONDS, rows: weeks, ..shape }.split_into_rows(),

@@ -25,7 +25,7 @@ impl CommandDraft<'_> {
     }
 
     pub fn review_finding(&mut self) -> Operation {
-        let (day, rule) = (Day::of(self.now), self.rng.one_of(FindingRule::ALL));
+        let (day, rule) = (Day::from_moment(self.now), self.rng.one_of(FindingRule::ALL));
         let finding = FindingId { day, login: self.random_login(), rule };
         let (note, reopen) = (self.reason(), self.rng.once_in(3));
         Operation::ReviewFinding(ReviewFinding { finding, note, reopen })

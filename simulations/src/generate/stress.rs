@@ -22,30 +22,30 @@ use ledger::operations::{
 use ledger::{Command, Operation};
 
 /// Number of kinds of stress sequence. Consecutive seeds cycle through them.
-pub const STRESS_KINDS: u64 = 10;
-/// The kind of stress sequence (`seed % STRESS_KINDS`) that must run before any policy is
+pub const STRESS_KIND_COUNT: u64 = 10;
+/// The kind of stress sequence (`seed % STRESS_KIND_COUNT`) that must run before any policy is
 /// installed.
 const PRE_POLICY_STRESS_KIND: u64 = 9;
 
 pub(super) const TELECONSULTATION: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
-const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
+const BED_SERVICE_KIND: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
 /// The facility that the stress sequences register for themselves gets its CLUES (facility code)
 /// from this number.
 const FIRST_CLUES_NUMBER: u32 = 900_000;
 /// The code of an institution that covers only one test patient: the person numbered
-/// `person_number(PATIENT)`.
-pub(super) const OWN_INSTITUTION: &str = "ZZA";
-pub(super) const PATIENT: u64 = 2_000_000;
+/// `person_number(PATIENT_INDEX)`.
+pub(super) const SINGLE_PATIENT_INSTITUTION: &str = "ZZA";
+pub(super) const PATIENT_INDEX: u64 = 2_000_000;
 
 /// Returns the entry number at which a seed's stress sequence starts.
-pub(super) const fn stress_start(seed: u64) -> u64 {
-    if seed % STRESS_KINDS == PRE_POLICY_STRESS_KIND { 3 } else { 40 }
+pub(super) const fn stress_start_entry(seed: u64) -> u64 {
+    if seed % STRESS_KIND_COUNT == PRE_POLICY_STRESS_KIND { 3 } else { 40 }
 }
 
 impl CommandDraft<'_> {
     /// Returns the entries of a seed's stress sequence.
     pub fn stress_sequence(&mut self, seed: u64) -> Vec<Entry> {
-        match seed % STRESS_KINDS {
+        match seed % STRESS_KIND_COUNT {
             1 => vec![self.single_entry(self.too_many_institutions())],
             2 => vec![self.single_entry(self.too_many_services())],
             3 => vec![self.single_entry(self.too_many_agendas())],
@@ -55,8 +55,8 @@ impl CommandDraft<'_> {
             7 => self.extend_to_limit(),
             8 => self.stress_people(),
             PRE_POLICY_STRESS_KIND => self.stress_referrals(),
-            _ if (seed / STRESS_KINDS).is_multiple_of(2) => self.orphaned_envelope(),
-            _ => self.coverage_lapse((seed / STRESS_KINDS / 2).is_multiple_of(2)),
+            _ if (seed / STRESS_KIND_COUNT).is_multiple_of(2) => self.orphaned_envelope(),
+            _ => self.coverage_lapse((seed / STRESS_KIND_COUNT / 2).is_multiple_of(2)),
         }
     }
 
@@ -79,15 +79,15 @@ impl CommandDraft<'_> {
             .collect();
         let one_more = vec![PutService::new("one-more", TELECONSULTATION)];
         [services, one_more]
-            .map(|services| Command::without_request_id(self.facility_with(services)))
+            .map(|services| Command::without_request_id(self.put_facility_with(services)))
             .into()
     }
 
     /// Exceeds the limit on agendas per service.
     fn too_many_agendas(&self) -> Vec<Command> {
-        let tele = self.next_service();
+        let tele = self.next_service_id();
         let mut commands = vec![Command::without_request_id(
-            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+            self.put_facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
         )];
         let slots = 0..=AGENDAS_PER_SERVICE_MAX as u64;
         commands.extend(slots.map(|number| {
@@ -116,7 +116,7 @@ impl CommandDraft<'_> {
     /// Confirming a hold that the ledger has not processed yet must still fail as expired. Each
     /// hold is for two beds, which expire together.
     fn mass_expiry(&self) -> Vec<Entry> {
-        let icu = self.next_service();
+        let icu = self.next_service_id();
         let holds = EXPIRIES_PER_ENTRY_MAX + 40;
         let available = 2 * holds as u32;
         let beds = BedCount { free: available, open: available, ..BedCount::default() };
@@ -152,9 +152,9 @@ impl CommandDraft<'_> {
     /// Overbooks a slot, giving an overcapacity reason, until the slot's 8-bit booking counter
     /// would overflow.
     fn overbook_slot(&self) -> Vec<Command> {
-        let tele = self.next_service();
+        let tele = self.next_service_id();
         let mut commands = vec![Command::without_request_id(
-            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+            self.put_facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
         )];
         let shape = one_slot(self.now.plus_seconds(7_000));
         commands.push(Command::without_request_id(Operation::PublishAgenda(PublishAgenda {
@@ -172,9 +172,9 @@ impl CommandDraft<'_> {
 
     /// Holds two slots together, extends the hold to its maximum, and lets both expire.
     fn extend_to_limit(&self) -> Vec<Entry> {
-        let tele = self.next_service();
+        let tele = self.next_service_id();
         let mut commands = vec![Command::without_request_id(
-            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+            self.put_facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
         )];
         commands.extend([1, 6].map(|days| {
             let shape = one_slot(self.now.plus_seconds(days * 86_400));
@@ -209,7 +209,7 @@ impl CommandDraft<'_> {
     /// agenda. The agenda is thus already gone when the ledger later evicts the envelope.
     fn orphaned_envelope(&self) -> Vec<Entry> {
         let (person, institution) =
-            (person_number(PATIENT), InstitutionCode::parse(OWN_INSTITUTION));
+            (person_number(PATIENT_INDEX), InstitutionCode::parse(SINGLE_PATIENT_INSTITUTION));
         let line = AffiliationLine {
             person,
             link: None,
@@ -220,14 +220,14 @@ impl CommandDraft<'_> {
         let institution = institution.expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
         let put = facility(vec![PutService::new("tele", TELECONSULTATION)]);
-        let put = PutFacility { profile: facility_profile(OWN_INSTITUTION), ..put };
+        let put = PutFacility { profile: facility_profile(SINGLE_PATIENT_INSTITUTION), ..put };
         let shape = one_slot(self.now.plus_seconds(7_000));
         let agenda = AgendaId(self.model.next_agenda);
         let book = build_hold(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
         let commitment = CommitmentId(self.model.next_commitment);
         let sealed = Sealed::new(&[1]).expect("the envelope's size is within limits");
         let operations = [
-            put_institution(OWN_INSTITUTION),
+            put_institution(SINGLE_PATIENT_INSTITUTION),
             Operation::PutFacility(put),
             Operation::RegisterPerson(RegisterPerson {
                 person,
@@ -235,7 +235,7 @@ impl CommandDraft<'_> {
                 link: None,
             }),
             Operation::FeedAffiliations(feed),
-            Operation::PublishAgenda(PublishAgenda { service: self.next_service(), shape }),
+            Operation::PublishAgenda(PublishAgenda { service: self.next_service_id(), shape }),
             Operation::Hold(Hold { person: Some(person), ..book }),
             Operation::AttachEnvelope(AttachEnvelope {
                 commitment,
@@ -259,14 +259,14 @@ impl CommandDraft<'_> {
 
     /// Builds a facility with one service of `beds` beds.
     pub fn big_ward(&self, beds: u32) -> PutFacility {
-        facility(vec![PutService::new("icu", BED).with_beds(beds)])
+        facility(vec![PutService::new("icu", BED_SERVICE_KIND).with_beds(beds)])
     }
 
-    fn facility_with(&self, services: Vec<PutService>) -> Operation {
+    fn put_facility_with(&self, services: Vec<PutService>) -> Operation {
         Operation::PutFacility(facility(services))
     }
 
-    pub(super) fn next_service(&self) -> ServiceId {
+    pub(super) fn next_service_id(&self) -> ServiceId {
         ServiceId(self.model.services.len() as u32)
     }
 }

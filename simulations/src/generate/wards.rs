@@ -18,7 +18,7 @@ impl CommandDraft<'_> {
 
     /// Generates a ward's acknowledgement that a bed is free again, usually for an ended commitment
     /// whose bed the ward has not returned yet.
-    pub fn acknowledge(&mut self) -> Operation {
+    pub fn acknowledge_freed_bed(&mut self) -> Operation {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
         let service = self.pick_service(|service| service.ward.as_ref().is_some_and(waits));
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());

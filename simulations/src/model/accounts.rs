@@ -18,7 +18,7 @@ impl Model {
     pub(super) fn invite_account(&mut self, invite: &InviteAccount) -> Result<Done, Rejection> {
         let (caller, profile) = (self.staff_caller()?, &invite.profile);
         self.require_open_facility(profile.facility)?;
-        let existing = self.account_named(&profile.username);
+        let existing = self.find_account_by_name(&profile.username);
         let id = existing.as_ref().map_or(invite.account, |(id, _)| *id);
         self.check_may_invite(caller, id, profile)?;
         let Some((_, existing)) = existing else {
@@ -26,10 +26,10 @@ impl Model {
                 return Err(Rejection::UsernameTaken);
             }
             self.issue_invitation(caller, invite.account, profile);
-            self.display_names.insert(member(invite.account, profile), invite.name.clone());
+            self.display_names.insert(staff_member(invite.account, profile), invite.name.clone());
             return Ok(Done::Plain);
         };
-        let name = self.display_names.get(&member(id, &existing.profile));
+        let name = self.display_names.get(&staff_member(id, &existing.profile));
         let is_namesake =
             existing.last_sign_in == Moment::ZERO && name.is_some_and(|name| *name != invite.name);
         if is_namesake
@@ -53,8 +53,8 @@ impl Model {
         self.check_may_invite(caller, id, &account.profile)?;
         self.check_may_invite(caller, id, &profile)?;
         self.issue_invitation(caller, id, &profile);
-        if let Some(name) = self.display_names.get(&member(id, &account.profile)).cloned() {
-            self.display_names.insert(member(id, &profile), name);
+        if let Some(name) = self.display_names.get(&staff_member(id, &account.profile)).cloned() {
+            self.display_names.insert(staff_member(id, &profile), name);
         }
         Ok(Done::Plain)
     }
@@ -124,7 +124,8 @@ impl Model {
 
     /// Returns whether the authors `signer` and `recorder` could be the same person.
     pub(super) fn may_be_same_person(&self, recorder: Author, signer: Author) -> bool {
-        let inviters = |login| self.account_of(login).map_or(&[][..], |account| &account.inviters);
+        let inviters =
+            |login| self.account_for_login(login).map_or(&[][..], |account| &account.inviters);
         let (earlier, latest) = (inviters(recorder), inviters(signer).last());
         recorder.principal == signer.principal
             || earlier.iter().any(|inviter| inviter.principal == signer.principal)
@@ -137,12 +138,12 @@ impl Model {
         caller.ok_or(Rejection::RoleMissing)
     }
 
-    fn account_of(&self, login: Author) -> Option<&Account> {
+    fn account_for_login(&self, login: Author) -> Option<&Account> {
         let is_staff = matches!(login.role, Role::Desk | Role::Facility);
         self.accounts.get(&AccountId(login.principal)).filter(|_| is_staff)
     }
 
-    fn account_named(&self, username: &Username) -> Option<(AccountId, Account)> {
+    fn find_account_by_name(&self, username: &Username) -> Option<(AccountId, Account)> {
         let found = self.accounts.iter().find(|(_, it)| it.profile.username == *username);
         found.map(|(id, account)| (*id, account.clone()))
     }
@@ -152,9 +153,9 @@ impl Model {
         clues.and_then(|clues| self.facility_by_clues.get(&clues).copied()).unwrap_or(facility)
     }
 
-    fn manages(&self, caller: Author, facility: FacilityId) -> bool {
+    fn manages_facility(&self, caller: Author, facility: FacilityId) -> bool {
         let is_here = |own| self.surviving_facility(own) == self.surviving_facility(facility);
-        match (caller.role, self.account_of(caller)) {
+        match (caller.role, self.account_for_login(caller)) {
             (Role::Operator, _) => true,
             (role, Some(Account { profile, secrets, .. })) => {
                 profile.manager
@@ -172,12 +173,14 @@ impl Model {
         id: AccountId,
         profile: &AccountProfile,
     ) -> Result<(), Rejection> {
-        let feeders = self.policy().map_or(&[][..], |(_, policy)| policy.feeders());
+        let feeders = self.policy().map_or(&[][..], |(_, policy)| policy.feed_senders());
         let is_allowed = match caller.role {
             Role::Operator => matches!(profile.role, Role::Desk | Role::Facility),
             _ if feeders.contains(&profile.login(id)) => false,
             own => {
-                own == profile.role && !profile.manager && self.manages(caller, profile.facility)
+                own == profile.role
+                    && !profile.manager
+                    && self.manages_facility(caller, profile.facility)
             }
         };
         if is_allowed { Ok(()) } else { Err(Rejection::NotAccountManager) }
@@ -185,8 +188,10 @@ impl Model {
 
     fn managed_account(&self, name: &Username) -> Result<(Author, AccountId, Account), Rejection> {
         let caller = self.staff_caller()?;
-        match self.account_named(name) {
-            Some((id, it)) if self.manages(caller, it.profile.facility) => Ok((caller, id, it)),
+        match self.find_account_by_name(name) {
+            Some((id, it)) if self.manages_facility(caller, it.profile.facility) => {
+                Ok((caller, id, it))
+            }
             _ => Err(Rejection::UnknownAccount),
         }
     }
@@ -228,6 +233,6 @@ impl Model {
     }
 }
 
-const fn member(id: AccountId, profile: &AccountProfile) -> StaffMember {
+const fn staff_member(id: AccountId, profile: &AccountProfile) -> StaffMember {
     StaffMember::Login { author: Author { principal: id.0, role: profile.role } }
 }

@@ -53,14 +53,14 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    pub(super) fn answer_link(&mut self, operation: &AnswerLink) -> Result<Done, Rejection> {
+    pub(super) fn answer_via_link(&mut self, operation: &AnswerLink) -> Result<Done, Rejection> {
         let commitment = operation.commitment;
         let record = find_commitment(self, commitment)?;
         let fencing = record.fencing;
         match (record.status, operation.confirms) {
             (Status::Held, true) => self.confirm(&Confirm { commitment, fencing }),
             (Status::Held, false) => self.release(&Release { commitment, fencing }),
-            (_, true) => self.attend(&Attend { commitment }),
+            (_, true) => self.confirm_attendance(&Attend { commitment }),
             (_, false) => self.cancel(&Cancel { commitment }),
         }
     }

@@ -172,7 +172,7 @@ impl Model {
             Err(rejection) => return Applied { revision, outcome: rejection.into() },
         }
         (self.author, self.caller) = (command.author, command.caller);
-        let outcome = if self.is_late(command) {
+        let outcome = if self.is_past_deadline(command) {
             Rejection::TooLate.into()
         } else {
             self.authorise_and_execute(&command.operation).map_or_else(Outcome::from, Outcome::from)
@@ -182,7 +182,7 @@ impl Model {
         response
     }
 
-    fn is_late(&self, command: &Command) -> bool {
+    fn is_past_deadline(&self, command: &Command) -> bool {
         let late = self.moment > command.not_after
             || self.moment == command.not_after && self.has_mutant(ModelMutant::RejectedAtDeadline);
         command.not_after != Moment::ZERO && late
@@ -213,21 +213,21 @@ impl Model {
             SignIn sign_in,
             RecordSignInFailure record_sign_in_failure,
             ConfirmCapacity confirm_capacity, Report report, Heartbeat heartbeat,
-            Acknowledge acknowledge, CountBeds count_beds, PublishAgenda publish_agenda,
+            Acknowledge acknowledge_freed_bed, CountBeds count_beds, PublishAgenda publish_agenda,
             BlockSlots block_slots, WithdrawAgenda withdraw_agenda, Hold hold, Confirm confirm,
             Release release, Extend extend, Cancel cancel, Arrive arrive, Discharge discharge,
-            Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute, Correct correct,
+            Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute, Correct correct_booking,
             RegisterPerson register_person, LinkPerson link_person, UnlinkPerson unlink_person,
             MergePersons merge_persons, ErasePerson erase_person, RecordDeath record_death,
-            Represent represent, EndRepresentation end_representation,
+            Represent add_representative, EndRepresentation end_representation,
             FeedAffiliations feed_affiliations, ChangeCredential change_credential,
             GrantConsent grant_consent, RevokeConsent revoke_consent,
-            AnswerConsentRequest answer_request, DecideBooking decide_booking,
+            AnswerConsentRequest answer_consent_request, DecideBooking decide_booking,
             CountersignConsent countersign_consent, DisputeConsent dispute_consent,
             CloseConsentDispute close_dispute,
-            ReviewBooking review_booking, EnterOrder enter_order,
+            ReviewBooking review_booking, EnterOrder enter_judicial_order,
             CountersignOrder countersign_order, EndOrder end_order, Justify justify,
-            PutPolicy put_policy, RaiseLevel raise_level, AttachEnvelope attach_envelope,
+            PutPolicy put_policy, RaiseLevel raise_feature_level, AttachEnvelope attach_envelope,
             ReleaseEnvelope release_envelope, ShredEnvelope shred_envelope, Disclose disclose,
             SetIntake set_intake, PublishEnvelopeKey publish_envelope_key,
             RequestReferral request_referral, TriageReferral triage_referral,
@@ -235,16 +235,16 @@ impl Model {
             CloseReferral close_referral_operation, ReturnReferral return_referral,
             PutSchedule put_schedule, RollSchedule roll_schedule,
             QueueMessage queue_message, RecordDelivery record_delivery, RecordCall record_call,
-            AnswerLink answer_link, IssueCode issue_code, EnterCode enter_code,
-            Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
+            AnswerLink answer_via_link, IssueCode issue_code, EnterCode enter_code,
+            Attend confirm_attendance, JoinWaiting join_waiting_list, LeaveWaiting leave_waiting_list,
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
             PutDetails put_details, VerifyPhone verify_phone, RewrapDetail rewrap_detail,
             PutSummary put_summary, RecordDisclosures record_disclosures,
         }
             Operation::Tick => Ok(Done::Plain),
-            Operation::Exchange(operation) => self.exchange(*operation),
-            Operation::EndLogins(operation) => self.end_logins(operation.author),
+            Operation::Exchange(operation) => self.exchange_places(*operation),
+            Operation::EndLogins(operation) => self.revoke_logins(operation.author),
             Operation::PutCalendar(operation) => self.put_calendar(operation.owner, operation.hash),
             // Audit records of reads and exports change no state.
             Operation::RecordRead(operation) => {
@@ -287,7 +287,7 @@ impl Model {
 
     /// Revokes the tokens of `target`. Also removes up to two revocation records that are past
     /// their retention period, oldest first.
-    fn end_logins(&mut self, target: Author) -> Result<Done, Rejection> {
+    fn revoke_logins(&mut self, target: Author) -> Result<Done, Rejection> {
         if !self.author.is_some_and(|caller| caller == target || caller.role == Role::Operator) {
             return Err(Rejection::RoleMissing);
         }

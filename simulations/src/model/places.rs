@@ -36,7 +36,7 @@ impl Model {
                 let taken = taken.get(&SlotId { agenda: *id, index }).copied().unwrap_or_default();
                 let is_busy =
                     self.is_practitioner_busy(Place::Slot(SlotId { agenda: *id, index }), &[]);
-                if is_busy { 0 } else { self.free_in_slot(agenda, index, taken) }
+                if is_busy { 0 } else { self.free_slot_capacity(agenda, index, taken) }
             });
             (*id, free.collect())
         });
@@ -89,7 +89,7 @@ impl Model {
         }
     }
 
-    fn free_in_slot(&self, agenda: &Agenda, index: u16, taken: u64) -> u8 {
+    fn free_slot_capacity(&self, agenda: &Agenda, index: u16, taken: u64) -> u8 {
         let blocked =
             agenda.blocked.contains(&index) && !self.has_mutant(ModelMutant::BlockIgnored);
         if blocked || !agenda.has_slot(index) {
@@ -182,7 +182,7 @@ impl Model {
         let taken = self.live_count_at(Place::Slot(slot));
         let seen =
             agenda.fulfilled_slots.iter().filter(|index| begun && **index == slot.index).count();
-        let free = self.free_in_slot(agenda, slot.index, (taken + seen) as u64);
+        let free = self.free_slot_capacity(agenda, slot.index, (taken + seen) as u64);
         let has_capacity = overcapacity || usize::from(free) > in_command;
         // The ledger counts a slot's commitments in one byte, so that limit applies even with
         // `overcapacity`.
@@ -200,7 +200,7 @@ impl Model {
 
     /// Returns the index and legal basis of the first candidate that passes `check`. Otherwise
     /// returns the rejection that is most useful to the caller.
-    pub(super) fn first_available(
+    pub(super) fn first_available_place(
         &self,
         candidates: &[Place],
         check: impl Fn(Place) -> Result<Option<Basis>, Rejection>,

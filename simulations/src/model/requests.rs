@@ -15,7 +15,7 @@ const EVICTION_BUDGET_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
 const CACHED_RESPONSES_PER_STREAM_MIN: u64 = 1_024;
 /// Resolution of a stream's last-use time, in seconds.
-const LAST_USE_STEP_SECONDS: u64 = 60;
+const LAST_USE_RESOLUTION_SECONDS: u64 = 60;
 
 /// A request and its cached response.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ pub struct CachedRequest {
 pub struct Stream {
     /// The lowest sequence number that may still be retried.
     pub first_sequence: u64,
-    /// When the stream was last used. Updated at most once per `LAST_USE_STEP_SECONDS`.
+    /// When the stream was last used. Updated at most once per `LAST_USE_RESOLUTION_SECONDS`.
     pub last_used_at: Moment,
     /// The cached responses, by sequence number.
     pub responses: BTreeMap<u64, CachedRequest>,
@@ -157,7 +157,7 @@ impl Model {
         }
         let blank = Stream { first_sequence: 0, last_used_at: now, responses: BTreeMap::new() };
         let stream = self.requests.streams.entry(stream).or_insert(blank);
-        if now.seconds_since(stream.last_used_at) >= LAST_USE_STEP_SECONDS {
+        if now.seconds_since(stream.last_used_at) >= LAST_USE_RESOLUTION_SECONDS {
             stream.last_used_at = now;
         }
         stream.responses.insert(sequence, entry);

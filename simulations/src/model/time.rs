@@ -27,7 +27,7 @@ impl Model {
     /// up.
     pub(super) fn fire_timers(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
-            match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
+            match self.earliest_timer().filter(|(moment, _)| self.is_due(*moment)) {
                 Some((_, Timer::Commitment(id))) => self.on_commitment_due(id),
                 Some((_, Timer::Agenda(id))) => self.on_agenda_due(id),
                 Some((_, Timer::Undecided(id))) => self.on_decision_timer(id),
@@ -72,7 +72,7 @@ impl Model {
             || moment == self.moment && !self.has_mutant(ModelMutant::HoldOutlivesDeadline)
     }
 
-    fn first_due(&self) -> Option<(Moment, Timer)> {
+    fn earliest_timer(&self) -> Option<(Moment, Timer)> {
         let live = || self.commitments.iter().filter(|(_, c)| c.status.is_live());
         let commitments = live().map(|(id, c)| (c.deadline, Timer::Commitment(*id)));
         let decides = !self.has_mutant(ModelMutant::UndecidedNeverDue);
@@ -94,12 +94,12 @@ impl Model {
 
     /// Returns the time of the next timer.
     #[must_use]
-    pub fn next_due(&self) -> Option<Moment> {
+    pub fn next_timer_deadline(&self) -> Option<Moment> {
         let oldest = self.ended_commitments.first().map(|id| self.commitments[id].deadline);
         let eviction = oldest.map(|at| at.plus_seconds(self.retention_seconds()));
-        let first = self.first_due().map(|(moment, _)| moment);
+        let first = self.earliest_timer().map(|(moment, _)| moment);
         let unlimited = self.overdue_without_deadline().map(|_| self.moment);
-        first.into_iter().chain(unlimited).chain(eviction).chain(self.next_details_due()).min()
+        first.into_iter().chain(unlimited).chain(eviction).chain(self.next_details_expiry()).min()
     }
 
     /// Finds the newest overdue booking that has no deadline, and returns it with the deadline that

@@ -244,7 +244,10 @@ impl Model {
         if any_reported { Ok(Done::Plain) } else { Err(Rejection::NeverReported) }
     }
 
-    pub(super) fn acknowledge(&mut self, operation: &Acknowledge) -> Result<Done, Rejection> {
+    pub(super) fn acknowledge_freed_bed(
+        &mut self,
+        operation: &Acknowledge,
+    ) -> Result<Done, Rejection> {
         let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         if operation.incarnation != self.incarnation {

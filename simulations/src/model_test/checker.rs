@@ -101,7 +101,7 @@ impl ModelChecker {
     pub fn final_check(&mut self) -> Result<(), Mismatch> {
         let index = self.entries;
         self.compare_all()
-            .and_then(|()| self.restore())
+            .and_then(|()| self.restore_from_checkpoint())
             .map_err(|message| Mismatch { entry: index, message })
     }
 
@@ -138,13 +138,13 @@ impl ModelChecker {
                 _ => {}
             }
         }
-        if i64::try_from(self.ledger.live_count()) == Ok(self.live_commitments) {
+        if i64::try_from(self.ledger.live_commitment_count()) == Ok(self.live_commitments) {
             return Ok(());
         }
         Err(format!(
             "the events imply {} live commitments, but there are {}",
             self.live_commitments,
-            self.ledger.live_count()
+            self.ledger.live_commitment_count()
         ))
     }
 
@@ -154,13 +154,13 @@ impl ModelChecker {
         }
         compare::compare_full_state(&self.ledger, &self.model)?;
         if self.entries.is_multiple_of(ENTRIES_PER_LEDGER_REBUILD) {
-            self.restore()
+            self.restore_from_checkpoint()
         } else {
             Ok(())
         }
     }
 
-    fn restore(&mut self) -> Result<(), String> {
+    fn restore_from_checkpoint(&mut self) -> Result<(), String> {
         let restored = restored_ledger(&self.ledger)
             .map_err(|error| format!("restoring a checkpoint failed: {error}"))?;
         if restored.digest() != self.ledger.digest() {

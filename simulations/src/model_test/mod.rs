@@ -11,7 +11,7 @@ mod shrink;
 
 pub use checker::{Mismatch, ModelChecker};
 pub use coverage::{Coverage, OutcomePair};
-pub use shrink::{shrink, significant_commands};
+pub use shrink::{non_tick_command_count, shrink};
 
 use crate::generate::{Entry, Generator};
 use crate::model::{Model, ModelMutant};
@@ -47,7 +47,7 @@ pub fn run(seed: u64, commands: u64, mutant: Option<ModelMutant>) -> Report {
     let mut generator = Generator::new(seed);
     let mut checker = ModelChecker::new(mutant);
     let mut scenario = Vec::new();
-    while checker.commands() < commands + generator.stress_commands() {
+    while checker.commands() < commands + generator.stress_command_count() {
         let entry = generator.next_entry(checker.model());
         let result = checker.check_entry(&entry);
         scenario.push(entry);

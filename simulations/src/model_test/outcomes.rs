@@ -43,7 +43,7 @@ const CLINIC_ERRORS: &str =
 const TWO_PEOPLE_ERRORS: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
 /// Rejections that come from taking a slot for a patient, which several operations do by running a
 /// hold internally. The coverage check requires them only for `Hold` itself.
-const INNER_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned \
+const SLOT_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned \
     PersonDied PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// The rejections of a schedule whose slots have already ended, or whose service would have too
 /// many agendas.
@@ -450,13 +450,13 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ),
     ("JoinWaiting", "PermissionTooShort"),
     ("OfferPlace", "Taken Blocked HoldsAnother HasAnother SlotTwice NeedsPermission"),
-    ("OfferPlace", INNER_HOLD_ERRORS),
-    ("BookSeries", INNER_HOLD_ERRORS),
+    ("OfferPlace", SLOT_HOLD_ERRORS),
+    ("BookSeries", SLOT_HOLD_ERRORS),
     ("PutSchedule", SLOT_LAYOUT_ERRORS),
     ("RollSchedule", SLOT_LAYOUT_ERRORS),
     ("Transfer", "RoleMissing OtherQuota PractitionerBusy"),
     ("Exchange", "SlotTwice AlreadyArrived"),
-    ("SetModality", INNER_HOLD_ERRORS),
+    ("SetModality", SLOT_HOLD_ERRORS),
     ("SetModality", "NeedsPermission AwaitingDecision"),
     ("OfferPlace", "OtherQuota PractitionerBusy TooManyVisits"),
     ("MakeOffers", "OtherQuota PractitionerBusy"),
@@ -465,7 +465,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("Correct", "HasAnother PersonDied UnknownSlot"),
     ("CancelSeries", RARE_BOOKING_ERRORS),
     ("TransferSeries", RARE_BOOKING_ERRORS),
-    ("TransferSeries", INNER_HOLD_ERRORS),
+    ("TransferSeries", SLOT_HOLD_ERRORS),
     ("TransferSeries", SERVICE_ERRORS),
     ("TransferSeries", "UnknownCommitment UnknownAgenda UnknownSlot WrongKind NeedsPermission"),
 ];

@@ -20,7 +20,7 @@ pub fn shrink(scenario: &[Entry], mutant: Option<ModelMutant>) -> Vec<Entry> {
 
 /// Returns the number of commands in a scenario that are not plain ticks.
 #[must_use]
-pub fn significant_commands(scenario: &[Entry]) -> usize {
+pub fn non_tick_command_count(scenario: &[Entry]) -> usize {
     let commands = scenario.iter().flat_map(|entry| &entry.commands);
     commands.filter(|command| !is_plain_tick(command)).count()
 }

@@ -4,10 +4,10 @@
 mod receivers;
 
 use crate::support::program::CommandOutput;
-use crate::support::secrets::Secrets;
+use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
 use prost_types::Timestamp;
-use receivers::{Receivers, UNKNOWN_PHONE, eventually};
+use receivers::{MessageReceivers, UNKNOWN_PHONE, eventually};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
@@ -16,21 +16,21 @@ use uuid::Uuid;
 use wire::v1;
 use wire::v1::details_service_client::DetailsServiceClient;
 
-const ANA: &str = "+525512345678";
-const LUIS: &str = "+525587654321";
+const ANA_PHONE: &str = "+525512345678";
+const LUIS_PHONE: &str = "+525587654321";
 
 /// A cluster with one clinic, and the mail server and SMS gateway that receive the cluster's
 /// messages.
-struct Clinic {
+struct ClinicFixture {
     cluster: Cluster,
-    receivers: Receivers,
+    receivers: MessageReceivers,
     country: SyntheticCountry,
     clues: String,
 }
 
-impl Clinic {
+impl ClinicFixture {
     async fn start() -> Self {
-        let receivers = Receivers::start().await;
+        let receivers = MessageReceivers::start().await;
         let cluster = Cluster::with_settings(&receivers.settings).await;
         let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
         let clues = country.facilities[0].trim_start_matches("facilities/").to_owned();
@@ -107,7 +107,7 @@ impl Clinic {
     async fn send_code(&self, person: &str, options: &str) -> String {
         let sent = self.run(&format!("message send-code --number {person}{options}")).await;
         assert_eq!(sent["last_digits"], "78");
-        self.receivers.wait_for_sms(ANA, "código").await[..6].to_owned()
+        self.receivers.wait_for_sms(ANA_PHONE, "código").await[..6].to_owned()
     }
 }
 
@@ -128,11 +128,11 @@ fn consent_command(person: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn patient_is_told_of_each_change_and_answers_by_link() {
-    let clinic = Clinic::start().await;
+    let clinic = ClinicFixture::start().await;
     let (receivers, clues) = (&clinic.receivers, &clinic.clues);
-    let ana = clinic.register_patient("Ana", [ANA, "ana@people.example", ""]).await;
+    let ana = clinic.register_patient("Ana", [ANA_PHONE, "ana@people.example", ""]).await;
     let booking = clinic.book(&ana, 100).await;
-    let sms = receivers.wait_for_sms(ANA, "Tienes una cita nueva").await;
+    let sms = receivers.wait_for_sms(ANA_PHONE, "Tienes una cita nueva").await;
     receivers.wait_for_mail(&["To: ana@people.example", "Message-ID: <cupo-", &sms]).await;
     assert!(!sms.contains("general") && !sms.contains(&ana), "{sms}");
     clinic.wait_for_messages("", &["confirmation delivered"]).await;
@@ -145,9 +145,9 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
 
     let day = &text(&confirmed["slot_start_time"])[..10];
     clinic.run(&format!("schedule close {clues} general-practice --day {day}")).await;
-    receivers.wait_for_sms(ANA, "debe reprogramarse").await;
+    receivers.wait_for_sms(ANA_PHONE, "debe reprogramarse").await;
     clinic.run(&format!("booking stranded {clues} --move")).await;
-    let moved = receivers.wait_for_sms(ANA, "Tu cita cambió").await;
+    let moved = receivers.wait_for_sms(ANA_PHONE, "Tu cita cambió").await;
     clinic.expect_error(&format!("message cancel {first}"), "ALREADY_ENDED").await;
     assert_eq!(
         clinic.run(&format!("message cancel {}", find_link(&moved))).await["status"],
@@ -157,15 +157,15 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
     let events = clinic.run(&format!("booking history {booking}")).await.to_string();
     assert!(events.contains("link_answered"), "{events}");
 
-    let luis = clinic.register_patient("Luis", [LUIS, "", "en"]).await;
+    let luis = clinic.register_patient("Luis", [LUIS_PHONE, "", "en"]).await;
     let service = format!("facilities/{clues}/services/general-practice");
     clinic.run(&format!("booking wait {service} --person {luis}")).await;
-    let offer = receivers.wait_for_sms(LUIS, "A slot is available").await;
+    let offer = receivers.wait_for_sms(LUIS_PHONE, "A slot is available").await;
     assert_eq!(
         clinic.run(&format!("message confirm {}", find_link(&offer))).await["status"],
         "booked"
     );
-    receivers.wait_for_sms(LUIS, "You have a new appointment").await;
+    receivers.wait_for_sms(LUIS_PHONE, "You have a new appointment").await;
 
     let mut requests = receivers.requests();
     requests.dedup();
@@ -174,15 +174,16 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
         kinds,
         ["confirmation", "change", "change", "cancellation", "offer", "confirmation"]
     );
-    let contacts = [&ANA[3..], "ana@people.example", first].map(str::to_owned);
-    Secrets::for_strings("contact", &contacts).assert_absent_under(clinic.cluster.directory());
+    let contacts = [&ANA_PHONE[3..], "ana@people.example", first].map(str::to_owned);
+    SecretScanner::for_strings("contact", &contacts)
+        .assert_absent_under(clinic.cluster.directory());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unreached_patients_are_listed_until_staff_call_them() {
-    let clinic = Clinic::start().await;
+    let clinic = ClinicFixture::start().await;
     let mut bookings = Vec::new();
-    for (label, phone) in [("Ana", ANA), ("Luis", UNKNOWN_PHONE), ("Rosa", "")] {
+    for (label, phone) in [("Ana", ANA_PHONE), ("Luis", UNKNOWN_PHONE), ("Rosa", "")] {
         let person = clinic.register_patient(label, [phone, "", ""]).await;
         bookings.push(clinic.book(&person, 100 + bookings.len() as u32).await);
     }
@@ -206,8 +207,8 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
-    let mut clinic = Clinic::start().await;
-    let ana = clinic.register_patient("Ana", [ANA, "ana@people.example", ""]).await;
+    let mut clinic = ClinicFixture::start().await;
+    let ana = clinic.register_patient("Ana", [ANA_PHONE, "ana@people.example", ""]).await;
     clinic.receivers.hangs.store(true, Ordering::Relaxed);
     for index in [100, 132, 164] {
         let booking = clinic.book(&ana, index).await;
@@ -215,7 +216,7 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
         let number = format!("(folio {})", booking.trim_start_matches("bookings/"));
         clinic.receivers.wait_for_mail(&[&number]).await;
     }
-    clinic.receivers.wait_for_sms(ANA, "cita nueva").await;
+    clinic.receivers.wait_for_sms(ANA_PHONE, "cita nueva").await;
     let leader = clinic.cluster.leader().await;
     clinic.cluster.nodes[leader].kill();
     let unanswered = clinic.receivers.requests().len();
@@ -239,14 +240,14 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
     }
     clinic.cluster.wait_until_ready().await;
     clinic.wait_for_messages("", &["reminder delivered"; 3]).await;
-    clinic.receivers.wait_for_sms(ANA, "Tienes cita el").await;
+    clinic.receivers.wait_for_sms(ANA_PHONE, "Tienes cita el").await;
     clinic.cluster.wait_until_converged().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_time_code_verifies_a_phone_and_authorises_one_consent() {
-    let clinic = Clinic::start().await;
-    let ana = clinic.register_patient("Ana", [ANA, "", ""]).await;
+    let clinic = ClinicFixture::start().await;
+    let ana = clinic.register_patient("Ana", [ANA_PHONE, "", ""]).await;
     let confirm = |code: &str| format!("message confirm-phone --number {ana} --code {code}");
     let grant = |code: &str| format!("{} --code {code}", consent_command(&ana));
     let send = format!("message send-code --number {ana} --for-consent");

@@ -30,7 +30,7 @@ pub async fn eventually<T>(what: &str, find: impl AsyncFn() -> Option<T>) -> T {
 
 /// A real mail server (`aiosmtpd`) and a fake SMS gateway. Both keep the messages that they
 /// receive.
-pub struct Receivers {
+pub struct MessageReceivers {
     directory: TempDir,
     mail_server: Child,
     /// The `[messages]` table for `cluster.toml` that points the cluster at this mail server and
@@ -41,7 +41,7 @@ pub struct Receivers {
     requests: Arc<Mutex<Vec<Value>>>,
 }
 
-impl Receivers {
+impl MessageReceivers {
     pub async fn start() -> Self {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let bind = || TcpListener::bind("127.0.0.1:0").expect("a port is free");
@@ -108,7 +108,7 @@ impl Receivers {
     }
 }
 
-impl Drop for Receivers {
+impl Drop for MessageReceivers {
     fn drop(&mut self) {
         self.hangs.store(false, Ordering::Relaxed);
         drop((self.mail_server.kill(), self.mail_server.wait()));

@@ -1,7 +1,7 @@
 //! Runs each node in its own network namespace and injects faults: links that are down, one-way or
 //! throttled.
 
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::root;
 use crate::support::scenario::random_node_pair;
 use crate::support::{Cluster, Scenario};
@@ -33,7 +33,7 @@ enum Fault {
 }
 
 /// Number of fault kinds.
-const FAULT_KINDS: u8 = 5;
+const FAULT_KIND_COUNT: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs network namespaces"]
@@ -51,7 +51,7 @@ pub async fn run_in_namespaces(test: &'static str, scenario: impl Future<Output 
     if std::env::var_os("CUPO_NETWORK").is_some() {
         return scenario.await;
     }
-    let _permit = lock_cluster_slot().await;
+    let _permit = acquire_cluster_lock().await;
     let test_exe = std::env::current_exe().expect("the path of the test executable is available");
     let script = root().join("tests/faults/network/check.sh");
     let run = move || Command::new(script).arg(test).env("CUPO_TESTS", test_exe).output();
@@ -89,7 +89,7 @@ async fn run_scenario() {
         fault
     };
     // Each fault ends before the next one starts, so there is nothing to heal.
-    scenario.run_with_faults(&mut cluster, FAULT_KINDS, inject, || {}).await;
+    scenario.run_with_faults(&mut cluster, FAULT_KIND_COUNT, inject, || {}).await;
 }
 
 impl Fault {

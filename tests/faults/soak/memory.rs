@@ -6,7 +6,7 @@
 //! the events and the history index, which fill only much later. The test allows only for that
 //! growth, and none for elapsed time, searches, connections or faults.
 
-use super::nemesis::SURVIVOR;
+use super::nemesis::NEVER_RESTARTED_NODE;
 use crate::support::{Cluster, wait_until};
 
 /// The memory that one command may retain.
@@ -35,10 +35,14 @@ impl MemoryLog {
     pub async fn sample(&mut self, cluster: &Cluster) -> String {
         let (client, mut revision) = (cluster.client(), 0);
         wait_until("the survivor reports its revision", async || {
-            client.status(SURVIVOR).await.map(|status| revision = status.revision).is_ok()
+            client
+                .status(NEVER_RESTARTED_NODE)
+                .await
+                .map(|status| revision = status.revision)
+                .is_ok()
         })
         .await;
-        let bytes = cluster.nodes[SURVIVOR].anonymous_resident_bytes();
+        let bytes = cluster.nodes[NEVER_RESTARTED_NODE].anonymous_resident_bytes();
         self.samples.push(Sample { revision, bytes });
         let nodes = cluster.nodes.iter().map(|node| {
             format!("node {:>2}: {:>5.1}", node.id, mebibytes(node.anonymous_resident_bytes()))
@@ -48,7 +52,7 @@ impl MemoryLog {
 
     /// Asserts that memory grew no more than allowed between the second and the last quarter of the
     /// run. The first quarter is the warm-up.
-    pub fn assert_flat(&self) {
+    pub fn assert_growth_bounded(&self) {
         let quarter = self.samples.len() / 4;
         let early = median(&self.samples[quarter..quarter * 2]);
         let late = median(&self.samples[self.samples.len() - quarter..]);

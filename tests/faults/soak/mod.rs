@@ -6,7 +6,7 @@ mod nemesis;
 mod traffic;
 
 use crate::support::scenario::{env_number, seed};
-use crate::support::wait::PATIENCE;
+use crate::support::wait::WAIT_TIMEOUT;
 use crate::support::{Desk, Load, SyntheticCountry, check_final_state};
 use memory::MemoryLog;
 use nemesis::{Fault, Nemesis};
@@ -47,7 +47,7 @@ async fn soak_loses_no_booking_and_keeps_memory_flat() {
     let mut nemesis = Nemesis::start(seed, interval >= SLOW_ELECTIONS_INTERVAL_SECONDS).await;
     let clinics = 4 + seconds * rate / PATIENTS_PER_CLINIC;
     let country = SyntheticCountry::create(&nemesis.cluster.client(), clinics, 4).await;
-    let desk = Desk::new(nemesis.cluster.client(), country, PATIENCE);
+    let desk = Desk::new(nemesis.cluster.client(), country, WAIT_TIMEOUT);
     let pause = Duration::from_secs(1) / rate;
     let load = Load::with_pause(&desk, DESK_COUNT.into(), seed, pause * DESK_COUNT);
     let traffic = Traffic::start(&desk, pause);
@@ -70,5 +70,5 @@ async fn soak_loses_no_booking_and_keeps_memory_flat() {
     }
     traffic.stop().await;
     check_final_state(&mut nemesis.cluster, &desk, load, &repro_command).await;
-    memory.assert_flat();
+    memory.assert_growth_bounded();
 }

@@ -11,10 +11,10 @@ use std::path::Path;
 
 /// The index of the node whose process is never restarted, so that a memory leak would accumulate
 /// there. All faults that need no restart still apply to this node.
-pub const SURVIVOR: usize = 0;
+pub const NEVER_RESTARTED_NODE: usize = 0;
 
 /// Three voters and one read replica.
-const NODES: usize = 4;
+const NODE_COUNT: usize = 4;
 
 /// A fault, or a maintenance operation.
 #[derive(Clone, Copy, Debug)]
@@ -29,13 +29,13 @@ pub enum Fault {
     CutLinks,
     /// A graceful restart.
     Restart,
-    /// A leadership transfer to or from the `SURVIVOR` node.
+    /// A leadership transfer to or from the `NEVER_RESTARTED_NODE` node.
     Transfer,
     /// A node is drained and then put back into service.
     Drain,
     /// A voter loses its disk. The read replica replaces it, and a new read replica joins.
     Replace,
-    /// The `SURVIVOR` node gets `SIGHUP` and reloads its configuration.
+    /// The `NEVER_RESTARTED_NODE` node gets `SIGHUP` and reloads its configuration.
     Reload,
 }
 
@@ -66,7 +66,7 @@ impl Nemesis {
     /// Starts the cluster behind a proxy, at the newest feature level and with backups.
     pub async fn start(seed: u64, slow_elections: bool) -> Self {
         let mut cluster = Cluster::configure().await;
-        cluster.add_node(NODES as u64);
+        cluster.add_node(NODE_COUNT as u64);
         if slow_elections {
             cluster.slow_down_elections(6);
         }
@@ -81,7 +81,7 @@ impl Nemesis {
         }
         cluster.start_nodes().await;
         let (client, proxy) = (cluster.client(), Proxy::start(&cluster, seed).await);
-        let replica = NODES - 1;
+        let replica = NODE_COUNT - 1;
         let voter = |index: usize| (cluster.nodes[index].id, cluster.proxied_address(index));
         client.bootstrap((0..replica).map(voter)).await;
         let nemesis = Self { cluster, client, proxy, replica };
@@ -109,7 +109,8 @@ impl Nemesis {
                 self.cluster.nodes[index].signal("CONT");
             }
             Fault::CutLinks => {
-                for (from, to) in (0..NODES).flat_map(|other| [(index, other), (other, index)]) {
+                for (from, to) in (0..NODE_COUNT).flat_map(|other| [(index, other), (other, index)])
+                {
                     self.proxy.links.change(from, to, |link| link.blocked = true);
                 }
                 self.wait_until_silent(index).await;
@@ -134,24 +135,24 @@ impl Nemesis {
     }
 
     /// Returns the index of the node to inject a fault into. If the fault kills the leader, first
-    /// transfers leadership away from `SURVIVOR`, which must not be killed.
+    /// transfers leadership away from `NEVER_RESTARTED_NODE`, which must not be killed.
     async fn choose_node(&self, fault: Fault, rng: &mut StdRng) -> usize {
         let mut leader = self.leader().await;
-        while matches!(fault, Fault::KillLeader) && leader == SURVIVOR {
+        while matches!(fault, Fault::KillLeader) && leader == NEVER_RESTARTED_NODE {
             self.run("cluster transfer-leader").await;
             leader = self.leader().await;
         }
         let is_candidate = |index: &usize| match fault {
             Fault::KillLeader | Fault::CutLinks | Fault::Drain => *index == leader,
-            Fault::KillFollower => *index != leader && *index != SURVIVOR,
-            Fault::Restart => *index != SURVIVOR,
-            Fault::Replace => *index != SURVIVOR && *index != self.replica,
-            Fault::Transfer if leader != SURVIVOR => *index == SURVIVOR,
+            Fault::KillFollower => *index != leader && *index != NEVER_RESTARTED_NODE,
+            Fault::Restart => *index != NEVER_RESTARTED_NODE,
+            Fault::Replace => *index != NEVER_RESTARTED_NODE && *index != self.replica,
+            Fault::Transfer if leader != NEVER_RESTARTED_NODE => *index == NEVER_RESTARTED_NODE,
             Fault::Transfer => *index != leader && *index != self.replica,
             Fault::Pause => true,
-            Fault::Reload => *index == SURVIVOR,
+            Fault::Reload => *index == NEVER_RESTARTED_NODE,
         };
-        (0..NODES).filter(is_candidate).choose(rng).expect("every fault has a candidate")
+        (0..NODE_COUNT).filter(is_candidate).choose(rng).expect("every fault has a candidate")
     }
 
     async fn replace(&mut self, index: usize) {
@@ -200,11 +201,16 @@ impl Nemesis {
         .await;
     }
 
-    /// Returns the index of the leader, as reported by the `SURVIVOR` node.
+    /// Returns the index of the leader, as reported by the `NEVER_RESTARTED_NODE` node.
     async fn leader(&self) -> usize {
         let mut leader = None;
         wait_until("there is a leader", async || {
-            let id = self.client.status(SURVIVOR).await.ok().and_then(|status| status.leader_id);
+            let id = self
+                .client
+                .status(NEVER_RESTARTED_NODE)
+                .await
+                .ok()
+                .and_then(|status| status.leader_id);
             leader = self.cluster.nodes.iter().position(|node| Some(node.id) == id);
             leader.is_some()
         })
@@ -216,7 +222,7 @@ impl Nemesis {
     async fn wait_until_silent(&self, index: usize) {
         let id = self.cluster.nodes[index].id;
         wait_until(&format!("node {id} is reported as silent"), async || {
-            let status = self.client.status((index + 1) % NODES).await;
+            let status = self.client.status((index + 1) % NODE_COUNT).await;
             status.is_ok_and(|status| status.silent_member_ids.contains(&id))
         })
         .await;
@@ -237,7 +243,7 @@ impl Nemesis {
             wait_until(&format!("node {} is healthy", node.id), async || {
                 self.client.status(index).await.is_ok_and(|status| {
                     status.ready
-                        && status.members.len() == NODES
+                        && status.members.len() == NODE_COUNT
                         && status
                             .members
                             .iter()

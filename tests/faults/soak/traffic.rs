@@ -1,7 +1,7 @@
 //! The soak test's bed reports and searches, and the check that every kind of load makes progress.
 
 use crate::support::client::request_id;
-use crate::support::country::BEDS;
+use crate::support::country::BEDS_PER_HOSPITAL;
 use crate::support::{Desk, wait_until};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -21,11 +21,11 @@ const SEARCHES_PER_REPORT: u32 = 4;
 
 /// Wards that keep reporting their beds, and a desk that keeps searching.
 pub struct Traffic {
-    shared: Arc<Shared>,
+    shared: Arc<TrafficState>,
     tasks: JoinSet<()>,
 }
 
-struct Shared {
+struct TrafficState {
     desk: Desk,
     stopped: AtomicBool,
     accepted_reports: AtomicUsize,
@@ -35,7 +35,7 @@ struct Shared {
 impl Traffic {
     /// Starts the reports and the searches, with this pause between two searches.
     pub fn start(desk: &Desk, pause: Duration) -> Self {
-        let shared = Arc::new(Shared {
+        let shared = Arc::new(TrafficState {
             desk: desk.clone(),
             stopped: AtomicBool::new(false),
             accepted_reports: AtomicUsize::new(0),
@@ -49,7 +49,7 @@ impl Traffic {
 
     /// Waits until a booking, a report and a search have each succeeded.
     pub async fn wait_for_progress(&self) {
-        let Shared { desk, accepted_reports, successful_searches, .. } = &*self.shared;
+        let TrafficState { desk, accepted_reports, successful_searches, .. } = &*self.shared;
         let counts = || {
             let load = |counter: &AtomicUsize| counter.load(Ordering::Relaxed);
             [desk.history.granted_count(), load(accepted_reports), load(successful_searches)]
@@ -68,7 +68,7 @@ impl Traffic {
     }
 }
 
-impl Shared {
+impl TrafficState {
     async fn report_beds(self: Arc<Self>, pause: Duration) {
         let Desk { client, country, history, retry_timeout } = &self.desk;
         let wards = country.capacities.keys().filter(|name| name.contains("/services/"));
@@ -77,8 +77,9 @@ impl Shared {
                 return;
             }
             let dirty = number % 3;
-            let free = BEDS - dirty;
-            let beds = Some(BedCount { free, dirty, open: BEDS, ..Default::default() });
+            let free = BEDS_PER_HOSPITAL - dirty;
+            let beds =
+                Some(BedCount { free, dirty, open: BEDS_PER_HOSPITAL, ..Default::default() });
             let counts = vec![WardCount { name: ward.clone(), beds, ..Default::default() }];
             let request =
                 ReportCapacityRequest { counts, request_id: request_id(), ..Default::default() };

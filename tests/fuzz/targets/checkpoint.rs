@@ -3,7 +3,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use replica::checkpoint::Restoration;
+use replica::checkpoint::CheckpointRestorer;
 
 fuzz_target!(|input: &[u8]| {
     // The input is a sequence of parts, each with a two-byte length prefix: first the checkpoint's
@@ -17,7 +17,7 @@ fuzz_target!(|input: &[u8]| {
         rest = after;
     }
     let Some((meta, chunks)) = parts.split_first() else { return };
-    let Ok(mut restoration) = Restoration::begin(meta) else { return };
+    let Ok(mut restoration) = CheckpointRestorer::begin(meta) else { return };
     for chunk in chunks {
         if restoration.add_chunk(chunk).is_err() {
             return;

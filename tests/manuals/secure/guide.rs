@@ -22,8 +22,8 @@ impl Step {
     /// Runs the command, and checks its result.
     pub fn run(&self, shell: &mut Shell) {
         match &self.reason {
-            Some(reason) => shell.fail(&self.command, &format!("reason: {reason}")),
-            None => drop(shell.succeed(&self.command)),
+            Some(reason) => shell.run_expecting_error(&self.command, &format!("reason: {reason}")),
+            None => drop(shell.run_ok(&self.command)),
         }
     }
 }

@@ -12,7 +12,7 @@ use shell::Shell;
 use std::fmt::Write;
 
 /// The section of the install guide that leads from nothing to a cluster with hospitals.
-const FIRST_STEPS: &str = "Run on several machines";
+const FIRST_STEPS_HEADING: &str = "Run on several machines";
 
 /// Defines a test for each `name: "page.md"`. If headings follow, it runs only their steps.
 macro_rules! pages {
@@ -42,7 +42,7 @@ async fn run_page(page: &str, headings: &[&str]) {
     for heading in headings {
         assert!(steps.iter().any(|step| step.heading == *heading), "no steps under {heading:?}");
     }
-    steps.retain(|step| step.heading != FIRST_STEPS);
+    steps.retain(|step| step.heading != FIRST_STEPS_HEADING);
     steps.retain(|step| headings.is_empty() || headings.contains(&step.heading.as_str()));
     assert!(!steps.is_empty(), "{page} has no steps");
     let mut shell = start_pilot().await;
@@ -52,14 +52,15 @@ async fn run_page(page: &str, headings: &[&str]) {
 /// Follows the first steps of the install guide, and fills in the template on the way.
 async fn start_pilot() -> Shell {
     let mut steps = read_steps("install.md");
-    steps.retain(|step| step.heading == FIRST_STEPS);
+    steps.retain(|step| step.heading == FIRST_STEPS_HEADING);
     assert!(steps.len() <= 6, "a pilot must take at most six commands");
     let mut shell = Shell::open().await;
     for step in steps {
         step.run(&mut shell);
         if let Some(file) = step.command.strip_prefix("cupo facility template ") {
             // The reader recognises a table by its contents, not by its extension.
-            std::fs::write(shell.home().join(file), hospitals()).expect("a writable file");
+            std::fs::write(shell.home().join(file), sample_hospital_sheet())
+                .expect("a writable file");
         }
     }
     shell
@@ -67,7 +68,7 @@ async fn start_pilot() -> Shell {
 
 /// Returns a service sheet with 50 sample hospitals, from OCIMB000011 on. Each has 40 general beds,
 /// an intensive care unit with 6, and a cardiology clinic.
-fn hospitals() -> String {
+fn sample_hospital_sheet() -> String {
     let mut sheet = "CLUES,Nombre de la unidad,Nivel de atención,Clave del municipio,Latitud,\
         Longitud,Servicio,Tipo de cama,Camas,Ventilador,Especialidad\n"
         .to_owned();

@@ -4,74 +4,74 @@ use super::shell::Shell;
 use super::start_pilot;
 use crate::support::cluster::first_free_port;
 
-const SETUP: &str = "cupo setup pilot --machine 10.0.0.1,10.0.0.2,10.0.0.3";
+const SETUP_COMMAND: &str = "cupo setup pilot --machine 10.0.0.1,10.0.0.2,10.0.0.3";
 
 /// Prints the checksum of every file of the set-up.
-const CHECKSUMS: &str = "find pilot -type f | sort | xargs sha256sum";
+const CHECKSUM_COMMAND: &str = "find pilot -type f | sort | xargs sha256sum";
 
 #[tokio::test]
 async fn repeated_or_rejected_setup_changes_nothing() {
     let mut shell = Shell::open().await;
-    shell.fail("cupo setup pilot", "give --machine");
-    shell.fail("cupo setup pilot --machine 10.0.0.1,10.0.0.1", "is given twice");
-    shell.fail("cupo setup pilot --machine 10.0.0.1,10.0.0.1:7501", ":7501");
-    shell.fail("cupo setup pilot --machine=10.0.0.{1..10}", "at most 9 nodes");
-    assert_eq!(shell.succeed("ls -A"), "");
+    shell.run_expecting_error("cupo setup pilot", "give --machine");
+    shell.run_expecting_error("cupo setup pilot --machine 10.0.0.1,10.0.0.1", "is given twice");
+    shell.run_expecting_error("cupo setup pilot --machine 10.0.0.1,10.0.0.1:7501", ":7501");
+    shell.run_expecting_error("cupo setup pilot --machine=10.0.0.{1..10}", "at most 9 nodes");
+    assert_eq!(shell.run_ok("ls -A"), "");
 
-    shell.succeed(SETUP);
+    shell.run_ok(SETUP_COMMAND);
     assert_eq!(
-        shell.succeed(
+        shell.run_ok(
             "find pilot -name '*.pem' -o -name issued -o -name certificates -o -perm /077 -print"
         ),
         ""
     );
     let private_keys =
-        shell.succeed("grep -rl 'PRIVATE KEY' pilot/node-1; ls pilot/node-1/issuer* || true");
+        shell.run_ok("grep -rl 'PRIVATE KEY' pilot/node-1; ls pilot/node-1/issuer* || true");
     assert_eq!(private_keys, "pilot/node-1/node.key\n");
-    let before = shell.succeed(CHECKSUMS);
+    let before = shell.run_ok(CHECKSUM_COMMAND);
     assert!(
         shell
-            .run(SETUP)
+            .run(SETUP_COMMAND)
             .err
             .contains("config node.toml &\n  . pilot/operator/env\n  cupo cluster init")
     );
-    shell.fail("cupo setup other --to pilot", "belongs to the cluster pilot");
-    shell.fail("cupo setup pilot --remove 7", "no such node");
-    shell.fail("cupo setup pilot --remove=1 --remove=2 --remove=3", "give --machine");
-    shell.succeed("mv pilot/operator/identity.toml saved");
-    shell.fail(SETUP, "identity.toml is missing");
+    shell.run_expecting_error("cupo setup other --to pilot", "belongs to the cluster pilot");
+    shell.run_expecting_error("cupo setup pilot --remove 7", "no such node");
     shell
-        .succeed("mv saved pilot/operator/identity.toml && rm -r pilot/node-2 && cupo setup pilot");
-    assert_eq!(shell.succeed(CHECKSUMS), before);
+        .run_expecting_error("cupo setup pilot --remove=1 --remove=2 --remove=3", "give --machine");
+    shell.run_ok("mv pilot/operator/identity.toml saved");
+    shell.run_expecting_error(SETUP_COMMAND, "identity.toml is missing");
+    shell.run_ok("mv saved pilot/operator/identity.toml && rm -r pilot/node-2 && cupo setup pilot");
+    assert_eq!(shell.run_ok(CHECKSUM_COMMAND), before);
 }
 
 #[tokio::test]
-async fn later_machine_gets_a_new_id_and_the_current_files() {
+async fn added_machine_gets_a_new_id_and_the_current_files() {
     let mut shell = Shell::open().await;
-    shell.succeed(SETUP);
-    shell.succeed("cd pilot/operator && echo '# Rotated.' >> identity.toml && echo a:b > mail.txt");
-    shell.succeed(r#"printf '[messages]\nsmtp_login = "mail.txt"\n' >> cluster.toml && cd ../.."#);
+    shell.run_ok(SETUP_COMMAND);
+    shell.run_ok("cd pilot/operator && echo '# Rotated.' >> identity.toml && echo a:b > mail.txt");
+    shell.run_ok(r#"printf '[messages]\nsmtp_login = "mail.txt"\n' >> cluster.toml && cd ../.."#);
     for _ in 0..2 {
         let steps = shell.run("cupo setup pilot --remove 3 --machine 10.0.0.3").err;
         let (_, later) = steps.split_once("cupo cluster remove --node 3\n").expect(&steps);
         assert!(later.contains("cupo cluster join --node 4 --address 127."), "{steps}");
     }
-    shell.succeed(
+    shell.run_ok(
         "cmp pilot/{operator,node-4}/identity.toml && cmp pilot/{operator,node-4}/mail.txt",
     );
-    shell.succeed(
+    shell.run_ok(
         "cupo certificate show --in pilot/operator/certificates -o csv | grep 'node/3.*,revoked,'",
     );
     let steps = shell.run("cupo setup pilot --remove 4 --machine localhost:7402").err;
     assert!(steps.contains("replace --dead 4 --node 5 --address localhost:7402"), "{steps}");
     assert_eq!(
-        shell.succeed("cd pilot; echo node-*; cat node-5/host"),
+        shell.run_ok("cd pilot; echo node-*; cat node-5/host"),
         "node-1 node-2 node-5\nlocalhost\n"
     );
 
-    let before = shell.succeed("sha256sum node-1/node.key node-1/node.pem");
+    let before = shell.run_ok("sha256sum node-1/node.key node-1/node.pem");
     let after = shell
-        .succeed("cupo setup pilot --to . --renew >&2; sha256sum node-1/node.key node-1/node.pem");
+        .run_ok("cupo setup pilot --to . --renew >&2; sha256sum node-1/node.key node-1/node.pem");
     let changed: Vec<bool> =
         before.lines().zip(after.lines()).map(|(old, new)| old != new).collect();
     assert_eq!(changed, [false, true], "a renewal replaces the certificate, but not its key");
@@ -80,16 +80,18 @@ async fn later_machine_gets_a_new_id_and_the_current_files() {
 #[tokio::test]
 async fn backup_destination_is_set_once_and_reaches_the_machines() {
     let mut shell = Shell::open().await;
-    shell.fail(&format!("{SETUP} --backup-to s3://bucket"), "--backup-endpoint");
-    shell.fail(&format!("{SETUP} --backup-to copies"), "absolute path");
-    assert!(shell.run(SETUP).err.contains("backups are off"));
-    shell.succeed(
+    shell.run_expecting_error(
+        &format!("{SETUP_COMMAND} --backup-to s3://bucket"),
+        "--backup-endpoint",
+    );
+    shell.run_expecting_error(&format!("{SETUP_COMMAND} --backup-to copies"), "absolute path");
+    assert!(shell.run(SETUP_COMMAND).err.contains("backups are off"));
+    shell.run_ok(
         "cupo setup pilot --backup-to /srv/copies && cupo setup pilot --backup-to /srv/copies",
     );
-    shell.fail("cupo setup pilot --backup-to /srv/other", "another destination");
-    shell.succeed("pilot/deploy --no-start 1 && pilot/on 1 cupo config check --config node.toml | grep /srv/copies");
-    let drop_in =
-        shell.succeed("ssh 10.0.0.1 cat /etc/systemd/system/cupo@1.service.d/backup.conf");
+    shell.run_expecting_error("cupo setup pilot --backup-to /srv/other", "another destination");
+    shell.run_ok("pilot/deploy --no-start 1 && pilot/on 1 cupo config check --config node.toml | grep /srv/copies");
+    let drop_in = shell.run_ok("ssh 10.0.0.1 cat /etc/systemd/system/cupo@1.service.d/backup.conf");
     assert_eq!(drop_in, "[Service]\nReadWritePaths=\"-/srv/copies\"\n");
 }
 
@@ -97,75 +99,78 @@ async fn backup_destination_is_set_once_and_reaches_the_machines() {
 async fn nodes_find_each_other_by_host_name() {
     let mut shell = Shell::open().await;
     let port = first_free_port();
-    shell.succeed(&format!("cupo setup named --machine localhost:{port},localhost:{}", port + 1));
+    shell.run_ok(&format!("cupo setup named --machine localhost:{port},localhost:{}", port + 1));
     for node in [1, 2] {
         shell.run(&format!("env -C named/node-{node} cupo server run --config node.toml &"));
     }
-    let members = shell.succeed(". named/operator/env && cupo cluster init");
+    let members = shell.run_ok(". named/operator/env && cupo cluster init");
     assert!(members.contains(&format!("localhost:{}", port + 1)), "{members}");
 
     assert!(shell.run("cupo setup pilot --machine one.example.mx").err.contains("pilot/deploy\n"));
-    shell.succeed("env -C pilot/node-1 cupo config check --config node.toml | grep 0.0.0.0:7401");
+    shell.run_ok("env -C pilot/node-1 cupo config check --config node.toml | grep 0.0.0.0:7401");
 }
 
 #[tokio::test]
-async fn deploy_protects_what_is_on_the_machines() {
+async fn deploy_never_overwrites_keys_or_another_cluster() {
     let mut shell = Shell::open().await;
-    shell.succeed(SETUP);
-    shell.succeed("mkdir $MACHINES/10.0.0.{1,3} && touch $MACHINES/10.0.0.{1/down,3/without-cupo}");
-    shell.fail("pilot/deploy --no-start", "Nodes not installed: node-1\n");
-    shell.succeed("pilot/on 3 cupo version && pilot/deploy 2");
-    shell.succeed("! ssh 10.0.0.2 systemctl is-active cupo@2");
+    shell.run_ok(SETUP_COMMAND);
+    shell.run_ok("mkdir $MACHINES/10.0.0.{1,3} && touch $MACHINES/10.0.0.{1/down,3/without-cupo}");
+    shell.run_expecting_error("pilot/deploy --no-start", "Nodes not installed: node-1\n");
+    shell.run_ok("pilot/on 3 cupo version && pilot/deploy 2");
+    shell.run_ok("! ssh 10.0.0.2 systemctl is-active cupo@2");
 
-    shell.succeed("pilot/on 2 sh -c 'echo \"# Theirs.\" >> identity.toml' && pilot/deploy 2");
-    shell.succeed("echo '# Ours.' | tee -a pilot/operator/identity.toml pilot/node-2/node.toml");
-    shell.fail("pilot/deploy 2", "node-2/identity.toml");
+    shell.run_ok("pilot/on 2 sh -c 'echo \"# Theirs.\" >> identity.toml' && pilot/deploy 2");
+    shell.run_ok("echo '# Ours.' | tee -a pilot/operator/identity.toml pilot/node-2/node.toml");
+    shell.run_expecting_error("pilot/deploy 2", "node-2/identity.toml");
     assert_eq!(
-        shell.succeed("pilot/on 2 grep -h -e Theirs -e Ours identity.toml node.toml"),
+        shell.run_ok("pilot/on 2 grep -h -e Theirs -e Ours identity.toml node.toml"),
         "# Theirs.\n"
     );
 
-    shell.succeed(&format!("pilot/on 3 mkdir data && {SETUP} --to again"));
-    shell.fail("again/deploy 3", "lacks a key that this node has");
-    shell.succeed("pilot/on 3 cat backup.key | cmp - pilot/operator/backup.key");
+    shell.run_ok(&format!("pilot/on 3 mkdir data && {SETUP_COMMAND} --to again"));
+    shell.run_expecting_error("again/deploy 3", "lacks a key that this node has");
+    shell.run_ok("pilot/on 3 cat backup.key | cmp - pilot/operator/backup.key");
 
-    shell.succeed("echo 'trust_everyone = true' >> pilot/operator/callers.toml");
-    shell.fail("pilot/deploy 3", "callers.toml");
-    shell.succeed("! pilot/on 3 grep trust_everyone callers.toml");
-    shell.succeed("cupo setup other --machine 10.0.0.4,10.0.0.2");
-    shell.fail("other/deploy 2", "another cluster");
+    shell.run_ok("echo 'trust_everyone = true' >> pilot/operator/callers.toml");
+    shell.run_expecting_error("pilot/deploy 3", "callers.toml");
+    shell.run_ok("! pilot/on 3 grep trust_everyone callers.toml");
+    shell.run_ok("cupo setup other --machine 10.0.0.4,10.0.0.2");
+    shell.run_expecting_error("other/deploy 2", "another cluster");
 }
 
 #[tokio::test]
 async fn pilot_books_imported_beds_for_authenticated_callers_only() {
     let mut shell = start_pilot().await;
-    assert_eq!(shell.succeed("cupo facility list -o csv").lines().count(), 1 + 50);
+    assert_eq!(shell.run_ok("cupo facility list -o csv").lines().count(), 1 + 50);
     let close = "cupo --cluster cluster.toml --authority authority.pem --author operator:1 facility close OCIMB000011";
-    shell.fail(&format!("pilot/on 1 {close}"), "reason: LOGIN_MISSING");
-    shell.succeed("cupo certificate facility OCIMB000011");
+    shell.run_expecting_error(&format!("pilot/on 1 {close}"), "reason: LOGIN_MISSING");
+    shell.run_ok("cupo certificate facility OCIMB000011");
     let hospital = "env -u CUPO_AUTHOR cupo --certificate pilot/operator/certificates/facility-OCIMB000011.pem";
-    shell.succeed(&format!("{hospital} ward report OCIMB000011 uci --free 2 --occupied 4"));
-    shell.succeed("echo HEGG560427MVZRRL04 > curp.txt && cupo person register --curp curp.txt");
-    shell.succeed(r"printf 'curp,coverage,from\nHEGG560427MVZRRL04,active,2020-01-01\n' > imb.csv");
-    shell.succeed("cupo affiliation feed imb.csv --institution IMB");
-    shell.succeed(
+    shell.run_ok(&format!("{hospital} ward report OCIMB000011 uci --free 2 --occupied 4"));
+    shell.run_ok("echo HEGG560427MVZRRL04 > curp.txt && cupo person register --curp curp.txt");
+    shell.run_ok(r"printf 'curp,coverage,from\nHEGG560427MVZRRL04,active,2020-01-01\n' > imb.csv");
+    shell.run_ok("cupo affiliation feed imb.csv --institution IMB");
+    shell.run_ok(
         "PERSON=$(cupo person show --curp curp.txt -o json | grep -oE '[0-9a-f-]{36}' | head -n 1)",
     );
     let booking = "cupo booking create facilities/OCIMB000011/services/uci --person $PERSON --on-behalf-of IMB";
-    shell.succeed(booking);
+    shell.run_ok(booking);
 
     let import = |shell: &mut Shell, options: &str| {
         let counts =
             shell.run(&format!("cupo facility import hospitals.xlsx -o json {options}")).json();
-        let beds = shell.succeed("cupo facility get OCIMB000011 -o csv | grep general");
+        let beds = shell.run_ok("cupo facility get OCIMB000011 -o csv | grep general");
         (counts["imported"].as_u64(), counts["unchanged"].as_u64(), beds.contains(",35,"))
     };
     assert_eq!(import(&mut shell, ""), (Some(0), Some(50), false));
-    shell.succeed("sed -i '2s/,40,/,35,/; $s/Cardiología/Astrología/' hospitals.xlsx");
-    shell.fail("cupo facility import hospitals.xlsx -o csv", "refused,invalid,Especialidad");
-    shell.succeed("sed -i '$s/,,,,,Astrología/,UCI,,,,Cardiología/; 150d' hospitals.xlsx");
-    shell.fail("cupo facility import hospitals.xlsx", "Nothing was imported");
-    shell.succeed("sed -i '$d' hospitals.xlsx");
+    shell.run_ok("sed -i '2s/,40,/,35,/; $s/Cardiología/Astrología/' hospitals.xlsx");
+    shell.run_expecting_error(
+        "cupo facility import hospitals.xlsx -o csv",
+        "refused,invalid,Especialidad",
+    );
+    shell.run_ok("sed -i '$s/,,,,,Astrología/,UCI,,,,Cardiología/; 150d' hospitals.xlsx");
+    shell.run_expecting_error("cupo facility import hospitals.xlsx", "Nothing was imported");
+    shell.run_ok("sed -i '$d' hospitals.xlsx");
     assert_eq!(import(&mut shell, "--dry-run"), (Some(1), Some(49), false));
     assert_eq!(import(&mut shell, ""), (Some(1), Some(49), true));
 }

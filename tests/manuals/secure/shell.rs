@@ -1,6 +1,6 @@
 //! An operator's shell, whose machines are folders on this one. See `stand-in.sh`.
 
-use crate::support::cluster::lock_cluster_slot;
+use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root};
 use std::fs::{self, File};
 use std::io::{Read, Write};
@@ -13,7 +13,8 @@ use tempfile::TempDir;
 use tokio::sync::MutexGuard;
 
 /// The programs that `stand-in.sh` replaces.
-const STAND_INS: [&str; 7] = ["ssh", "scp", "sudo", "systemctl", "journalctl", "chown", "useradd"];
+const STUBBED_PROGRAMS: [&str; 7] =
+    ["ssh", "scp", "sudo", "systemctl", "journalctl", "chown", "useradd"];
 
 /// How long a node may take to start.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
@@ -28,14 +29,14 @@ pub struct Shell {
 impl Shell {
     /// Opens a session in an empty directory.
     pub async fn open() -> Self {
-        let permit = lock_cluster_slot().await;
+        let permit = acquire_cluster_lock().await;
         let folder = tempfile::tempdir().expect("a temporary directory");
         let path = |name: &str| folder.path().join(name);
         for name in ["bin", "home", "machines"] {
             fs::create_dir(path(name)).expect("a new directory");
         }
         let script = root().join("tests/manuals/secure/stand-in.sh");
-        for name in STAND_INS {
+        for name in STUBBED_PROGRAMS {
             symlink(&script, path("bin").join(name)).expect("a new link");
         }
         symlink(cupo(&[]).get_program(), path("bin/cupo")).expect("a new link");
@@ -69,7 +70,7 @@ impl Shell {
 
     /// Runs a command line that must succeed, and returns its stdout.
     #[track_caller]
-    pub fn succeed(&mut self, line: &str) -> String {
+    pub fn run_ok(&mut self, line: &str) -> String {
         let CommandOutput { code, out, err } = self.run(line);
         assert_eq!(code, Some(0), "{line}\n{out}{err}");
         out
@@ -77,7 +78,7 @@ impl Shell {
 
     /// Runs a command line that must fail with this text on stdout or stderr.
     #[track_caller]
-    pub fn fail(&mut self, line: &str, expected: &str) {
+    pub fn run_expecting_error(&mut self, line: &str, expected: &str) {
         let CommandOutput { code, out, err } = self.run(line);
         let has_text = out.contains(expected) || err.contains(expected);
         assert!(code != Some(0) && has_text, "{line}: no {expected:?}\n{out}{err}");

@@ -79,20 +79,20 @@ impl Links {
 
 impl Link {
     /// Returns the faults that currently apply to the link.
-    pub fn condition(&self) -> LinkFaults {
+    pub fn current_faults(&self) -> LinkFaults {
         self.conditions.borrow()[self.index]
     }
 
     /// Returns a random delay for the next chunk.
     pub fn delay(&self) -> Duration {
-        let max_delay = self.condition().delay_max;
+        let max_delay = self.current_faults().delay_max;
         let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
         max_delay.mul_f64(rng.random_range(0.3..=1.0))
     }
 
     /// Returns whether the link was reset since the connection was opened.
     pub fn is_reset(&self) -> bool {
-        self.condition().resets != self.resets_at_open
+        self.current_faults().resets != self.resets_at_open
     }
 
     /// Waits until the link is unblocked or reset.

@@ -76,7 +76,7 @@ async fn write(
         if to.write_all(&bytes).await.is_err() {
             return PumpExit::Reset;
         }
-        if let Some(rate) = link.condition().bytes_per_second {
+        if let Some(rate) = link.current_faults().bytes_per_second {
             tokio::time::sleep(
                 Duration::from_secs(1).mul_f64(bytes.len() as f64 / f64::from(rate)),
             )

@@ -127,7 +127,7 @@ fn untrusted_key_is_rejected() {
 }
 
 #[test]
-fn tampering_with_fixed_checksum_breaks_the_chain() {
+fn tampering_with_recomputed_checksum_breaks_the_chain() {
     let (original, starts) = export(5, 7, 3);
     for (batch, start) in starts.iter().enumerate() {
         let (content, batch) = (start + PREFIX_BYTES, batch as u64);
@@ -151,7 +151,7 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
 }
 
 #[test]
-fn tampering_with_fixed_hashes_fails_the_next_signature() {
+fn tampering_with_recomputed_hashes_fails_the_next_signature() {
     // The attacker rewrites history from batch 5 on, but does not have the node's key.
     let forged = |first: u64| {
         let mut bytes = payload(first);

@@ -79,7 +79,7 @@ impl Authority {
         files::write(&file, key.serialize_pem().as_bytes(), 0o600)?;
         let (directory, cluster) = (directory.to_path_buf(), cluster.to_owned());
         let created = Self { directory, cluster, issuer: Issuer::new(params, key) };
-        created.write_revoked(Vec::new())?;
+        created.write_revocations(Vec::new())?;
         Ok(created)
     }
 
@@ -122,7 +122,7 @@ impl Authority {
 
     /// Returns the path of the revocation list.
     #[must_use]
-    pub fn revoked_file(&self) -> PathBuf {
+    pub fn revocation_file(&self) -> PathBuf {
         self.directory.join(REVOCATION_LIST_FILE)
     }
 
@@ -172,7 +172,7 @@ impl Authority {
     /// # Errors
     /// If there is none to revoke, or a file cannot be written.
     pub fn revoke(&self, certified: &Subject) -> Result<usize, FileError> {
-        let mut revoked = self.read_revoked()?;
+        let mut revoked = self.read_revocations()?;
         let before = revoked.len();
         for der in self.certificates_with_prefix(&format!("{}.", subject_file_stem(certified)))? {
             if let Ok(parsed) = EndEntityCert::try_from(&der)
@@ -186,7 +186,7 @@ impl Authority {
             let message = t!("auth-no-certificate-revoke", certified);
             return Err(FileProblem::InvalidRequest(message).in_file(&self.directory));
         }
-        self.write_revoked(revoked)?;
+        self.write_revocations(revoked)?;
         let key = self.certificate_path(certified).with_extension("key");
         match std::fs::remove_file(&key) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
@@ -201,7 +201,7 @@ impl Authority {
     /// # Errors
     /// If a file cannot be read.
     pub fn list_issued(&self) -> Result<Vec<IssuedCertificate>, FileError> {
-        let (revoked, now) = (self.read_revoked()?, UnixTime::now().as_secs());
+        let (revoked, now) = (self.read_revocations()?, UnixTime::now().as_secs());
         let parsed = self.certificates_with_prefix("")?.into_iter().filter_map(|der| {
             let certificate = Certificate::from_der(&der).ok()?;
             let serial = EndEntityCert::try_from(&der).ok()?.serial().to_vec();
@@ -267,8 +267,8 @@ impl Authority {
         params.signed_by(key, &self.issuer)
     }
 
-    fn read_revoked(&self) -> Result<Vec<RevokedCertParams>, FileError> {
-        let file = self.revoked_file();
+    fn read_revocations(&self) -> Result<Vec<RevokedCertParams>, FileError> {
+        let file = self.revocation_file();
         let lists: Vec<CertificateRevocationListDer<'_>> =
             files::pem_items(&file, &files::read(&file)?)?;
         let mut revoked = Vec::new();
@@ -283,8 +283,8 @@ impl Authority {
         Ok(revoked)
     }
 
-    fn write_revoked(&self, revoked_certs: Vec<RevokedCertParams>) -> Result<(), FileError> {
-        let (file, now) = (self.revoked_file(), UnixTime::now().as_secs());
+    fn write_revocations(&self, revoked_certs: Vec<RevokedCertParams>) -> Result<(), FileError> {
+        let (file, now) = (self.revocation_file(), UnixTime::now().as_secs());
         let epoch = date_time_ymd(1970, 1, 1);
         let list = CertificateRevocationListParams {
             this_update: epoch + Duration::from_secs(now),

@@ -102,7 +102,7 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
 ///
 /// # Errors
 /// If other users have access, or it cannot be read.
-pub fn secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
+pub fn read_secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
     let bytes = read_secret(file)?;
     let text = std::str::from_utf8(&bytes);
     let text = text.map_err(|error| FileProblem::Io(io::Error::other(error)).in_file(file))?;
@@ -174,6 +174,9 @@ mod tests {
             assert_eq!(read_secret(&file).is_ok(), expected, "{mode:o}");
         }
         let message = read_secret(&file).expect_err("others may read it").to_string();
-        assert!(message.contains("(604) let other users read or change it; use chmod 600"), "{message}");
+        assert!(
+            message.contains("(604) let other users read or change it; use chmod 600"),
+            "{message}"
+        );
     }
 }

@@ -29,7 +29,7 @@ fn issue(authority: &Authority, subject: Subject) -> TlsFiles {
         key: certificate.with_extension("key"),
         certificate,
         authorities: authority.certificate_file(),
-        revoked: authority.revoked_file(),
+        revoked: authority.revocation_file(),
     }
 }
 

@@ -182,7 +182,7 @@ impl CallersConfig {
         let accounts =
             file.accounts.map(StaffAccounts::open).transpose().map_err(with_context)?.map(Arc::new);
         if let Some(issuer) = accounts.as_deref().map(StaffAccounts::issuer) {
-            let keyring = Keyring::fixed(issuer.public_keys()).map_err(with_context)?;
+            let keyring = Keyring::from_key_set(issuer.public_keys()).map_err(with_context)?;
             issuers.insert(0, (TrustedIssuer::for_own_tokens(issuer), Arc::new(keyring)));
         }
         let (trust_loopback, token_cache) = (file.trust_loopback, TokenCache::default());

@@ -4,8 +4,8 @@ use crate::Binding;
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::http_client::HttpClient;
 use crate::limits::CONCURRENT_SIGN_INS_MAX;
-use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMx};
-use crate::tls::files::secret_text;
+use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMxSettings};
+use crate::tls::files::read_secret_text;
 use crate::tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
 use i18n::{Texts, t};
 use ledger::model::{Author, PersonId, Role};
@@ -47,7 +47,7 @@ const fn default_session_hours() -> u64 {
 pub struct CitizenSignIn {
     issuer: BuiltInIssuer,
     lifetime: Duration,
-    llave_mx: Option<Arc<(LlaveMx, HttpClient)>>,
+    llave_mx: Option<Arc<(LlaveMxSettings, HttpClient)>>,
     /// Limits concurrent requests to Llave MX.
     sign_in_permits: Semaphore,
 }
@@ -55,7 +55,7 @@ pub struct CitizenSignIn {
 impl CitizenSignIn {
     pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
         let issuer =
-            BuiltInIssuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
+            BuiltInIssuer::parse(&read_secret_text(&settings.keys).map_err(|error| error.texts())?);
         let issuer = issuer.map_err(|error| error.texts())?.for_citizens();
         if !(1..=24).contains(&settings.hours) {
             return Err(t!("auth-hours-must-1-24").into());
@@ -74,8 +74,8 @@ impl CitizenSignIn {
                     };
                 t!("auth-invalid-llave-mx", file = file.display(), said = message)
             };
-            let llave_mx: LlaveMx =
-                toml::from_str(&secret_text(&file).map_err(|error| error.texts())?)
+            let llave_mx: LlaveMxSettings =
+                toml::from_str(&read_secret_text(&file).map_err(|error| error.texts())?)
                     .map_err(redact_error)?;
             let web = HttpClient::new(settings.authorities.as_deref(), &llave_mx.token)?;
             web.agent(&llave_mx.person)?;

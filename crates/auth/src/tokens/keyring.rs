@@ -133,7 +133,7 @@ impl Keyring {
     ///
     /// # Errors
     /// If the key set is invalid.
-    pub fn fixed(key_set: String) -> Result<Self, Texts<String>> {
+    pub fn from_key_set(key_set: String) -> Result<Self, Texts<String>> {
         let keys = CachedKeys { keys: Arc::new(Keys::parse(&key_set)?), last_refresh: None };
         let ((_, cache), (refresh_requests, _)) = (watch::channel(keys), sync_channel(1));
         Ok(Self { source: KeySource::Fixed(key_set), cache, refresh_requests })

@@ -38,7 +38,7 @@ impl Folder {
     }
 
     /// Turns "not found" into `None`, unless the whole destination is missing.
-    fn if_found<T>(&self, result: io::Result<T>) -> Result<Option<T>, Texts<String>> {
+    fn none_if_not_found<T>(&self, result: io::Result<T>) -> Result<Option<T>, Texts<String>> {
         match result {
             Ok(found) => Ok(Some(found)),
             Err(error) if error.kind() == ErrorKind::NotFound && self.0.is_dir() => Ok(None),
@@ -53,7 +53,7 @@ impl Destination for Folder {
     }
 
     fn get(&self, path: &str, bytes_max: usize) -> Result<Option<Vec<u8>>, Texts<String>> {
-        self.if_found(File::open(self.0.join(path)).and_then(|file| {
+        self.none_if_not_found(File::open(self.0.join(path)).and_then(|file| {
             let mut bytes = Vec::new();
             file.take(bytes_max as u64).read_to_end(&mut bytes)?;
             Ok(bytes)
@@ -69,11 +69,11 @@ impl Destination for Folder {
             }
             Ok(names)
         });
-        self.if_found(names).map(Option::unwrap_or_default)
+        self.none_if_not_found(names).map(Option::unwrap_or_default)
     }
 
     fn delete(&self, path: &str) -> Result<(), Texts<String>> {
-        self.if_found(fs::remove_file(self.0.join(path))).map(drop)
+        self.none_if_not_found(fs::remove_file(self.0.join(path))).map(drop)
     }
 }
 

@@ -34,7 +34,7 @@ pub(crate) fn read_secret(
     key: &'static str,
     file: &Path,
 ) -> Result<Zeroizing<String>, ArchiveError> {
-    let text = auth::secret_text(file).map_err(|error| {
+    let text = auth::read_secret_text(file).map_err(|error| {
         let problem = error.problem.texts().map(|text| format!("{}: {text}", file.display()));
         ArchiveError::InvalidSetting { key, problem }
     })?;

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 #[test]
-fn damage_is_named_and_the_rest_is_restored() {
+fn damaged_object_is_reported_and_the_rest_is_restored() {
     let (node, store, _) = backed_up_cluster();
     let (logs, journals) = (store.files::<LogName>(), store.files::<JournalName>());
     let [.., log, last_log] = &logs[..] else { panic!("{logs:?}") };
@@ -60,7 +60,7 @@ fn next_snapshot_repairs_chunks_and_deleted_journal() {
 }
 
 #[test]
-fn other_key_or_cluster_neither_reads_nor_writes() {
+fn wrong_key_or_cluster_cannot_read_or_write() {
     let (node, store, _) = backed_up_cluster();
     let (to, logs) = (tempfile::tempdir().unwrap(), store.files::<LogName>());
     node.write(1);
@@ -77,7 +77,7 @@ fn other_key_or_cluster_neither_reads_nor_writes() {
 }
 
 #[test]
-fn download_outlasts_a_few_failed_reads() {
+fn download_retries_failed_reads() {
     let (_node, store, _) = backed_up_cluster();
     let (archive, to) = (store.retrying_archive(), tempfile::tempdir().unwrap());
     store.faults.lock().unwrap().failing_reads = u32::MAX;

@@ -42,7 +42,7 @@ fn folder_and_bucket_store_list_and_delete_alike() {
 }
 
 #[test]
-fn rejection_names_its_cause_and_no_signature() {
+fn s3_error_reports_its_cause_without_the_signature() {
     let endpoint = mock_store::start();
     for (bucket, credentials, expected) in [
         ("other", "id:secret", "HTTP 404 NoSuchBucket"),

@@ -76,7 +76,7 @@ impl fmt::Display for FaultyFolder {
 }
 
 /// A destination in a temporary folder.
-pub struct Store {
+pub struct TestDestination {
     pub folder: TempDir,
     pub faults: Arc<Mutex<Faults>>,
     pub archive: Arc<Archive>,
@@ -89,7 +89,7 @@ pub struct Restored {
     _download: TempDir,
 }
 
-impl Store {
+impl TestDestination {
     pub fn new() -> Self {
         let (folder, faults) = (tempfile::tempdir().unwrap(), Arc::default());
         let destination = FaultyFolder(Folder(folder.path().to_owned()), Arc::clone(&faults));
@@ -208,11 +208,11 @@ impl Node {
     }
 
     /// Returns the time `seconds` from now.
-    pub fn time_in(&self, seconds: u64) -> Moment {
+    pub fn time_from_now(&self, seconds: u64) -> Moment {
         self.replica.clock().now().plus_seconds(seconds)
     }
 
-    pub fn uploader(&self, store: &Store) -> Uploader {
+    pub fn uploader(&self, store: &TestDestination) -> Uploader {
         self.uploader_with(Arc::clone(&store.archive), |_| {})
     }
 
@@ -232,8 +232,8 @@ impl Node {
 
     /// Runs both of an uploader's steps, as if `seconds` from now.
     pub fn upload(&self, uploader: &Uploader, seconds: u64) -> Result<(), ArchiveError> {
-        uploader.upload_log(self.time_in(seconds))?;
-        uploader.maintain_snapshots(self.time_in(seconds))
+        uploader.upload_log(self.time_from_now(seconds))?;
+        uploader.maintain_snapshots(self.time_from_now(seconds))
     }
 
     #[track_caller]
@@ -281,8 +281,8 @@ pub fn wait_until(mut condition: impl FnMut() -> bool) {
 }
 
 /// Returns a cluster that has uploaded a snapshot and two log objects in each of three hours.
-pub fn backed_up_cluster() -> (Node, Store, Uploader) {
-    let (node, store) = (Node::new(1), Store::new());
+pub fn backed_up_cluster() -> (Node, TestDestination, Uploader) {
+    let (node, store) = (Node::new(1), TestDestination::new());
     let uploader = node.uploader(&store);
     for hour in 0..3 {
         for _ in 0..3 {

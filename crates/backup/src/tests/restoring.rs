@@ -1,6 +1,6 @@
 //! Restores: repeated, to an earlier time, and with other sources.
 
-use super::harness::{HOUR, Node, OPERATOR, Store, backed_up_cluster, wait_until};
+use super::harness::{HOUR, Node, OPERATOR, TestDestination, backed_up_cluster, wait_until};
 use crate::ArchiveError;
 use crate::objects::{JournalName, LogName, SnapshotName};
 use ledger::model::{FeatureLevel, Moment, PersonId, PersonStatus, Revision};
@@ -42,16 +42,16 @@ fn restored_cluster_shares_the_destination_and_overwrites_nothing() {
 
 /// Returns the backup of a cluster that erased a person and ended logins after the returned time,
 /// and the revision at that time. It has a snapshot from before that time, and one from after.
-fn backup_with_later_withdrawals() -> (Node, Store, Moment, Revision) {
-    let (node, store) = (Node::new(1), Store::new());
+fn backup_with_later_withdrawals() -> (Node, TestDestination, Moment, Revision) {
+    let (node, store) = (Node::new(1), TestDestination::new());
     let uploader = node.uploader(&store);
     node.apply(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     node.upload(&uploader, 0).unwrap();
     let (person, status) = (PERSON, PersonStatus::Registered);
     node.apply(Operation::RegisterPerson(RegisterPerson { person, status, link: None }));
     node.write(2);
-    let (at, revision) = (node.time_in(0), node.replica.view().revision());
-    wait_until(|| node.time_in(0) > at);
+    let (at, revision) = (node.time_from_now(0), node.replica.view().revision());
+    wait_until(|| node.time_from_now(0) > at);
     node.write(2);
     node.apply(Operation::ErasePerson(ErasePerson { person }));
     node.upload(&uploader, HOUR).unwrap();
@@ -109,7 +109,7 @@ fn restore_to_a_time_needs_an_older_snapshot_and_the_later_journal() {
 }
 
 #[test]
-fn newer_manual_backup_does_not_cost_the_journal() {
+fn restore_from_newer_manual_backup_keeps_the_journal() {
     let (node, store, uploader) = backed_up_cluster();
     node.purge_log();
     let checkpoint = node.runtime.block_on(node.replica.backup_checkpoint()).unwrap().unwrap();
@@ -122,7 +122,7 @@ fn newer_manual_backup_does_not_cost_the_journal() {
     }
     writer.finish(checkpoint.meta()).unwrap();
     node.write(2);
-    uploader.upload_log(node.time_in(0)).unwrap();
+    uploader.upload_log(node.time_from_now(0)).unwrap();
 
     let manual = RecoverySource { name: "copies".into(), disk, kind: SourceKind::Backup("copy") };
     let recovery = store.restore_with(None, vec![manual]).recovery.unwrap();

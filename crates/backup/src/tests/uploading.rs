@@ -1,6 +1,6 @@
 //! Uploads through changes of leader, outages and retention.
 
-use super::harness::{DAY, HOUR, Node, OPERATOR, Store, backed_up_cluster, wait_until};
+use super::harness::{DAY, HOUR, Node, OPERATOR, TestDestination, backed_up_cluster, wait_until};
 use crate::objects::{ChainPosition, ChunkName, JournalName, LogName, Manifest};
 use crate::{ArchiveError, Progress, retention};
 use ledger::Operation;
@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex};
 
 #[test]
 fn threads_keep_the_backup_complete_and_report_failures() {
-    let (node, store) = (Node::new(1), Store::new());
+    let (node, store) = (Node::new(1), TestDestination::new());
     let progress = Arc::new(Mutex::new(Progress::default()));
     let published = Arc::clone(&progress);
     let publish = move |progress| *published.lock().unwrap() = progress;
@@ -22,7 +22,7 @@ fn threads_keep_the_backup_complete_and_report_failures() {
 
     store.faults.lock().unwrap().rejected_prefix = Some("");
     node.write(3);
-    let written = node.time_in(0);
+    let written = node.time_from_now(0);
     wait_until(|| progress().last_error.is_some());
     assert!(progress().is_uploader && progress().complete_until < Some(written));
     store.faults.lock().unwrap().rejected_prefix = None;
@@ -57,7 +57,7 @@ fn two_leaders_may_upload_at_once() {
     assert_eq!(store.count_uploads("log"), 0, "the new leader continues where the old one ended");
     for round in 0..6 {
         node.write(1);
-        new.upload_log(node.time_in(0)).unwrap();
+        new.upload_log(node.time_from_now(0)).unwrap();
         node.write(1);
         std::thread::scope(|scope| {
             for uploader in [&old, &new] {
@@ -70,7 +70,7 @@ fn two_leaders_may_upload_at_once() {
 }
 
 #[test]
-fn log_purged_during_an_outage_is_bridged_by_a_snapshot() {
+fn log_purged_during_an_outage_triggers_a_snapshot() {
     let (node, store, uploader) = backed_up_cluster();
     store.faults.lock().unwrap().rejected_prefix = Some("");
     node.write(20);
@@ -80,9 +80,9 @@ fn log_purged_during_an_outage_is_bridged_by_a_snapshot() {
     let before = uploader.progress().complete_until;
 
     store.faults.lock().unwrap().rejected_prefix = None;
-    uploader.upload_log(node.time_in(2 * HOUR + 60)).unwrap();
+    uploader.upload_log(node.time_from_now(2 * HOUR + 60)).unwrap();
     assert_eq!(uploader.progress().complete_until, before, "the gap is not hidden");
-    uploader.maintain_snapshots(node.time_in(2 * HOUR + 60)).unwrap();
+    uploader.maintain_snapshots(node.time_from_now(2 * HOUR + 60)).unwrap();
     node.write(2);
     node.upload(&uploader, 2 * HOUR + 60).unwrap();
     assert!(uploader.progress().complete_until > before);
@@ -111,7 +111,7 @@ fn interrupted_snapshot_is_not_listed_and_resumes() {
 }
 
 #[test]
-fn upload_that_the_store_garbles_is_repeated() {
+fn corrupted_upload_is_retried() {
     let (node, store, uploader) = backed_up_cluster();
     store.faults.lock().unwrap().truncates = true;
     node.write(1);
@@ -152,12 +152,12 @@ fn retention_keeps_its_window_and_the_whole_journal() {
 }
 
 #[test]
-fn expired_journal_is_not_missed_and_its_tree_continues() {
+fn restore_without_expired_journal_keeps_the_merkle_tree() {
     let (node, store, uploader) = backed_up_cluster();
     let names: Vec<JournalName> = store.archive.list().unwrap();
     for (index, kept) in [(1, 2), (2, 1)] {
         let cutoff = Moment::from_micros(names[index].newest_micros);
-        retention::delete_journal(&store.archive, cutoff, u64::MAX).unwrap();
+        retention::delete_expired_journal(&store.archive, cutoff, u64::MAX).unwrap();
         assert_eq!(store.files::<JournalName>().len(), kept);
         assert_eq!(store.archive.list::<ChainPosition>().unwrap(), [names[index].start()]);
     }
@@ -170,21 +170,21 @@ fn expired_journal_is_not_missed_and_its_tree_continues() {
     let revision = node.replica.view().revision();
     let root = |node: &Node| {
         wait_until(|| node.replica.history_revision() >= Some(revision));
-        let head = node
-            .replica
-            .with_merkle_tree(|tree| tree.head_at(tree.leaf_of(revision)?.unwrap().number + 1));
+        let head = node.replica.with_merkle_tree(|tree| {
+            tree.head_at(tree.leaf_containing(revision)?.unwrap().number + 1)
+        });
         head.unwrap().unwrap()
     };
     assert_eq!(root(&restored), root(&node));
 
     // A leader without the old journal can fill a new destination too.
-    let other = Store::new();
+    let other = TestDestination::new();
     restored.upload(&restored.uploader(&other), 0).unwrap();
     other.assert_complete(&restored);
 }
 
 #[test]
-fn new_cluster_of_the_same_name_adds_nothing() {
+fn new_cluster_with_the_same_name_cannot_upload() {
     let (_, store, _) = backed_up_cluster();
     store.count_uploads("log");
     for (incarnation, entries) in [(1, 1), (1, 40), (2, 1)] {
@@ -200,11 +200,11 @@ fn new_cluster_of_the_same_name_adds_nothing() {
 fn lost_objects_are_reported_until_a_new_snapshot_replaces_them() {
     let (node, store, uploader) = backed_up_cluster();
     let expect_recovery = |seconds| {
-        uploader.upload_log(node.time_in(seconds)).unwrap();
+        uploader.upload_log(node.time_from_now(seconds)).unwrap();
         let progress = uploader.progress();
         assert!(matches!(progress.last_error, Some(ArchiveError::Missing(_))), "{progress:?}");
         assert_eq!(progress.complete_until, None);
-        uploader.maintain_snapshots(node.time_in(seconds)).unwrap();
+        uploader.maintain_snapshots(node.time_from_now(seconds)).unwrap();
         node.write(1);
         node.upload(&uploader, seconds).unwrap();
         let progress = uploader.progress();

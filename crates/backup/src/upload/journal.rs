@@ -1,9 +1,9 @@
 //! Uploads the journal up to a snapshot.
 
-use crate::archive::{Archive, unless_damaged};
+use crate::archive::{Archive, none_if_damaged};
 use crate::error::ArchiveError;
 use crate::limits::OBJECT_BYTES_TARGET;
-use crate::objects::{ChainPosition, JournalBatch, JournalName, JournalObject, trace_chain};
+use crate::objects::{ChainPosition, JournalBatch, JournalName, JournalObject, trace_chain_back};
 use prost::Message;
 use replica::history::JournalSummary;
 use store::journal::{JournalEnd, JournalReader};
@@ -18,7 +18,7 @@ pub(super) fn upload(
     let (names, starts) = (archive.list::<JournalName>()?, archive.list::<ChainPosition>()?);
     let mut position = ChainPosition::from(end);
     loop {
-        let (gap_end, _) = trace_chain(&names, position);
+        let (gap_end, _) = trace_chain_back(&names, position);
         if gap_end.revision == 0 || starts.contains(&gap_end) {
             return Ok(());
         }
@@ -46,7 +46,7 @@ fn newest_summary(
     for name in names.iter().rev() {
         let own = journal.head_at(name.last).map(|head| JournalEnd { revision: name.last, head });
         if own.map(ChainPosition::from) == Some(name.end()) {
-            let object: Option<JournalObject> = unless_damaged(archive.get(name))?;
+            let object: Option<JournalObject> = none_if_damaged(archive.get(name))?;
             if let Some(object) = object {
                 return Ok(JournalSummary::decode(&object.summary_after));
             }

@@ -2,7 +2,7 @@
 //! new cluster that was not restored from these backups must not overwrite or expire them.
 
 use super::Uploader;
-use crate::archive::unless_damaged;
+use crate::archive::none_if_damaged;
 use crate::error::ArchiveError;
 use crate::limits::REQUEST_TIMEOUT;
 use crate::objects::{ChainPosition, Manifest, ObjectName, SnapshotName, Timeline};
@@ -22,13 +22,13 @@ impl Uploader {
     /// If this cluster does not continue it.
     pub(super) fn newest_snapshot(&self) -> Result<Option<(SnapshotName, Manifest)>, ArchiveError> {
         for name in self.archive.snapshots()?.into_iter().rev() {
-            let manifest: Option<Manifest> = unless_damaged(self.archive.get(&name))?;
+            let manifest: Option<Manifest> = none_if_damaged(self.archive.get(&name))?;
             let Some(manifest) = manifest else { continue };
             let timeline @ [_, first_number] = self.timeline();
             if name.timeline() > timeline {
                 return Err(ArchiveError::Superseded(name.path()));
             } else if name.timeline() == timeline {
-                self.check_history(manifest.journal_end(&name), &name)?;
+                self.check_same_chain(manifest.journal_end(&name), &name)?;
             } else if first_number == 0 {
                 return Err(ArchiveError::OtherHistory(name.path()));
             }
@@ -38,7 +38,7 @@ impl Uploader {
     }
 
     /// Checks that this cluster's journal passed through `position`, which `object` records.
-    pub(super) fn check_history(
+    pub(super) fn check_same_chain(
         &self,
         position: ChainPosition,
         object: &impl ObjectName,

@@ -2,7 +2,7 @@
 //! may overlap.
 
 use super::Uploader;
-use crate::archive::unless_damaged;
+use crate::archive::none_if_damaged;
 use crate::error::ArchiveError;
 use crate::limits::{OBJECT_BYTES_TARGET, OBJECT_ENTRIES_MAX, PRESENCE_CHECK_INTERVAL};
 use crate::objects::{ChainPosition, LogName, LogObject, ObjectName};
@@ -18,7 +18,7 @@ impl Uploader {
         let staleness = self.replica.staleness().map(|staleness| staleness.as_micros() as u64);
         let confirmed = staleness.map(|age| Moment::from_micros(now.micros().saturating_sub(age)));
         let applied = self.replica.applied_index();
-        self.check_presence(now, applied)?;
+        self.check_uploads_exist(now, applied)?;
         let mut uploaded = match self.state().log {
             Some(uploaded) => uploaded,
             None => self.find_uploaded_log()?,
@@ -34,7 +34,7 @@ impl Uploader {
                         index = uploaded.end,
                         "backup: log entries were purged before their upload; taking a snapshot"
                     );
-                    uploaded = self.empty_log();
+                    uploaded = self.empty_log_range();
                 }
                 count => uploaded.end += count,
             }
@@ -49,7 +49,7 @@ impl Uploader {
 
     /// Starts over if the newest snapshot or log object has disappeared, as when a share is
     /// unmounted or mounted again. Checks before every upload, which would otherwise hide a gap.
-    fn check_presence(&self, now: Moment, applied: u64) -> Result<(), ArchiveError> {
+    fn check_uploads_exist(&self, now: Moment, applied: u64) -> Result<(), ArchiveError> {
         let state = self.state();
         let interval = PRESENCE_CHECK_INTERVAL.as_secs();
         let is_recent = state.found_present.is_some_and(|at| now.seconds_since(at) < interval);
@@ -73,7 +73,7 @@ impl Uploader {
     }
 
     /// Returns the empty range after the last applied entry.
-    fn empty_log(&self) -> Range<u64> {
+    fn empty_log_range(&self) -> Range<u64> {
         let next = self.replica.applied_index() + 1;
         next..next
     }
@@ -83,15 +83,15 @@ impl Uploader {
     fn find_uploaded_log(&self) -> Result<Range<u64>, ArchiveError> {
         let newest = self.newest_snapshot()?.map(|(name, _)| name);
         let Some(snapshot) = newest.filter(|name| name.timeline() == self.timeline()) else {
-            return Ok(self.empty_log());
+            return Ok(self.empty_log_range());
         };
         let first = snapshot.log_index + 1;
         let mut names: Vec<LogName> =
             self.archive.list_range(&snapshot.log_prefix(first), &snapshot.log_prefix(u64::MAX))?;
         while let Some(last) = names.last() {
-            let object: Option<LogObject> = unless_damaged(self.archive.get(last))?;
+            let object: Option<LogObject> = none_if_damaged(self.archive.get(last))?;
             if let Some(LogObject { revision, journal_head: head, .. }) = object {
-                self.check_history(ChainPosition { revision, head }, last)?;
+                self.check_same_chain(ChainPosition { revision, head }, last)?;
                 break;
             }
             names.pop();

@@ -8,7 +8,9 @@ mod snapshot;
 
 use crate::archive::Archive;
 use crate::error::ArchiveError;
-use crate::limits::{DESTINATION_CHECK_INTERVAL, LOG_BACKLOG_ENTRIES, LOG_INTERVAL, POLL_INTERVAL};
+use crate::limits::{
+    DESTINATION_CHECK_INTERVAL, LOG_BACKLOG_ENTRIES, LOG_UPLOAD_INTERVAL, POLL_INTERVAL,
+};
 use crate::objects::{LogName, SnapshotName};
 use ledger::model::Moment;
 use replica::checkpoint::identity_keys::Fingerprints;
@@ -42,7 +44,7 @@ pub struct Progress {
 
 /// What the two threads know about the destination, during one term as leader.
 #[derive(Clone, Default)]
-struct State {
+struct UploadState {
     /// The raft term in which this node leads, if it does.
     term: Option<u64>,
     /// The newest snapshot of this timeline.
@@ -66,7 +68,7 @@ struct State {
     snapshot_error: Option<ArchiveError>,
 }
 
-impl State {
+impl UploadState {
     /// Returns the newest snapshot, if the uploaded log continues it and nothing was lost.
     fn restorable_snapshot(&self) -> Option<SnapshotName> {
         let first = self.log.as_ref()?.start;
@@ -100,7 +102,7 @@ pub struct Uploader {
     replica: Replica,
     runtime: Handle,
     schedule: Schedule,
-    state: Mutex<State>,
+    state: Mutex<UploadState>,
     publish: Box<dyn Fn(Progress) + Send + Sync>,
 }
 
@@ -136,54 +138,54 @@ impl Uploader {
             }
             let term = (status.role == Role::Leader && !status.diverged).then_some(status.term);
             if self.state().term != term {
-                self.update(|state| *state = State { term, ..State::default() });
+                self.update(|state| *state = UploadState { term, ..UploadState::default() });
             }
             let started = Instant::now();
             if term.is_some() {
-                let error = self.attempt(|| self.upload_log(self.replica.clock().now()));
+                let error = self.run_step(|| self.upload_log(self.replica.clock().now()));
                 self.update(|state| state.log_error = error);
             }
-            while started.elapsed() < LOG_INTERVAL && !self.has_log_backlog() {
+            while started.elapsed() < LOG_UPLOAD_INTERVAL && !self.has_log_backlog() {
                 thread::sleep(POLL_INTERVAL);
             }
         }
     }
 
     fn has_log_backlog(&self) -> bool {
-        let State { log, log_error, .. } = self.state();
+        let UploadState { log, log_error, .. } = self.state();
         let applied = self.replica.applied_index();
         log_error.is_none() && log.is_some_and(|log| applied >= log.end + LOG_BACKLOG_ENTRIES)
     }
 
     fn run_snapshots(&self) {
-        let mut delay = LOG_INTERVAL;
+        let mut delay = LOG_UPLOAD_INTERVAL;
         while self.replica.status().role != Role::Stopped {
             let before = self.state();
             // While the log cannot be uploaded, a snapshot would only load the node in vain.
             let error = if before.term.is_some() && before.log_error.is_none() {
-                self.attempt(|| self.maintain_snapshots(self.replica.clock().now()))
+                self.run_step(|| self.maintain_snapshots(self.replica.clock().now()))
             } else {
                 None
             };
             let longer = (delay * 2).min(DESTINATION_CHECK_INTERVAL);
-            delay = if error.is_some() { longer } else { LOG_INTERVAL };
+            delay = if error.is_some() { longer } else { LOG_UPLOAD_INTERVAL };
             self.update_in_term(before.term, |state| state.snapshot_error = error);
             thread::sleep(delay);
         }
     }
 
     /// Runs one step and returns its error. A panic counts as an error, so the thread goes on.
-    fn attempt(&self, step: impl FnOnce() -> Result<(), ArchiveError>) -> Option<ArchiveError> {
+    fn run_step(&self, step: impl FnOnce() -> Result<(), ArchiveError>) -> Option<ArchiveError> {
         let result = self.replica.failures().catch_panic("backup", String::new, step);
         result.map_or_else(|| Some(ArchiveError::local("the uploader panicked")), Result::err)
     }
 
-    fn state(&self) -> State {
+    fn state(&self) -> UploadState {
         self.state.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Changes the state and publishes it. Logs when uploads start or stop failing.
-    fn update(&self, change: impl FnOnce(&mut State)) {
+    fn update(&self, change: impl FnOnce(&mut UploadState)) {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         let was_failing = state.progress().last_error.is_some();
         change(&mut state);
@@ -199,7 +201,7 @@ impl Uploader {
     }
 
     /// Changes the state, unless leadership has changed since the work began in `term`.
-    fn update_in_term(&self, term: Option<u64>, change: impl FnOnce(&mut State)) {
+    fn update_in_term(&self, term: Option<u64>, change: impl FnOnce(&mut UploadState)) {
         self.update(|state| {
             if state.term == term {
                 change(state);

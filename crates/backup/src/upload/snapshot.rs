@@ -1,7 +1,7 @@
 //! Takes and uploads snapshots, and has expired objects deleted.
 
-use super::{State, Uploader, journal};
-use crate::archive::{transfer_each, unless_damaged};
+use super::{UploadState, Uploader, journal};
+use crate::archive::{none_if_damaged, transfer_in_parallel};
 use crate::error::ArchiveError;
 use crate::limits::{
     DESTINATION_CHECK_INTERVAL, REQUEST_TIMEOUT, SNAPSHOT_ENTRIES_MAX, SNAPSHOT_SECONDS_MAX,
@@ -70,7 +70,7 @@ impl Uploader {
         Ok(())
     }
 
-    fn is_snapshot_due(&self, state: &State, now: Moment) -> bool {
+    fn is_snapshot_due(&self, state: &UploadState, now: Moment) -> bool {
         // A restore can verify only the identity keys that its snapshot records.
         let keys = self.replica.agreement().identity_keys();
         let has_new_key = keys.keys().any(|version| !state.snapshot_keys.contains_key(version));
@@ -150,13 +150,13 @@ impl Uploader {
             reusable.map(|name| ([name.id_high, name.id_low], name.created_micros)).collect();
 
         let chunks: Vec<_> = checkpoint.chunks().iter().enumerate().collect();
-        let uploads = transfer_each(&chunks, |(index, chunk)| {
+        let uploads = transfer_in_parallel(&chunks, |(index, chunk)| {
             let id @ [id_high, id_low] = self.archive.cipher().chunk_id(&chunk.hash);
             let existing = reusable.get(&id).copied();
             let (name, created_micros) = (chunk.name.clone(), existing.unwrap_or(now.micros()));
             let reference = ChunkReference { name, created_micros, id_high, id_low };
             let object = reference.object();
-            if existing.is_none() || unless_damaged(self.archive.get_bytes(&object))?.is_none() {
+            if existing.is_none() || none_if_damaged(self.archive.get_bytes(&object))?.is_none() {
                 let (_, bytes) = checkpoint.chunk(*index).expect("the index is in range")?;
                 self.archive.put(&object, bytes)?;
             }

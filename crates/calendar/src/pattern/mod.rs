@@ -144,7 +144,7 @@ impl WeeklyPattern {
     ) -> Result<Option<u64>, PatternError> {
         let begins = self.opening.second_of_day() + index * self.step_seconds;
         let ends = begins + self.length_seconds;
-        let Some(start) = first_moment_at(zone, date, begins)? else { return Ok(None) };
+        let Some(start) = moment_at_local_seconds(zone, date, begins)? else { return Ok(None) };
         let end = match resolve_local_time(zone, date, ends)? {
             Ok(end) | Err(LocalTimeError::Skipped { gap_end: end }) => end,
             Err(LocalTimeError::Ambiguous { later, .. }) => later,
@@ -186,7 +186,7 @@ impl SlotRun {
 /// Returns the timestamp at which the local clock reads `seconds` past a date's midnight. If a
 /// clock change repeats that time, returns its first occurrence; if it skips that time, returns
 /// `None`.
-fn first_moment_at(
+fn moment_at_local_seconds(
     zone: Zone,
     date: LocalDate,
     seconds: u32,

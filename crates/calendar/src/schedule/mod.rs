@@ -133,7 +133,7 @@ impl SlotLayout {
         from: Moment,
     ) -> Result<Option<Sessions>, PatternError> {
         let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
-        for lane in ShiftGroup::all(schedule, self.practitioners.is_some()) {
+        for lane in ShiftGroup::from_schedule(schedule, self.practitioners.is_some()) {
             let span = [from, self.horizon.until];
             list.extend(shift_group_sessions(schedule, calendar, lane, span)?);
         }
@@ -157,7 +157,7 @@ fn extend(
     horizon.until = horizon.until.max(moment_at_minute(zone, beyond, 0)?);
     let offsets = utc_offsets(zone, from, horizon.until);
     let (mut shapes, mut practitioners) = (Vec::new(), None::<Practitioners>);
-    for lane in ShiftGroup::all(schedule, by_practitioner) {
+    for lane in ShiftGroup::from_schedule(schedule, by_practitioner) {
         shapes.extend(slot_rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
         if let ShiftGroup::Practitioner(number) = lane {
             practitioners.get_or_insert_default().numbers.resize(shapes.len(), number.unwrap_or(0));
@@ -262,7 +262,13 @@ fn slot_rows(
         };
         let midnight = midnight_if_offset_constant(offsets, until, day);
         let slots_of = |shift| {
-            without_absences(schedule, shift, zone, day, session_slots(shift, zone, day, midnight)?)
+            subtract_absences(
+                schedule,
+                shift,
+                zone,
+                day,
+                session_slots(shift, zone, day, midnight)?,
+            )
         };
         for shift in calendar.shifts_on(&schedule.shifts, day).filter(|shift| lane.contains(shift))
         {
@@ -308,7 +314,7 @@ fn closures(
 
 /// Returns a session's slots, except those during which its practitioner is absent. A whole-day
 /// absence removes the shifts that start on that day, including night shifts.
-fn without_absences(
+fn subtract_absences(
     schedule: &Schedule,
     shift: &Shift,
     zone: Zone,
@@ -427,7 +433,7 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
 
 /// Like [`find_overlap`], except that the shifts of different practitioners may overlap.
 #[must_use]
-pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+pub fn find_practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner.0).collect();
     practitioners.into_iter().find_map(|own| {
         let conflicts = |shift: &Shift| shift.practitioner.0.is_none_or(|other| Some(other) == own);
@@ -468,7 +474,7 @@ pub fn series_start_times(
     let days = (1..u16::MAX).filter(move |days| (days / 7).is_multiple_of(every_weeks.max(1)));
     let dates = days.filter_map(move |days| local.date.plus_days(days));
     let dates = dates.filter(move |date| weekdays & 1 << date.weekday() as u8 != 0);
-    let later = dates.filter_map(move |date| zone.moment_or_next(date, local.time).ok());
+    let later = dates.filter_map(move |date| zone.to_moment_lenient(date, local.time).ok());
     std::iter::once(first).chain(later)
 }
 
@@ -483,7 +489,7 @@ fn local_time(minute: u16) -> LocalTime {
 /// Fails if it is outside the supported years.
 pub fn moment_at_minute(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
     let date = LocalDate::from_day(Day(day.0.saturating_add(minute / DAY_MINUTES)));
-    zone.moment_or_next(date, local_time(minute)).map_err(|_| PatternError::OutOfRange)
+    zone.to_moment_lenient(date, local_time(minute)).map_err(|_| PatternError::OutOfRange)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Tests slot generation from schedules, in local time.
 
 use crate::schedule::{
-    Calendar, SlotLayout, expand_schedule, find_overlap, has_slots, practitioner_overlap,
+    Calendar, SlotLayout, expand_schedule, find_overlap, find_practitioner_overlap, has_slots,
     roll_horizon,
 };
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
@@ -108,7 +108,7 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
 }
 
 #[test]
-fn daily_roll_releases_each_slot_once_in_every_zone() {
+fn advancing_horizon_daily_opens_each_slot_once_in_every_zone() {
     let schedule = Schedule {
         shifts: vec![DAILY_SHIFT, NIGHT_SHIFT],
         release_minute: 420,
@@ -228,7 +228,7 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
 fn only_different_practitioners_may_overlap() {
     let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY_SHIFT };
     let pair = |shifts: &[Shift]| {
-        practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
+        find_practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
     };
     assert_eq!(pair(&[of(7), of(8)]), None);
     assert_eq!(pair(&[of(7), of(8), of(8)]), Some([1, 2]));

@@ -20,7 +20,7 @@ impl Zone {
     /// The zone of Mexico City, used when no location is known.
     pub const MEXICO_CITY: Self = Self(Tz::America__Mexico_City);
 
-    pub(crate) const fn from_database(zone: Tz) -> Self {
+    pub(crate) const fn from_tz(zone: Tz) -> Self {
         Self(zone)
     }
 
@@ -44,7 +44,7 @@ impl Zone {
     ///
     /// # Errors
     /// Fails if the time is skipped ([`LocalTimeError::Skipped`]) or repeated
-    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::moment_or_next`]
+    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::to_moment_lenient`]
     /// would choose, so that the caller can decide.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
         self.local_to_moment(date.at(time))
@@ -57,7 +57,7 @@ impl Zone {
     ///
     /// # Errors
     /// Only [`LocalTimeError::OutOfRange`].
-    pub fn moment_or_next(
+    pub fn to_moment_lenient(
         self,
         date: LocalDate,
         time: LocalTime,
@@ -72,7 +72,7 @@ impl Zone {
     /// Returns the start of a day in this zone, or `None` outside the supported years.
     #[must_use]
     pub fn midnight(self, date: LocalDate) -> Option<Moment> {
-        self.moment_or_next(date, LocalTime::new(0, 0, 0).ok()?).ok()
+        self.to_moment_lenient(date, LocalTime::new(0, 0, 0).ok()?).ok()
     }
 
     /// Converts a timestamp to local time. Timestamps after the year 9999 are clamped to the end of
@@ -144,13 +144,13 @@ impl fmt::Display for Zone {
 /// Converts a timestamp to chrono's type, clamped to the end of the year 9999 so that the year has
 /// four digits. A margin of one day keeps local time within that year too.
 pub(crate) fn to_utc_datetime(moment: Moment) -> DateTime<Utc> {
-    const LATEST_SUPPORTED: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
+    const LATEST_DATETIME: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
         .expect("valid date")
         .and_hms_opt(23, 59, 59)
         .expect("valid time")
         .and_utc();
     let micros = i64::try_from(moment.micros()).unwrap_or(i64::MAX);
-    DateTime::from_timestamp_micros(micros).map_or(LATEST_SUPPORTED, |at| at.min(LATEST_SUPPORTED))
+    DateTime::from_timestamp_micros(micros).map_or(LATEST_DATETIME, |at| at.min(LATEST_DATETIME))
 }
 
 fn checked_moment<Z: TimeZone>(at: &DateTime<Z>) -> Result<Moment, LocalTimeError> {

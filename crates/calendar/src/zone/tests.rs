@@ -172,11 +172,11 @@ fn skipped_and_repeated_times_are_errors() {
 }
 
 #[test]
-fn gap_resolves_to_its_end_and_fold_to_first_occurrence() {
+fn skipped_time_moves_forward_and_repeated_time_uses_the_first() {
     let zone = Zone::parse("America/Tijuana").expect("valid zone");
     let time = |text| LocalTime::parse(text).expect("valid time");
     let date = |text| LocalDate::parse(text).expect("valid date");
-    let next = |day, hour| zone.moment_or_next(date(day), time(hour));
+    let next = |day, hour| zone.to_moment_lenient(date(day), time(hour));
     assert_eq!(next("2026-03-08", "02:30"), Ok(utc("2026-03-08T10:00:00Z")));
     assert_eq!(next("2026-11-01", "01:30"), Ok(utc("2026-11-01T08:30:00Z")));
     assert_eq!(next("2026-07-01", "08:00"), Ok(utc("2026-07-01T15:00:00Z")));
@@ -226,7 +226,7 @@ proptest! {
     }
 
     #[test]
-    fn gap_ends_when_clocks_go_forward(
+    fn skipped_time_resolves_to_the_clock_change(
         days in 0..14_u16 * 365,
         second in 0..86_400_u32,
         zone in 0..MEXICAN_ZONES.len(),

@@ -7,7 +7,7 @@
 mod usage;
 mod validate;
 
-pub use usage::translated_help;
+pub use usage::translate_help;
 pub use validate::UsageError;
 
 use crate::commands::{Command, GlobalOptions};

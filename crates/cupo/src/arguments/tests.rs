@@ -379,7 +379,7 @@ fn out_of_range_error_states_the_range() {
 
 #[test]
 fn value_parsers_enforce_their_ranges() {
-    let millis = |text: &str| values::duration(text).ok().map(|length| length.as_millis());
+    let millis = |text: &str| values::parse_duration(text).ok().map(|length| length.as_millis());
     assert_eq!(millis("500ms"), Some(500));
     assert_eq!(millis("10"), Some(10_000));
     assert_eq!(millis("2m"), Some(120_000));

@@ -8,7 +8,7 @@ use input::files::redact_curp;
 
 /// Translates the few fixed words that clap adds to help texts.
 #[must_use]
-pub fn translated_help(text: &str, language: Language) -> String {
+pub fn translate_help(text: &str, language: Language) -> String {
     text.replace("[OPTIONS]", t!(language, "usage-options"))
         .replace("[default: ", t!(language, "usage-default"))
 }

@@ -26,7 +26,7 @@ pub enum AccountCommand {
         name: String,
         /// The account's role and facility.
         #[command(flatten)]
-        workplace: Workplace,
+        workplace: WorkplaceArgs,
         #[arg(long, help = localize(t!("account-help-manager")))]
         manager: bool,
     },
@@ -36,11 +36,11 @@ pub enum AccountCommand {
         file: PathBuf,
         /// The role and facility of the rows that have none.
         #[command(flatten)]
-        workplace: Workplace,
+        workplace: WorkplaceArgs,
     },
     #[command(about = localize(t!("account-help-list")))]
     List {
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("account-help-list-facility")))]
         facility: Option<Clues>,
         /// The page to list.
@@ -67,16 +67,16 @@ pub enum AccountCommand {
 
 /// The role and facility of new accounts; by default, the caller's.
 #[derive(Debug, Args)]
-pub struct Workplace {
+pub struct WorkplaceArgs {
     #[arg(long, value_parser = parse_role, value_name = "desk|facility",
         help = localize(t!("account-help-role")))]
     role: Option<Role>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("account-help-facility")))]
     facility: Option<Clues>,
 }
 
-impl Workplace {
+impl WorkplaceArgs {
     fn to_message(&self) -> NewAccount {
         let (role, facility) = (self.role.unwrap_or_default().into(), facility_name(self.facility));
         NewAccount { role, facility, ..NewAccount::default() }

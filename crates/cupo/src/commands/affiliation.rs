@@ -88,7 +88,7 @@ async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> 
     let newest = newest.feeds.iter().find(|feed| feed.institution_code == args.institution);
     let newest = newest.map_or(0, |feed| feed.sequence);
     let first = args.from_part.unwrap_or(newest + 1);
-    let counters = send(context, args, &lines, first, newest).await?;
+    let counters = send_parts(context, args, &lines, first, newest).await?;
     context.print_record(&SUMMARY, &summary(&args.institution, lines.len(), first, &counters))?;
     Ok(Exit::Success)
 }
@@ -107,7 +107,7 @@ struct FeedCounters {
 
 /// Sends the lines in parts numbered from `first`, skipping the parts up to `newest`, which the
 /// cluster already has. If a part fails, the error explains how to resume.
-async fn send(
+async fn send_parts(
     context: &Context,
     args: &FeedArgs,
     lines: &[AffiliationLine],

@@ -41,7 +41,7 @@ pub enum CertificateCommand {
     },
     #[command(about = localize(t!("help-certificate-facility")))]
     Facility {
-        #[arg(value_name = "CLUES", value_parser = values::clues,
+        #[arg(value_name = "CLUES", value_parser = values::parse_clues,
             help = localize(t!("help-certificate-facility-clues")))]
         clues: Clues,
         /// The validity period and CA directory.
@@ -125,7 +125,7 @@ sheet! {
         "cluster" t!("column-authority-cluster") => Cell::text(ca.cluster());
         "authorities" t!("column-authority-authorities") =>
             Cell::text(path_text(&ca.certificate_file()));
-        "revoked" t!("column-authority-revoked") => Cell::text(path_text(&ca.revoked_file()));
+        "revoked" t!("column-authority-revoked") => Cell::text(path_text(&ca.revocation_file()));
     }
 }
 

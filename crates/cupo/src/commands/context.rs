@@ -29,7 +29,7 @@ pub struct GlobalOptions {
         value_name = "es|en",
         help = localize(t!("help-common-lang")))]
     pub lang: Option<String>,
-    #[arg(long, global = true, value_parser = values::duration, default_value = "10s",
+    #[arg(long, global = true, value_parser = values::parse_duration, default_value = "10s",
         hide_default_value = true, value_name = "10s",
         help = localize(t!("help-common-timeout")))]
     pub timeout: Duration,
@@ -58,7 +58,7 @@ pub struct GlobalOptions {
         help = localize(t!("help-common-on-behalf-of")))]
     pub on_behalf_of: Option<String>,
     #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
-        value_parser = values::clues,
+        value_parser = values::parse_clues,
         help = localize(t!("help-common-at-facility")))]
     pub at_facility: Option<Clues>,
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
@@ -185,7 +185,7 @@ impl Context {
         // Send the saved token only to the cluster that it was saved for, since another server
         // could replay it to impersonate the caller. With `--certificate`, no token is needed.
         let can_send_token =
-            common.certificate.is_none() && client::is_subset(cluster, saved_cluster);
+            common.certificate.is_none() && client::is_endpoint_subset(cluster, saved_cluster);
         if let Some(token) = saved.token.filter(|_| can_send_token) {
             session = session.with_token(token.reveal())?;
         }

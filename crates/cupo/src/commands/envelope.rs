@@ -102,7 +102,7 @@ pub struct EnvelopeBinding {
 pub enum EnvelopeKey {
     #[command(about = localize(t!("help-envelope-key-new")))]
     New {
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         facility: Clues,
         #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]

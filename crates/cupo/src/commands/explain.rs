@@ -64,7 +64,7 @@ pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, Comma
     if !history.next_page_token.is_empty() {
         Notice::MoreResults { token: history.next_page_token }.print(context.language);
     }
-    let checks = history.events.iter().filter_map(tables::decision_change).map(decision_check_of);
+    let checks = history.events.iter().filter_map(tables::decision_change).map(decision_check);
     let mismatches = checks.filter(|check| *check == v1::DecisionCheck::Broken).count();
     if mismatches > 0 {
         Notice::DecisionMismatch.print(context.language);
@@ -72,7 +72,7 @@ pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, Comma
     Ok(if mismatches == 0 { Exit::Success } else { Exit::Other })
 }
 
-fn decision_check_of(change: &v1::ReferralChange) -> v1::DecisionCheck {
+fn decision_check(change: &v1::ReferralChange) -> v1::DecisionCheck {
     change.decision.as_ref().map_or(v1::DecisionCheck::Unspecified, |decision| decision.check())
 }
 

@@ -2,7 +2,7 @@
 
 use super::booking::change;
 use super::place::take;
-use super::place::take::{FencedHold, HoldCreate, hold_seconds_parser};
+use super::place::take::{FencedHold, HoldCreateArgs, hold_seconds_parser};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
@@ -12,7 +12,7 @@ use i18n::{localize, t};
 #[derive(Debug, Subcommand)]
 pub enum HoldCommand {
     #[command(about = localize(t!("help-hold-create")))]
-    Create(HoldCreate),
+    Create(HoldCreateArgs),
     #[command(about = localize(t!("help-hold-release")))]
     Release(FencedHold),
     #[command(about = localize(t!("help-hold-extend")))]

@@ -3,7 +3,7 @@
 //! The operator's key file is the original. A new key is written there before any node sees it, so
 //! the operator always has every key that a backup may need, and can resume after an interruption.
 
-use super::settings::report_silent;
+use super::settings::report_unresponsive;
 use super::{CommandError, Context};
 use clap::Subcommand;
 use client::{CallKind, call};
@@ -76,7 +76,7 @@ async fn status(context: &Context) -> Result<Exit, CommandError> {
     let get = call!(SettingsServiceClient::get_identity_keys, request);
     let v1::GetIdentityKeysResponse { keys, members, .. } = context.session.read(get).await?;
     context.print_table(&KEY, &keys.iter().map(key_row).collect::<Vec<_>>())?;
-    let exit = report_silent(context, &members);
+    let exit = report_unresponsive(context, &members);
     let reported: Vec<_> = members.iter().filter(|member| member.problem.is_empty()).collect();
     let differ = reported.windows(2).any(|pair| {
         pair[0].key_versions != pair[1].key_versions

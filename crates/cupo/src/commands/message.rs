@@ -20,7 +20,7 @@ use wire::v1::send_code_request::Use;
 pub enum MessageCommand {
     #[command(about = localize(t!("message-help-list")))]
     List {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("message-help-facility")))]
         clues: Clues,
         #[arg(long, help = localize(t!("message-help-unreached")))]

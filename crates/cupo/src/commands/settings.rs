@@ -41,7 +41,7 @@ pub enum SettingsCommand {
 pub struct ChangeOptions {
     #[arg(long, help = localize(t!("settings-help-dry-run")))]
     dry_run: bool,
-    #[arg(long, value_parser = values::duration, default_value = "5m", hide_default_value = true,
+    #[arg(long, value_parser = values::parse_duration, default_value = "5m", hide_default_value = true,
         value_name = "5m", help = localize(t!("settings-help-wait")))]
     wait: Duration,
 }
@@ -126,7 +126,7 @@ async fn get_members(context: &Context) -> Result<Vec<MemberSettings>, ClientErr
 }
 
 /// Prints why members did not respond. Returns a conflict if any did not.
-pub(super) fn report_silent(context: &Context, members: &[MemberSettings]) -> Exit {
+pub(super) fn report_unresponsive(context: &Context, members: &[MemberSettings]) -> Exit {
     let mut exit = Exit::Success;
     for member in members.iter().filter(|member| !member.problem.is_empty()) {
         context.print_notice(Texts::untranslated(&member.problem));
@@ -151,7 +151,7 @@ async fn status(context: &Context) -> Result<Exit, CommandError> {
             context.print_notice(t!("settings-restart-needed", node, settings));
         }
     }
-    let exit = report_silent(context, &members);
+    let exit = report_unresponsive(context, &members);
     if members.iter().any(|member| member.change.is_some()) {
         context.print_notice(t!("settings-change-unfinished").into());
         return Ok(Exit::Conflict);
@@ -170,7 +170,7 @@ async fn reload(context: &Context, node_id: u64) -> Result<Exit, CommandError> {
         member.last_reload.as_ref().map(|outcome| reloaded_row(member.node_id, outcome))
     };
     context.print_table(&RELOADED, &members.iter().filter_map(row).collect::<Vec<_>>())?;
-    Ok(report_silent(context, &members))
+    Ok(report_unresponsive(context, &members))
 }
 
 /// Asks the cluster for one step after another, until all members run with the wanted settings.

@@ -25,19 +25,19 @@ pub enum StaffCommand {
         text: String,
         /// Whose name to set.
         #[command(flatten)]
-        member: Member,
+        member: StaffSelector,
         #[arg(long, value_name = "TEXT", requires = "practitioner",
             help = localize(t!("staff-help-room")))]
         room: Option<String>,
     },
     #[command(about = localize(t!("staff-help-unname")))]
-    Unname(Member),
+    Unname(StaffSelector),
     #[command(about = localize(t!("staff-help-list")))]
     List {
         #[arg(value_parser = values::author, value_name = "ROLE:N",
             required_unless_present = "facility", help = localize(t!("staff-help-logins")))]
         logins: Vec<Author>,
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("staff-help-facility")))]
         facility: Option<Clues>,
     },
@@ -45,11 +45,11 @@ pub enum StaffCommand {
 
 /// A login or a practitioner; by default, the caller's login.
 #[derive(Debug, Args)]
-pub struct Member {
+pub struct StaffSelector {
     #[arg(long, value_parser = values::author, value_name = "ROLE:N", conflicts_with = "facility",
         help = localize(t!("staff-help-login")))]
     login: Option<Author>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", requires = "practitioner",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES", requires = "practitioner",
         help = localize(t!("staff-help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "N", requires = "facility",
@@ -66,7 +66,7 @@ sheet! {
     }
 }
 
-impl Member {
+impl StaffSelector {
     /// Returns the resource name of the selected login or practitioner, or else of the caller's
     /// login. Returns `None` if nothing is selected and the caller has no login.
     async fn resolve(&self, context: &Context) -> Result<Option<String>, ClientError> {
@@ -117,7 +117,7 @@ async fn get(
 /// Sets or removes a name. A renamed practitioner keeps their room unless another is given.
 async fn put(
     context: &Context,
-    member: &Member,
+    member: &StaffSelector,
     text: Option<String>,
     mut room: Option<String>,
 ) -> Result<Exit, CommandError> {

@@ -27,9 +27,9 @@ const TOKEN_LIFETIME_HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 #[derive(Clone, Debug, Subcommand)]
 pub enum TokenCommand {
     #[command(subcommand, about = localize(t!("help-token-keys")))]
-    Keys(TokenKeys),
+    Keys(TokenKeysCommand),
     #[command(about = localize(t!("help-token-issue")))]
-    Issue(TokenIssue),
+    Issue(TokenIssueArgs),
     #[command(about = localize(t!("help-token-show")))]
     Show {
         #[arg(value_name = "FILE|-",
@@ -40,7 +40,7 @@ pub enum TokenCommand {
 
 /// Subcommands for the built-in issuer's keys.
 #[derive(Clone, Debug, Subcommand)]
-pub enum TokenKeys {
+pub enum TokenKeysCommand {
     #[command(about = localize(t!("help-token-keys-new")))]
     New {
         #[arg(value_name = "CLUSTER",
@@ -63,13 +63,13 @@ pub enum TokenKeys {
 
 /// Arguments of `cupo token issue`.
 #[derive(Clone, Debug, Args)]
-pub struct TokenIssue {
+pub struct TokenIssueArgs {
     #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
     pub keys: PathBuf,
     #[arg(long = "for", value_name = "ROLE:N", value_parser = values::author,
         help = localize(t!("help-token-issue-author")))]
     pub author: Author,
-    #[arg(long, value_name = "CLUES", value_parser = values::clues,
+    #[arg(long, value_name = "CLUES", value_parser = values::parse_clues,
         help = localize(t!("help-token-issue-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_name = "IMS", value_parser = choices::parse_institution,
@@ -104,18 +104,18 @@ sheet! {
 /// Fails if a file or argument is invalid. Errors never echo a secret.
 pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, CommandError> {
     match command {
-        TokenCommand::Keys(TokenKeys::New { cluster, to }) => {
+        TokenCommand::Keys(TokenKeysCommand::New { cluster, to }) => {
             let issuer = BuiltInIssuer::generate(cluster).map_err(issuer_error)?;
             files::write_secret(to, issuer.to_text().as_bytes())?;
             writeln!(io::stdout(), "{}", issuer.name())?;
         }
-        TokenCommand::Keys(TokenKeys::Rotate { keys }) => {
+        TokenCommand::Keys(TokenKeysCommand::Rotate { keys }) => {
             let issuer = read_issuer(keys)?.rotated().map_err(issuer_error)?;
             let replaced = files::replace(keys, issuer.to_text().as_bytes());
             let file = keys.display().to_string();
             replaced.map_err(|error| LocalError::Unwritable { file, error })?;
         }
-        TokenCommand::Keys(TokenKeys::Publish { keys }) => {
+        TokenCommand::Keys(TokenKeysCommand::Publish { keys }) => {
             io::stdout().write_all(read_issuer(keys)?.public_keys().as_bytes())?;
         }
         TokenCommand::Issue(args) => {
@@ -144,7 +144,7 @@ fn read_issuer(file: &Path) -> Result<BuiltInIssuer, LocalError> {
     BuiltInIssuer::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
-fn claims_from_args(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
+fn claims_from_args(args: &TokenIssueArgs) -> Result<TokenClaims, CommandError> {
     let author = wire::convert::request::author(Some(&args.author)).ok().flatten();
     if args.author.role() == Role::Citizen && args.person.is_none() {
         let problem = t!("cli-citizen-token-must");

@@ -15,7 +15,7 @@ use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
 
 /// Arguments of `cupo person verify`.
 #[derive(Clone, Debug, Args)]
-pub struct PersonVerify {
+pub struct PersonVerifyArgs {
     /// The person to verify.
     #[command(flatten)]
     pub named: PersonArgs,
@@ -30,7 +30,7 @@ pub struct PersonVerify {
         value_parser = clap::value_parser!(u32).range(0..=i64::from(u16::MAX)),
         help = localize(t!("help-verify-person-generation")))]
     pub generation: u32,
-    #[arg(long, value_parser = values::duration, value_name = "30s",
+    #[arg(long, value_parser = values::parse_duration, value_name = "30s",
         help = localize(t!("help-verify-person-max-staleness")))]
     pub max_staleness: Option<Duration>,
 }
@@ -39,7 +39,7 @@ pub struct PersonVerify {
 ///
 /// # Errors
 /// Fails if the call fails.
-pub(super) async fn run(context: &Context, args: &PersonVerify) -> Result<Exit, CommandError> {
+pub(super) async fn run(context: &Context, args: &PersonVerifyArgs) -> Result<Exit, CommandError> {
     let staleness = args.max_staleness.and_then(|duration| duration.try_into().ok());
     let request = VerifyRequest {
         person: Some(person_reference(&args.named)?),

@@ -32,7 +32,7 @@ pub enum WardCommand {
     Report(WardReport),
     #[command(about = localize(t!("help-ward-list")))]
     List {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
     },
@@ -41,7 +41,7 @@ pub enum WardCommand {
 /// Arguments of `cupo ward report`.
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
-    #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES", required_unless_present = "table",
         help = localize(t!("help-facility-current-former")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
@@ -252,8 +252,8 @@ fn count_from_args(args: &WardReport) -> Result<ParsedWardCount, Texts<String>> 
     Ok(ParsedWardCount { line: 0, clues, message, counted_at, from_printed_list: false })
 }
 
-const ACCEPTED: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
-const REJECTED: Cell = Cell::Label { code: "refused", names: t!("cli-rejected-2") };
+const ACCEPTED_LABEL: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
+const REJECTED_LABEL: Cell = Cell::Label { code: "refused", names: t!("cli-rejected-2") };
 
 sheet! {
     /// A table row for the outcome of reporting one ward's bed count, with the beds that can now be
@@ -267,7 +267,7 @@ sheet! {
         let number = |number: Option<u32>| number.map_or(Cell::Empty, |n| Cell::Count(n.into()));
         "clues" t!("column-ward-report-clues") => Cell::text(clues);
         "service" t!("column-ward-report-service") => Cell::text(service);
-        "result" t!("column-ward-report-result") => if is_rejected { REJECTED } else { ACCEPTED };
+        "result" t!("column-ward-report-result") => if is_rejected { REJECTED_LABEL } else { ACCEPTED_LABEL };
         "available" t!("column-ward-report-available") =>
             number(beds.and_then(|beds| beds.reported_available));
         "bookable" t!("column-ward-report-bookable") => number(beds.map(|beds| beds.available));

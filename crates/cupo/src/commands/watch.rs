@@ -23,7 +23,7 @@ use wire::v1::{
 pub struct Watch {
     #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
     pub after_revision: Option<u64>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     pub facility: Option<Clues>,
 }

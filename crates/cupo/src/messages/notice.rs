@@ -197,7 +197,7 @@ impl Notice {
                 t!("notice-configuration-valid", fingerprint)
             }
             Self::Adopted { node, fingerprint, adopted } => {
-                adoption_text(*node, fingerprint, *adopted)
+                file_adoption_text(*node, fingerprint, *adopted)
             }
             Self::UnknownVariable { name, nearest } => {
                 t!("notice-warning-no-effect", name, nearest)
@@ -219,7 +219,7 @@ impl Notice {
                 t!("notice-active-feature-level", level)
             }
             Self::Confirm { address, code } => confirm_code_text(address, code),
-            Self::NotRenewed(error) => not_renewed_text(error),
+            Self::NotRenewed(error) => renewal_failed_text(error),
             Self::Watching { revision } => watching_text(*revision),
             Self::Stranded { clues, count } => stranded_text(*clues, *count),
         }
@@ -278,7 +278,7 @@ fn destination_text(name: &str, telephone: &str) -> Texts<String> {
     t!("notice-destination-telephone", name, telephone)
 }
 
-fn adoption_text(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
+fn file_adoption_text(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
     if adopted {
         return t!("notice-node-accepts-changes", node, fingerprint);
     }
@@ -309,7 +309,7 @@ fn policy_installed_text(version: u32) -> Texts<String> {
     t!("notice-default-policy-active", version)
 }
 
-fn not_renewed_text(texts: &Texts<String>) -> Texts<String> {
+fn renewal_failed_text(texts: &Texts<String>) -> Texts<String> {
     t!("notice-session-not-renewed", detail = texts)
 }
 

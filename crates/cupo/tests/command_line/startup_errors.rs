@@ -19,16 +19,16 @@ impl NodeFixture {
     fn new() -> Self {
         let folder = tempfile::tempdir().expect("the system has a temporary directory");
         let fixture = Self { folder, port: free_port() };
-        fixture.cluster("name = \"site\"");
-        fixture.node("");
+        fixture.write_cluster_file("name = \"site\"");
+        fixture.write_node_file("");
         fixture
     }
 
-    fn cluster(&self, toml: &str) {
+    fn write_cluster_file(&self, toml: &str) {
         std::fs::write(self.path("cluster.toml"), toml).expect("written");
     }
 
-    fn node(&self, more: &str) {
+    fn write_node_file(&self, more: &str) {
         let data = self.path("data").display().to_string();
         let toml = format!("listen = \"127.0.0.1:{}\"\ndata = {data:?}\n{more}", self.port);
         let toml = if more.contains("node =") { toml } else { format!("node = 1\n{toml}") };
@@ -118,18 +118,18 @@ impl Server {
 #[test]
 fn invalid_configuration_is_rejected() {
     let fixture = NodeFixture::new();
-    fixture.cluster("name = \"site\"\ncolour = \"red\"");
+    fixture.write_cluster_file("name = \"site\"\ncolour = \"red\"");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_KEY_UNKNOWN");
-    fixture.cluster("name = \"Site\"");
+    fixture.write_cluster_file("name = \"Site\"");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_OUT_OF_BOUNDS");
-    fixture.cluster("name = ");
+    fixture.write_cluster_file("name = ");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_SYNTAX");
     std::fs::remove_file(fixture.path("cluster.toml")).expect("the file exists");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_UNREADABLE");
-    fixture.cluster("name = \"site\"");
-    fixture.node("worker_threads = \"many\"");
+    fixture.write_cluster_file("name = \"site\"");
+    fixture.write_node_file("worker_threads = \"many\"");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_TYPE");
-    fixture.node("log = \"cupo=loudly\"");
+    fixture.write_node_file("log = \"cupo=loudly\"");
     fixture.assert_startup_fails(&[], 2, "CONFIGURATION_OUT_OF_BOUNDS");
 }
 
@@ -148,12 +148,12 @@ fn data_in_use_or_of_another_node_is_rejected() {
     fixture.assert_startup_fails(&["--data", &elsewhere], 5, "ADDRESS_IN_USE");
     assert_eq!(server.stop(), Some(0));
 
-    fixture.node("node = 2");
+    fixture.write_node_file("node = 2");
     fixture.assert_startup_fails(&[], 5, "OTHER_NODE");
-    fixture.node("");
-    fixture.cluster("name = \"another\"");
+    fixture.write_node_file("");
+    fixture.write_cluster_file("name = \"another\"");
     fixture.assert_startup_fails(&[], 5, "OTHER_CLUSTER");
-    fixture.cluster("name = \"site\"\npeer_port_offset = 101");
+    fixture.write_cluster_file("name = \"site\"\npeer_port_offset = 101");
     fixture.assert_startup_fails(&[], 5, "OTHER_FINGERPRINT");
 }
 
@@ -225,7 +225,7 @@ fn configuration_errors_are_in_spanish() {
         ),
         (&callers_setting, issuer("roles = { a = 'b' }"), "el rol debe ser desk"),
     ] {
-        fixture.node(node);
+        fixture.write_node_file(node);
         std::fs::write(fixture.path("callers.toml"), callers).expect("written");
         let mut server = cupo();
         server.args(["--lang", "es", "server", "run", "--config"]).arg(fixture.path("node.toml"));

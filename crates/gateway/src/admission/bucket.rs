@@ -34,7 +34,7 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
     /// Creates a rate limit that queues commands beyond the burst instead of rejecting them at
     /// once.
     pub fn delaying(rate: NonZeroU32) -> Self {
-        Self::new(with_burst(rate), rate.get().saturating_mul(RATE_QUEUE_SECONDS))
+        Self::new(limit_with_burst(rate), rate.get().saturating_mul(RATE_QUEUE_SECONDS))
     }
 
     fn new(RateLimit { per_second, burst }: RateLimit, queue: u32) -> Self {
@@ -72,7 +72,7 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
 
 /// Returns a limit with this rate and its burst size. The burst is several seconds' worth of
 /// commands for a low rate, and one second's worth for a high rate.
-pub(super) fn with_burst(rate: NonZeroU32) -> RateLimit {
+pub(super) fn limit_with_burst(rate: NonZeroU32) -> RateLimit {
     let saved = rate.get().saturating_mul(RATE_BURST_SECONDS).min(BATCH_MAX as u32);
     RateLimit {
         per_second: rate,

@@ -32,7 +32,7 @@ pub(crate) struct CallerIdentity {
     pub person: Option<PersonId>,
     /// Whether the request carries a valid signed health card (credential) of `person`.
     pub credential_presented: bool,
-    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
+    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_credentials`]
     /// checks that this is allowed.
     pub representative: Option<PersonId>,
     /// Whether a representative of the kind `Helper` may make this call on behalf of `person`.
@@ -134,7 +134,7 @@ impl CallerIdentity {
     /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Rejection::OnlyThePerson`]
     /// if the caller may not act for the specified person; [`ErrorReason::NotYourFacility`] if the
     /// credentials name a facility of another institution.
-    pub fn check_valid(&self, view: &View, now: Moment) -> Result<(), ApiError> {
+    pub fn check_credentials(&self, view: &View, now: Moment) -> Result<(), ApiError> {
         let Some(caller) = self.authentication.caller() else { return Ok(()) };
         if Moment::from_seconds(caller.expires_at) <= now {
             return Err(AuthError::Expired.into());

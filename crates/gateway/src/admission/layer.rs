@@ -69,7 +69,7 @@ impl Admission {
     pub fn load(&self) -> Load {
         let streams_max = self.settings.streams_max.min(Semaphore::MAX_PERMITS);
         let streams = streams_max - self.stream_permits.available_permits();
-        Load { running: self.queue.running(), queued: self.queue.waiting(), streams }
+        Load { running: self.queue.running_count(), queued: self.queue.waiting_count(), streams }
     }
 
     /// Returns a permit for one more open stream.

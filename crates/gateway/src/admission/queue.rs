@@ -56,7 +56,7 @@ impl CallQueue {
         max_wait: Duration,
     ) -> Result<CallPermit<'_>, ApiError> {
         let deadline = Instant::now() + max_wait;
-        let caller_queue = caller.map(|caller| self.enter(caller)).transpose()?;
+        let caller_queue = caller.map(|caller| self.join_caller_queue(caller)).transpose()?;
         let mut permit = CallPermit { queue: self, caller, permits: [None, None] };
         if let Some(caller_queue) = caller_queue {
             permit.permits[0] = Some(self.wait(&caller_queue, deadline).await?);
@@ -66,16 +66,16 @@ impl CallQueue {
     }
 
     /// Returns the number of calls that are running.
-    pub fn running(&self) -> usize {
+    pub fn running_count(&self) -> usize {
         self.calls_max - self.running.available_permits()
     }
 
     /// Returns the number of calls that are waiting.
-    pub fn waiting(&self) -> usize {
+    pub fn waiting_count(&self) -> usize {
         self.calls_max * CALLER_SHARE_DIVISOR - self.waiting.available_permits()
     }
 
-    fn enter(&self, caller: CallerKey) -> Result<Arc<Semaphore>, ApiError> {
+    fn join_caller_queue(&self, caller: CallerKey) -> Result<Arc<Semaphore>, ApiError> {
         let width = match caller {
             CallerKey::Caller(Author { role: Role::Citizen, .. }) => CITIZEN_CALLS_MAX,
             _ => self.calls_max.div_ceil(CALLER_SHARE_DIVISOR),

@@ -101,7 +101,7 @@ impl Quotas {
         let mut usage = self.usage();
         while !usage.catch_up(view) {}
         let taken = usage.count(view, author);
-        let pending = usage.pending(view, author);
+        let pending = usage.pending_requests(view, author);
         let mut used = taken + pending.iter().map(|entry| entry.places).sum::<usize>();
         for (command, errors) in commands.iter().zip(errors) {
             let (request, Some(requested)) = (command.request, Self::places_requested(command))
@@ -167,7 +167,7 @@ impl Usage {
 
     /// Returns the author's requests that are still in flight, after removing those that have
     /// completed or timed out.
-    fn pending(&mut self, view: &View, author: Author) -> &mut Vec<PendingRequest> {
+    fn pending_requests(&mut self, view: &View, author: Author) -> &mut Vec<PendingRequest> {
         let now = Instant::now();
         if now >= self.last_eviction + CALLERS_EVICTION_INTERVAL {
             self.last_eviction = now;

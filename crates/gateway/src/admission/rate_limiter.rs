@@ -4,7 +4,7 @@
 //! Anonymous callers are rejected. Unauthenticated loopback callers have separate limits.
 
 use super::Authentication;
-use super::bucket::{Buckets, RetryAfter, with_burst};
+use super::bucket::{Buckets, RetryAfter, limit_with_burst};
 use super::origin::Origin;
 use crate::errors::ApiError;
 use crate::limits::CALLERS_EVICTION_INTERVAL;
@@ -84,7 +84,7 @@ impl RateLimiters {
         Self {
             loopback: Buckets::rejecting(settings.loopback_limit_per_caller),
             loopback_total: Buckets::rejecting(settings.loopback_limit),
-            anonymous: Buckets::rejecting(with_burst(limits.anonymous)),
+            anonymous: Buckets::rejecting(limit_with_burst(limits.anonymous)),
             citizens: Buckets::delaying(limits.citizen),
             desks: Buckets::delaying(limits.desk),
             facilities: Buckets::delaying(limits.facility),
@@ -176,7 +176,7 @@ impl RateLimiters {
 
 impl From<RetryAfter> for ApiError {
     fn from(RetryAfter(after): RetryAfter) -> Self {
-        Self::retry_in(ErrorReason::RateLimited, after)
+        Self::with_retry_after(ErrorReason::RateLimited, after)
     }
 }
 
@@ -198,7 +198,7 @@ mod tests {
         RateLimiters::new(&Settings { rate_limits, ..Settings::default() })
     }
 
-    fn authenticated(principal: u64, role: Role, institution: &str) -> RateLimitKey {
+    fn caller_key(principal: u64, role: Role, institution: &str) -> RateLimitKey {
         let identity = CallerKey::Caller(Author { principal, role });
         RateLimitKey {
             identity,
@@ -207,7 +207,7 @@ mod tests {
         }
     }
 
-    fn address(last: u8, is_loopback: bool) -> RateLimitKey {
+    fn address_key(last: u8, is_loopback: bool) -> RateLimitKey {
         RateLimitKey {
             identity: CallerKey::Address([127, 0, 0, last].into()),
             institution: None,
@@ -229,7 +229,10 @@ mod tests {
             ..Settings::default()
         });
         let throttle = async |last, commands| {
-            limiters.throttle(address(last, true), commands).await.map_err(|error| error.reason())
+            limiters
+                .throttle(address_key(last, true), commands)
+                .await
+                .map_err(|error| error.reason())
         };
         assert_eq!(throttle(1, 400).await, Ok(()));
         for _ in 0..20 {
@@ -244,7 +247,7 @@ mod tests {
             ..Settings::default()
         });
         assert_eq!(
-            limiters.throttle(address(1, true), BATCH_MAX).await,
+            limiters.throttle(address_key(1, true), BATCH_MAX).await,
             Ok(()),
             "one message fits"
         );
@@ -254,7 +257,7 @@ mod tests {
     fn authenticated_caller_is_delayed_then_rejected() {
         let limiters = rate_limiters(RateLimits { desk: ONE_PER_SECOND, ..RateLimits::default() });
         let take = |principal, role, commands| {
-            limiters.take(authenticated(principal, role, "IMS"), count(commands)).ok()
+            limiters.take(caller_key(principal, role, "IMS"), count(commands)).ok()
         };
         assert_eq!(take(1, Role::Desk, RATE_BURST_SECONDS), Some(Duration::ZERO));
         assert_eq!(take(2, Role::Desk, IDLE_BUCKET_CAPACITY), Some(Duration::from_secs(5)));
@@ -267,18 +270,18 @@ mod tests {
         let limiters =
             rate_limiters(RateLimits { institution: ONE_PER_SECOND, ..RateLimits::default() });
         let fits = |key| limiters.take(key, count(IDLE_BUCKET_CAPACITY)).is_ok();
-        assert!(fits(authenticated(1, Role::Desk, "IMS")));
-        assert!(!fits(authenticated(2, Role::Facility, "IMS")));
-        assert!(fits(authenticated(3, Role::Desk, "IST")));
+        assert!(fits(caller_key(1, Role::Desk, "IMS")));
+        assert!(!fits(caller_key(2, Role::Facility, "IMS")));
+        assert!(fits(caller_key(3, Role::Desk, "IST")));
     }
 
     #[test]
     fn public_callers_cannot_exhaust_the_staff_limit() {
         let limiters = rate_limiters(RateLimits { total: count(2), ..RateLimits::default() });
         let fits = |key| limiters.take(key, count(IDLE_BUCKET_CAPACITY)).is_ok();
-        assert!(fits(address(1, false)));
-        assert!(!fits(address(2, false)) && !fits(authenticated(1, Role::Citizen, "")));
-        assert!(fits(authenticated(1, Role::Desk, "IMS")));
-        assert!(!fits(authenticated(2, Role::Desk, "IST")), "the node's limit is used up");
+        assert!(fits(address_key(1, false)));
+        assert!(!fits(address_key(2, false)) && !fits(caller_key(1, Role::Citizen, "")));
+        assert!(fits(caller_key(1, Role::Desk, "IMS")));
+        assert!(!fits(caller_key(2, Role::Desk, "IST")), "the node's limit is used up");
     }
 }

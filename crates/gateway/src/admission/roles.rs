@@ -55,7 +55,7 @@ const fn row(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
 }
 
 /// Returns a rule for methods that change the membership or inspect a server.
-const fn cluster_admin(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
+const fn cluster_admin_rule(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
     AccessRule {
         claimable_roles: Roles::from_slice(&[Role::Operator, Role::Auditor]).or_anonymous(),
         ..row(scope)
@@ -114,7 +114,7 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (READ_HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BackupService", &[
-        (cluster_admin([N, N, N, N, A, A]), &["GetBackupStatus", "ListBackups", "VerifyBackup"]),
+        (cluster_admin_rule([N, N, N, N, A, A]), &["GetBackupStatus", "ListBackups", "VerifyBackup"]),
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
@@ -152,14 +152,14 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
         (
-            cluster_admin([N, N, N, N, A, N]),
+            cluster_admin_rule([N, N, N, N, A, N]),
             &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]
         ),
         (
-            cluster_admin([N, N, N, N, A, N]),
+            cluster_admin_rule([N, N, N, N, A, N]),
             &["AddReadReplica", "Promote", "TransferLeadership", "Drain", "Undrain"]
         ),
-        (cluster_admin([N, N, N, N, A, A]), &["VerifySnapshot"]),
+        (cluster_admin_rule([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
         (BULK_EXPORT, &["CopySnapshot"]),
         (row([N, N, O, N, A, A]), &["Watch"]),
@@ -175,7 +175,7 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
     ("DebugService", &[
-        (cluster_admin([N, N, N, N, A, N]), &["GetLogLevel", "SetLogLevel", "GetDiagnostics"]),
+        (cluster_admin_rule([N, N, N, N, A, N]), &["GetLogLevel", "SetLogLevel", "GetDiagnostics"]),
     ]),
     ("DetailsService", &[
         (VERIFIED_ACTIONS, &["PutPersonDetails"]),
@@ -184,7 +184,7 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) }, &["GetPersonDetails"]),
         (row([N, O, O, N, N, N]), &["GetPatients", "SearchPatients"]),
     ]),
-    ("HealthService", &[(cluster_admin([N, N, N, N, A, A]), &["GetHealth", "GetMetrics"])]),
+    ("HealthService", &[(cluster_admin_rule([N, N, N, N, A, A]), &["GetHealth", "GetMetrics"])]),
     ("MessageService", &[
         (STAFF_READS, &["ListDeliveries"]),
         (STAFF_ACTIONS, &["RecordCall"]),
@@ -229,9 +229,9 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_READS, &["ListOffers", "ListReturns"]),
     ]),
     ("SettingsService", &[
-        (cluster_admin([N, N, N, N, A, A]), &["GetSettings", "GetIdentityKeys"]),
+        (cluster_admin_rule([N, N, N, N, A, A]), &["GetSettings", "GetIdentityKeys"]),
         (
-            cluster_admin([N, N, N, N, A, N]),
+            cluster_admin_rule([N, N, N, N, A, N]),
             &["ReloadSettings", "ChangeSharedSettings", "PutIdentityKeys"]
         ),
     ]),

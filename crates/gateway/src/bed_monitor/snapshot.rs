@@ -39,7 +39,7 @@ impl Totals {
             beds,
             free_ventilators: if has_ventilators { beds.free } else { 0 },
             late_wards: (freshness != Freshness::Fresh).into(),
-            overcommitted: ward.overcommitted(),
+            overcommitted: ward.overcommitted_beds(),
         }
     }
 }

@@ -155,7 +155,7 @@ mod tests {
         let node = Subject::Node { cluster: "three".to_owned(), node: 1 };
         let issued = authority.issue(node.clone(), &[], 30).expect("issue a certificate").file;
         let (key, authorities) = (issued.with_extension("key"), authority.certificate_file());
-        let revoked = authority.revoked_file();
+        let revoked = authority.revocation_file();
         let files = TlsFiles { certificate: issued, key, authorities, revoked };
         let acceptor = Tls::open(files, node).expect("valid TLS files").caller_acceptor();
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");

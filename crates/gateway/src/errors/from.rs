@@ -39,10 +39,10 @@ impl From<ProposeError> for ApiError {
     fn from(error: ProposeError) -> Self {
         match error {
             ProposeError::NoQuorum { retry_after } => {
-                Self::retry_in(ErrorReason::NoQuorum, retry_after)
+                Self::with_retry_after(ErrorReason::NoQuorum, retry_after)
             }
             ProposeError::Overloaded { retry_after } => {
-                Self::retry_in(ErrorReason::Overloaded, retry_after)
+                Self::with_retry_after(ErrorReason::Overloaded, retry_after)
             }
             ProposeError::InvalidCallSize { count, count_max, bytes, bytes_bound } => {
                 if count > count_max || bytes <= bytes_bound {
@@ -67,7 +67,7 @@ impl From<ReadError> for ApiError {
     fn from(error: ReadError) -> Self {
         match error {
             ReadError::NoQuorum { retry_after } => {
-                Self::retry_in(ErrorReason::NoQuorum, retry_after)
+                Self::with_retry_after(ErrorReason::NoQuorum, retry_after)
             }
             ReadError::RevisionNotReached { newest, .. } => Self::revision_not_reached(newest),
             ReadError::TooStale { .. } => ErrorReason::TooStale.into(),
@@ -127,7 +127,7 @@ impl From<MembershipError> for ApiError {
     fn from(error: MembershipError) -> Self {
         let (code, problem) = match &error {
             MembershipError::NoQuorum { retry_after } => {
-                return Self::retry_in(ErrorReason::NoQuorum, *retry_after);
+                return Self::with_retry_after(ErrorReason::NoQuorum, *retry_after);
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
             MembershipError::AlreadyInitialized => {

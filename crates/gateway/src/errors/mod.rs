@@ -56,7 +56,7 @@ impl ApiError {
     }
 
     /// Creates a gateway error that can be retried after this delay.
-    pub fn retry_in(reason: ErrorReason, retry_after: Duration) -> Self {
+    pub fn with_retry_after(reason: ErrorReason, retry_after: Duration) -> Self {
         Self::GatewayRejected { reason, facts: Metadata::new(), retry_after: Some(retry_after) }
     }
 

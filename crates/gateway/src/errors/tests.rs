@@ -22,7 +22,7 @@ fn sample_errors() -> Vec<ApiError> {
         InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility).into(),
         InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson).into(),
         MembershipError::DuplicateMember { existing }.into(),
-        ApiError::retry_in(ErrorReason::RateLimited, Duration::from_secs(7)),
+        ApiError::with_retry_after(ErrorReason::RateLimited, Duration::from_secs(7)),
         ApiError::batch_too_large(501, 500),
     ];
     gateway_errors.map(ApiError::from).chain(others).collect()

@@ -187,7 +187,7 @@ impl HttpServer {
         match path {
             "/" => Some(text_response(StatusCode::OK, index_text(request_language(request)))),
             "/openapi.json" => Some(raw_json_response(openapi::document_bytes())),
-            _ => monitoring::probe(&self.gateway, path),
+            _ => monitoring::probe_response(&self.gateway, path),
         }
     }
 }

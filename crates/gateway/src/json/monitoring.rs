@@ -21,7 +21,10 @@ use wire::v1::health_service_client::HealthServiceClient;
 pub(super) const METRICS_PATH: &str = "/metrics";
 
 /// Responds to a liveness or readiness probe; `None` for any other path.
-pub(super) fn probe(gateway: &GatewayState, path: &str) -> Option<Response<axum::body::Body>> {
+pub(super) fn probe_response(
+    gateway: &GatewayState,
+    path: &str,
+) -> Option<Response<axum::body::Body>> {
     Some(match path {
         "/livez" => text_response(StatusCode::OK, "ok\n"),
         "/readyz" if gateway.is_ready() => text_response(StatusCode::OK, "ok\n"),
@@ -72,10 +75,10 @@ async fn respond(
         return response;
     }
     if path == METRICS_PATH {
-        return metrics_response(node_metrics::text(gateway).await);
+        return metrics_response(node_metrics::render(gateway).await);
     }
     let not_found = || text_response(StatusCode::NOT_FOUND, "use /metrics, /livez or /readyz\n");
-    probe(gateway, path).unwrap_or_else(not_found)
+    probe_response(gateway, path).unwrap_or_else(not_found)
 }
 
 fn metrics_response(text: String) -> Response<axum::body::Body> {

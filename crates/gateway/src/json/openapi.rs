@@ -22,9 +22,9 @@ pub(super) fn document_bytes() -> Bytes {
 }
 
 /// The comments in `proto/`, by file and descriptor path.
-struct Comments(BTreeMap<(String, Vec<i32>), String>);
+struct ProtoComments(BTreeMap<(String, Vec<i32>), String>);
 
-impl Comments {
+impl ProtoComments {
     fn read() -> Self {
         let mut comments = BTreeMap::new();
         for file in DESCRIPTOR_POOL.files() {
@@ -38,13 +38,13 @@ impl Comments {
         Self(comments)
     }
 
-    fn of(&self, file: &FileDescriptor, path: &[i32]) -> &str {
+    fn lookup(&self, file: &FileDescriptor, path: &[i32]) -> &str {
         self.0.get(&(file.name().to_owned(), path.to_vec())).map_or("", String::as_str)
     }
 }
 
 fn document() -> Value {
-    let comments = Comments::read();
+    let comments = ProtoComments::read();
     let (mut paths, mut schemas) =
         (Map::new(), Schemas { comments: &comments, generated: Map::new() });
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
@@ -56,7 +56,7 @@ fn document() -> Value {
         verbs[binding.method.as_str().to_ascii_lowercase()] = operation;
     }
     let tags = DESCRIPTOR_POOL.services().map(|service| {
-        let comment = comments.of(&service.parent_file(), service.path());
+        let comment = comments.lookup(&service.parent_file(), service.path());
         json!({ "name": service.name(), "description": comment })
     });
     let tags: Vec<Value> = tags.collect();
@@ -147,7 +147,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
         ("application/json", schemas.reference_to(&rpc.output()))
     };
     let output = rpc.output();
-    let description = schemas.comments.of(&output.parent_file(), output.path()).to_owned();
+    let description = schemas.comments.lookup(&output.parent_file(), output.path()).to_owned();
     let success =
         json!({ "description": description, "content": { media_type: { "schema": schema } } });
     let error_responses = STATUSES.iter().map(|(status, _)| {
@@ -159,7 +159,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     let mut operation = json!({
         "operationId": operation_id(rpc, count),
         "tags": [rpc.parent_service().name()],
-        "description": schemas.comments.of(&rpc.parent_service().parent_file(), rpc.path()),
+        "description": schemas.comments.lookup(&rpc.parent_service().parent_file(), rpc.path()),
         "parameters": parameters,
         "responses": responses,
     });
@@ -251,7 +251,7 @@ fn singular(collection: &str) -> String {
 
 /// The schemas of messages and enums, each generated once.
 struct Schemas<'a> {
-    comments: &'a Comments,
+    comments: &'a ProtoComments,
     generated: Map<String, Value>,
 }
 
@@ -282,7 +282,7 @@ impl Schemas<'_> {
                 _ => {
                     let item = self.scalar_schema(&field);
                     let schema = if field.is_list() { array_schema(&item) } else { item };
-                    let comment = self.comments.of(&descriptor.parent_file(), field.path());
+                    let comment = self.comments.lookup(&descriptor.parent_file(), field.path());
                     parameters.push(json!({
                         "name": name, "in": "query", "description": comment, "schema": schema,
                     }));
@@ -301,7 +301,7 @@ impl Schemas<'_> {
         self.generated.insert(name.clone(), Value::Null);
         let properties: Map<String, Value> =
             descriptor.fields().map(|field| self.field_schema(&field)).collect();
-        let comment = self.comments.of(&descriptor.parent_file(), descriptor.path());
+        let comment = self.comments.lookup(&descriptor.parent_file(), descriptor.path());
         let schema = json!({ "type": "object", "description": comment, "properties": properties });
         self.generated.insert(name, schema);
         reference
@@ -317,7 +317,7 @@ impl Schemas<'_> {
             _ => self.scalar_schema(field),
         };
         let mut schema = if field.is_list() { array_schema(&item) } else { item };
-        let comment = self.comments.of(&field.parent_message().parent_file(), field.path());
+        let comment = self.comments.lookup(&field.parent_message().parent_file(), field.path());
         if !comment.is_empty() {
             schema["description"] = comment.into();
         }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use tonic::codegen::http::Method;
 
-fn request(name: &str) -> DynamicMessage {
+fn empty_message(name: &str) -> DynamicMessage {
     let kind = DESCRIPTOR_POOL.get_message_by_name(&format!("cupo.v1.{name}"));
     DynamicMessage::new(kind.unwrap_or_else(|| panic!("unknown message {name}")))
 }
@@ -15,7 +15,7 @@ fn request(name: &str) -> DynamicMessage {
 /// Parses a message and serializes it again, or returns the field error.
 fn round_trip(name: &str, input: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
-    let read = read::parse_message(&request(name).descriptor(), input);
+    let read = read::parse_message(&empty_message(name).descriptor(), input);
     let read = read.map_err(|error| error.to_string())?;
     Ok(serde_json::from_str(&to_json_text(&write::JsonMessage(&read)))
         .expect("the output is valid JSON"))
@@ -131,7 +131,7 @@ fn invalid_field_or_value_is_rejected_by_name() {
 
 #[test]
 fn queries_and_paths_set_nested_fields() {
-    let mut search = request("SearchPlacesRequest");
+    let mut search = empty_message("SearchPlacesRequest");
     let input = [
         ("need.bed.area", "BED_AREA_GENERAL"),
         ("need.bed.isolation", "true"),
@@ -162,7 +162,7 @@ fn queries_and_paths_set_nested_fields() {
             read::set_from_text(&mut search, path, value).expect_err("the input is invalid");
         assert!(output.to_string().starts_with(expected), "{path}={value}: {output}");
     }
-    let mut hold = request("ConfirmHoldRequest");
+    let mut hold = empty_message("ConfirmHoldRequest");
     read::set_from_text(&mut hold, "name", "holds/1").expect("the field exists");
     assert!(
         read::set_from_path(&mut hold, "name", "holds/1").is_ok(),
@@ -291,7 +291,7 @@ fn only_person_id_bytes_fields_are_uuids() {
 fn time_without_offset_is_rejected_in_body_and_query() {
     let read_both = |time: &str| {
         let body = round_trip("SlotWindow", &json!({ "startTime": time })).map(drop);
-        let query = read::set_from_text(&mut request("SlotWindow"), "startTime", time);
+        let query = read::set_from_text(&mut empty_message("SlotWindow"), "startTime", time);
         [body, query.map_err(|error| error.to_string())]
     };
     for local in

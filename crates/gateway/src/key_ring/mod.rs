@@ -18,7 +18,7 @@ use crate::errors::ApiError;
 use crate::limits::{KEY_SWITCH_POLL_INTERVAL, KEY_SWITCH_READ_TIMEOUT};
 use identity::Keys;
 use ledger::model::Moment;
-use peers::{Choice, Peers};
+use peers::{KeyChoice, Peers};
 use replica::{Consistency, Instant, Replica};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{OwnedRwLockWriteGuard, RwLock};
@@ -27,13 +27,13 @@ use wire::v1::ErrorReason;
 /// A node's identity keys. All clones share them. The default has none.
 #[derive(Clone, Debug, Default)]
 pub struct KeyRing {
-    state: Arc<Mutex<State>>,
+    state: Arc<Mutex<KeyRingState>>,
     /// Each registration holds a read lock, and a switch holds the write lock.
     registrations: Arc<RwLock<()>>,
 }
 
 #[derive(Debug, Default)]
-struct State {
+struct KeyRingState {
     /// The identity keys. The one marked as current is the one that this node uses now, which may
     /// differ from `configured_version`.
     keys: Option<Arc<Keys>>,
@@ -50,11 +50,12 @@ impl KeyRing {
     #[must_use]
     pub fn new(keys: Option<Arc<Keys>>) -> Self {
         let configured_version = keys.as_ref().map_or(0, |keys| keys.current_version());
-        let state = Mutex::new(State { keys, configured_version, ..State::default() });
+        let state =
+            Mutex::new(KeyRingState { keys, configured_version, ..KeyRingState::default() });
         Self { state: Arc::new(state), registrations: Arc::default() }
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, KeyRingState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -66,7 +67,7 @@ impl KeyRing {
 
     /// Returns the keys for turning identifiers into tokens. Fails if the cluster's current key is
     /// missing, because registered people would then seem unknown.
-    pub(crate) fn for_identifiers(&self) -> Result<Arc<Keys>, ErrorReason> {
+    pub(crate) fn tokenization_keys(&self) -> Result<Arc<Keys>, ErrorReason> {
         let state = self.state();
         if state.is_outdated {
             return Err(ErrorReason::IdentityKeysOutdated);
@@ -94,7 +95,7 @@ impl KeyRing {
     #[must_use]
     pub fn registering_version(&self) -> Option<u8> {
         let _not_switching = self.registrations.try_read().ok()?;
-        self.for_identifiers().ok().map(|keys| keys.current_version())
+        self.tokenization_keys().ok().map(|keys| keys.current_version())
     }
 
     /// Holds back registrations, and returns the task that resumes them and then switches keys
@@ -102,15 +103,15 @@ impl KeyRing {
     pub async fn follow_cluster(&self, replica: Replica) -> impl Future<Output = ()> + use<> {
         let (ring, mut paused) = (self.clone(), None);
         if ring.get().is_some() {
-            paused = Some(ring.pause().await);
+            paused = Some(ring.pause_registrations().await);
             replica.agreement().set_current_key(Some(0));
         }
         async move {
             loop {
-                if let Some(choice) = ring.choose(&replica) {
+                if let Some(choice) = ring.choose_key(&replica) {
                     let _paused = match paused.take() {
                         Some(paused) => paused,
-                        None => ring.pause().await,
+                        None => ring.pause_registrations().await,
                     };
                     ring.switch(&replica, choice).await;
                 }
@@ -120,33 +121,33 @@ impl KeyRing {
     }
 
     /// Waits for the registrations in flight, and holds back new ones until the guard is dropped.
-    async fn pause(&self) -> OwnedRwLockWriteGuard<()> {
+    async fn pause_registrations(&self) -> OwnedRwLockWriteGuard<()> {
         Arc::clone(&self.registrations).write_owned().await
     }
 
     /// Returns the identity key that this node must now switch to, if any.
-    fn choose(&self, replica: &Replica) -> Option<Choice> {
+    fn choose_key(&self, replica: &Replica) -> Option<KeyChoice> {
         self.get()?;
         let peers = Peers::read(replica);
         let in_force = replica.agreement().current_key().filter(|version| *version > 0);
         let state = self.state();
         let held = state.keys.as_ref()?.versions().into_iter().map(u32::from).collect();
-        let choice = peers.choose(&held, state.configured_version.into(), in_force)?;
+        let choice = peers.choose_key(&held, state.configured_version.into(), in_force)?;
         let is_news = match choice {
-            Choice::Use(version) => in_force != Some(version),
-            Choice::Missing(_) => !state.is_outdated,
+            KeyChoice::Use(version) => in_force != Some(version),
+            KeyChoice::Missing(_) => !state.is_outdated,
         };
         is_news.then_some(choice)
     }
 
     /// Switches to the chosen key (steps 2 to 4 in the module documentation). The caller must have
     /// paused new registrations.
-    async fn switch(&self, replica: &Replica, choice: Choice) {
+    async fn switch(&self, replica: &Replica, choice: KeyChoice) {
         let (clock, in_doubt_until) = (replica.clock(), self.state().in_doubt_until);
         while in_doubt_until.is_some_and(|until| clock.now() <= until) {
             tokio::time::sleep(KEY_SWITCH_POLL_INTERVAL).await;
         }
-        let (Choice::Use(version) | Choice::Missing(version)) = choice;
+        let (KeyChoice::Use(version) | KeyChoice::Missing(version)) = choice;
         let Some(keys) = self.make_current(version) else {
             replica.agreement().set_current_key(None);
             tracing::error!(
@@ -163,7 +164,7 @@ impl KeyRing {
         loop {
             let peers = Peers::read(replica);
             let deadline = Instant::now() + KEY_SWITCH_READ_TIMEOUT;
-            if !peers.may_register_below(version)
+            if !peers.may_use_older_key(version)
                 && replica.read(Consistency::Linearizable, deadline).await.is_ok()
             {
                 return tracing::info!(version, "identity keys: registering with the current key");
@@ -189,12 +190,12 @@ impl KeyRing {
         let Some(keys) = self.get() else { return false };
         let current = keys.current_version();
         keys.versions().iter().any(|version| *version > current)
-            && !Peers::read(replica).confirm_current(current.into())
+            && !Peers::read(replica).quorum_confirms_key(current.into())
     }
 
     /// Runs `work` while the current key cannot change. It waits until `deadline` for a switch to
     /// end. `not_after` is the last time at which a command of `work` can be applied.
-    pub(crate) async fn while_stable<T>(
+    pub(crate) async fn with_stable_key<T>(
         &self,
         replica: &Replica,
         deadline: Instant,
@@ -211,7 +212,7 @@ impl KeyRing {
             Some(_) => ErrorReason::KeySwitchPending,
             None => ErrorReason::NoQuorum,
         })?;
-        let mut in_flight = InFlight { ring: self, not_after: Some(not_after) };
+        let mut in_flight = RegistrationGuard { ring: self, not_after: Some(not_after) };
         let result = work.await;
         if !result.as_ref().is_err_and(|error| error.reason() == ErrorReason::OutcomeUnknown) {
             in_flight.not_after = None;
@@ -223,12 +224,12 @@ impl KeyRing {
 
 /// A guard for a person's registration in progress. If it is dropped before the outcome is known,
 /// it records that the registration may still be applied, so that a key switch waits for it.
-struct InFlight<'a> {
+struct RegistrationGuard<'a> {
     ring: &'a KeyRing,
     not_after: Option<Moment>,
 }
 
-impl Drop for InFlight<'_> {
+impl Drop for RegistrationGuard<'_> {
     fn drop(&mut self) {
         if self.not_after.is_some() {
             let mut state = self.ring.state();

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 /// The key that a node must use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Choice {
+pub(super) enum KeyChoice {
     /// The node has this key version and must use it.
     Use(u32),
     /// The node must use this key version, but does not have it.
@@ -43,23 +43,23 @@ impl Peers {
         Self { reports, has_quorum: present > voters / 2 }
     }
 
-    fn newest_current(&self) -> u32 {
+    fn newest_key_in_use(&self) -> u32 {
         self.reports.iter().flatten().filter_map(|report| report.current).max().unwrap_or(0)
     }
 
     /// Chooses the identity key version that this node must use. `held` lists the versions that it
     /// has, `configured` is the version that its key file marks as current, and `in_force` is the
     /// version that it uses now, if any. Returns `None` if too few peers have reported.
-    pub fn choose(
+    pub fn choose_key(
         &self,
         held: &BTreeSet<u32>,
         configured: u32,
         in_force: Option<u32>,
-    ) -> Option<Choice> {
+    ) -> Option<KeyChoice> {
         if in_force.is_none() && !self.has_quorum {
             return None;
         }
-        let in_use = self.newest_current().max(in_force.unwrap_or(0));
+        let in_use = self.newest_key_in_use().max(in_force.unwrap_or(0));
         let holds = |report: &KeyReport| is_recent(report) && report.keys.contains_key(&configured);
         let version = if self.reports.iter().all(|report| report.as_ref().is_some_and(holds)) {
             in_use.max(configured)
@@ -72,11 +72,15 @@ impl Peers {
             let is_shared = |version: &u32| with_keys().all(|peer| peer.keys.contains_key(version));
             held.range(..=configured).copied().rfind(is_shared).unwrap_or(configured)
         };
-        Some(if held.contains(&version) { Choice::Use(version) } else { Choice::Missing(version) })
+        Some(if held.contains(&version) {
+            KeyChoice::Use(version)
+        } else {
+            KeyChoice::Missing(version)
+        })
     }
 
     /// Returns whether a peer may still register people with a key older than `version`.
-    pub fn may_register_below(&self, version: u32) -> bool {
+    pub fn may_use_older_key(&self, version: u32) -> bool {
         self.reports.iter().flatten().any(|report| {
             report.current.is_some_and(|current| current < version)
                 && report.received_at.elapsed() < KEY_SWITCH_SILENCE_MAX
@@ -85,14 +89,14 @@ impl Peers {
 
     /// Returns whether a majority of the voters has reported recently, and no peer uses a key newer
     /// than `version`.
-    pub fn confirm_current(&self, version: u32) -> bool {
-        self.has_quorum && self.newest_current() <= version
+    pub fn quorum_confirms_key(&self, version: u32) -> bool {
+        self.has_quorum && self.newest_key_in_use() <= version
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Choice::{Missing, Use};
+    use super::KeyChoice::{Missing, Use};
     use super::*;
     use replica::Instant;
 
@@ -118,21 +122,25 @@ mod tests {
         for (name, held, configured, in_force, reports, expected) in rows {
             let peers = Peers { reports: reports.into(), has_quorum: true };
             let held = held.iter().copied().collect();
-            assert_eq!(peers.choose(&held, configured, in_force), Some(Use(expected)), "{name}");
+            assert_eq!(
+                peers.choose_key(&held, configured, in_force),
+                Some(Use(expected)),
+                "{name}"
+            );
         }
         let mut peers = Peers { reports: vec![report(both, Some(2))], has_quorum: true };
-        assert_eq!(peers.choose(&[1].into(), 1, None), Some(Missing(2)));
+        assert_eq!(peers.choose_key(&[1].into(), 1, None), Some(Missing(2)));
         peers.has_quorum = false;
-        assert_eq!(peers.choose(&[1, 2].into(), 2, None), None);
+        assert_eq!(peers.choose_key(&[1, 2].into(), 2, None), None);
     }
 
     #[tokio::test(start_paused = true)]
     async fn silent_peer_delays_a_switch_until_its_commands_have_expired() {
         let peers = Peers { reports: vec![report(&[1, 2], Some(1))], has_quorum: true };
-        assert!(!peers.may_register_below(1));
+        assert!(!peers.may_use_older_key(1));
         tokio::time::advance(wire::DEADLINE_MAX).await;
-        assert!(peers.may_register_below(2));
+        assert!(peers.may_use_older_key(2));
         tokio::time::advance(KEY_SWITCH_SILENCE_MAX).await;
-        assert!(!peers.may_register_below(2));
+        assert!(!peers.may_use_older_key(2));
     }
 }

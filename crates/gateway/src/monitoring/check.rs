@@ -42,7 +42,7 @@ impl Report {
         for condition in CONDITIONS {
             for (series, value) in measure(condition.measure, samples, earlier, now) {
                 let subject = series.labels.first().map_or("", String::as_str);
-                if holds(condition, subject, value) {
+                if is_breached(condition, subject, value) {
                     breaches.push(Breach {
                         condition: condition.name.to_owned(),
                         subject: subject.to_owned(),
@@ -63,7 +63,7 @@ impl Report {
     }
 
     /// Returns the report without the cluster-wide conditions, which every node checks itself.
-    pub fn for_peers(&self) -> Self {
+    pub fn to_peer_report(&self) -> Self {
         let own = self.known_breaches().filter(|(condition, _)| !condition.is_cluster_wide);
         Self { breaches: own.map(|(_, breach)| breach.clone()).collect() }
     }
@@ -91,7 +91,7 @@ impl Breach {
     }
 }
 
-fn holds(condition: &Condition, subject: &str, value: f64) -> bool {
+fn is_breached(condition: &Condition, subject: &str, value: f64) -> bool {
     let applies = condition.subjects.is_empty() || condition.subjects.contains(&subject);
     applies
         && match condition.threshold {
@@ -112,18 +112,20 @@ fn measure<'a>(
     };
     let increase = |metric: &Metric, series: &Series| {
         let before = earlier.series(metric).iter().find(|before| before.labels == series.labels);
-        let ((sum, count), before) = (totals(series), before.map_or((0.0, 0.0), totals));
+        let ((sum, count), before) =
+            (sum_and_count(series), before.map_or((0.0, 0.0), sum_and_count));
         (sum - before.0, count - before.1)
     };
     // A division by zero or by a missing value yields NaN, which is beyond no threshold.
     match measure {
-        Measure::Value(metric) => for_each(metric, &|series| totals(series).0),
+        Measure::Value(metric) => for_each(metric, &|series| sum_and_count(series).0),
         Measure::Ratio(part, whole) => {
-            let whole = samples.series(whole).first().map_or(f64::NAN, |series| totals(series).0);
-            for_each(part, &|series| totals(series).0 / whole)
+            let whole =
+                samples.series(whole).first().map_or(f64::NAN, |series| sum_and_count(series).0);
+            for_each(part, &|series| sum_and_count(series).0 / whole)
         }
         Measure::TimeUntil(metric) => {
-            for_each(metric, &|series| totals(series).0 - now.seconds() as f64)
+            for_each(metric, &|series| sum_and_count(series).0 - now.seconds() as f64)
         }
         Measure::Increase(metric) => for_each(metric, &|series| increase(metric, series).0),
         Measure::Mean(metric) => for_each(metric, &|series| {
@@ -135,7 +137,7 @@ fn measure<'a>(
 }
 
 /// Returns the sum and the count of a histogram, or the value of another series and 1.
-fn totals(series: &Series) -> (f64, f64) {
+fn sum_and_count(series: &Series) -> (f64, f64) {
     match &series.value {
         Value::Number(number) => (*number, 1.0),
         Value::Durations(counts) => (counts.sum.as_secs_f64(), counts.count as f64),

@@ -91,7 +91,7 @@ use Measure::{AnyHasLeader, Increase, Mean, Ratio, Responds, TimeUntil, Value};
 use Threshold::{Above, Below};
 
 /// The length of `HEALTH_WINDOW` in messages.
-const MINUTES: u64 = HEALTH_WINDOW.as_secs() / 60;
+const WINDOW_MINUTES: u64 = HEALTH_WINDOW.as_secs() / 60;
 
 /// The defaults of a condition: a warning about one node, when a count is above zero.
 const WARNING: Condition = Condition {
@@ -155,7 +155,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         measure: Increase(metric::LEADER_CHANGES),
         // A rolling restart of five nodes can move the leadership five times.
         threshold: Above(6.0),
-        cause: |_, count| t!("health-frequent-elections", count, minutes = MINUTES),
+        cause: |_, count| t!("health-frequent-elections", count, minutes = WINDOW_MINUTES),
         remedy: t!("health-frequent-elections-remedy"),
         ..WARNING
     },
@@ -282,7 +282,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: "CupoLoadShed",
         needs_log_line: true,
         measure: Increase(metric::REQUESTS_SHED),
-        cause: |reason, count| t!("health-load-shed", reason, count, minutes = MINUTES),
+        cause: |reason, count| t!("health-load-shed", reason, count, minutes = WINDOW_MINUTES),
         remedy: t!("health-load-shed-remedy"),
         ..WARNING
     },
@@ -293,14 +293,14 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         // Ten a second. Any anonymous caller can cause a few.
         threshold: Above(10.0 * HEALTH_WINDOW.as_secs_f64()),
         pending_seconds: 300,
-        cause: |_, count| t!("health-rate-limiting", count, minutes = MINUTES),
+        cause: |_, count| t!("health-rate-limiting", count, minutes = WINDOW_MINUTES),
         remedy: t!("health-rate-limiting-remedy"),
         ..WARNING
     },
     Condition {
         name: "CupoInternalErrors",
         measure: Increase(metric::INTERNAL_ERRORS),
-        cause: |_, count| t!("health-internal-errors", count, minutes = MINUTES),
+        cause: |_, count| t!("health-internal-errors", count, minutes = WINDOW_MINUTES),
         remedy: t!("health-internal-errors-remedy"),
         ..WARNING
     },

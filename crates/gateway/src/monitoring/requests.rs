@@ -24,7 +24,7 @@ use wire::reason;
 use wire::v1::ErrorReason;
 
 /// The number of gRPC status codes.
-const CODES: usize = Code::Unauthenticated as usize + 1;
+const STATUS_CODE_COUNT: usize = Code::Unauthenticated as usize + 1;
 
 /// The reasons with which a node that is too busy rejects a call.
 const SHED_REASONS: [ErrorReason; 3] =
@@ -45,7 +45,7 @@ pub struct RequestMetrics {
 struct MethodMetrics {
     /// The name in the form `BookingService/Book`.
     name: String,
-    calls_by_code: [AtomicU64; CODES],
+    calls_by_code: [AtomicU64; STATUS_CODE_COUNT],
     durations: DurationHistogram,
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn measure(view: &View, now: Moment) -> Samples {
         states.entry(state.unwrap_or("other")).or_default().push(ward);
     }
     for (state, wards) in states {
-        add_state(&mut samples, state, &wards);
+        add_state_metrics(&mut samples, state, &wards);
     }
     samples.set(REFERRALS_SEARCHING, snapshot.searching.get(&0).copied().unwrap_or_default());
     let mut overdue = BTreeMap::from(Triage::ALL.map(|urgency| (urgency, 0_u32)));
@@ -35,7 +35,7 @@ pub(crate) fn measure(view: &View, now: Moment) -> Samples {
     samples
 }
 
-fn add_state(samples: &mut Samples, state: &str, wards: &[&WardRow]) {
+fn add_state_metrics(samples: &mut Samples, state: &str, wards: &[&WardRow]) {
     let mut areas: BTreeMap<u8, Beds> = BTreeMap::new();
     for ward in wards {
         *areas.entry(ward.area).or_default() += ward.totals.beds;

@@ -47,7 +47,7 @@ impl Timeline {
 
     /// Returns the counters as they were `HEALTH_WINDOW` ago. A younger node has none, so all of
     /// its counts fall within the window.
-    pub fn window_start(&self) -> Samples {
+    pub fn window_start_counters(&self) -> Samples {
         let oldest = self.counters.front().filter(|(time, _)| time.elapsed() >= HEALTH_WINDOW);
         oldest.map(|(_, samples)| samples.clone()).unwrap_or_default()
     }

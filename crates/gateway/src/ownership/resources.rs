@@ -30,7 +30,7 @@ macro_rules! match_operation {
 /// # Errors
 /// If a referenced record does not exist.
 pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Resource>, Rejection> {
-    let read = Resolver(view);
+    let read = ResourceResolver(view);
     Ok(match_operation!(read, op, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
         service service: PutSchedule RollSchedule;
@@ -60,7 +60,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::DecideBooking(op) => read.decision(op)?,
         Operation::CloseReferral(op) => read.close_referral(op)?,
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
-        Operation::RequestReferral(op) => referral_request(op.origin, op.person),
+        Operation::RequestReferral(op) => referral_resources(op.origin, op.person),
         Operation::QueueMessage(_) | Operation::RecordDelivery(_) => vec![Resource::AllPeople],
         // The details service checks the caller's relationship to the person and its legal basis.
         Operation::PutDetails(_) | Operation::VerifyPhone(_)
@@ -76,14 +76,14 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::LinkPerson(LinkPerson { person, .. })
         | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
         Operation::RecordDeath(op) => vec![Resource::Death(op.person)],
-        Operation::Represent(op) => representation(op.person, op.representative),
-        Operation::EndRepresentation(op) => representation(op.person, op.representative),
+        Operation::Represent(op) => representation_resources(op.person, op.representative),
+        Operation::EndRepresentation(op) => representation_resources(op.person, op.representative),
         Operation::MergePersons(op) => {
             vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
-        Operation::PutDisplayName(op) => vec![staff_member(op.member)],
+        Operation::PutDisplayName(op) => vec![staff_resource(op.member)],
 
         // The ledger itself checks who may sign a judicial order, and who manages an account.
         Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_)
@@ -100,18 +100,18 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     ))
 }
 
-const fn staff_member(member: StaffMember) -> Resource {
+const fn staff_resource(member: StaffMember) -> Resource {
     match member {
         StaffMember::Login { author } => Resource::Login(author),
         StaffMember::Practitioner { facility, .. } => Resource::Facility(facility),
     }
 }
 
-fn representation(person: PersonId, representative: PersonId) -> Vec<Resource> {
+fn representation_resources(person: PersonId, representative: PersonId) -> Vec<Resource> {
     vec![Resource::Representation(person, representative)]
 }
 
-fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec<Resource> {
+fn referral_resources(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec<Resource> {
     origin.map(Resource::Facility).into_iter().chain(person.map(Resource::Patient)).collect()
 }
 
@@ -146,9 +146,9 @@ pub(crate) fn waiting_entry(
 }
 
 /// Resolves an operation's references to resources.
-struct Resolver<'a>(&'a View);
+struct ResourceResolver<'a>(&'a View);
 
-impl Resolver<'_> {
+impl ResourceResolver<'_> {
     const fn facility(&self, id: FacilityId) -> Result<Resource, Rejection> {
         Ok(Resource::Facility(id))
     }
@@ -188,7 +188,7 @@ impl Resolver<'_> {
         self.service(self.0.agenda(id).ok_or(Rejection::UnknownAgenda)?.service)
     }
 
-    fn place(&self, place: Place) -> Result<FacilityId, Rejection> {
+    fn place_facility(&self, place: Place) -> Result<FacilityId, Rejection> {
         let unknown = match place {
             Place::Bed(_) => Rejection::UnknownService,
             Place::Slot(_) => Rejection::UnknownAgenda,
@@ -198,7 +198,7 @@ impl Resolver<'_> {
 
     fn hold(&self, op: &Hold) -> Result<Vec<Resource>, Rejection> {
         let candidates = op.items.iter().flat_map(|item| &item.candidates);
-        let places = candidates.map(|place| self.place(*place).map(Resource::Place));
+        let places = candidates.map(|place| self.place_facility(*place).map(Resource::Place));
         let mut touched = places.collect::<Result<Vec<_>, _>>()?;
         touched.extend(op.person.map(Resource::Patient));
         touched.extend(op.overcapacity.as_ref().map(|_| Resource::Overcapacity));
@@ -207,7 +207,7 @@ impl Resolver<'_> {
         // emergency. Only the clinic itself may overbook its appointment slots.
         for place in op.items.iter().flat_map(|item| &item.candidates) {
             if op.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
-                touched.push(Resource::Facility(self.place(*place)?));
+                touched.push(Resource::Facility(self.place_facility(*place)?));
             }
         }
         Ok(touched)
@@ -229,17 +229,17 @@ impl Resolver<'_> {
 
     fn booking(&self, id: CommitmentId) -> Result<Resource, Rejection> {
         let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment_error(id))?;
-        Ok(Resource::CareParties(CareParties::booking(self.0, record)))
+        Ok(Resource::CareParties(CareParties::for_booking(self.0, record)))
     }
 
     fn visit(&self, id: CommitmentId) -> Result<Resource, Rejection> {
         let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment_error(id))?;
-        self.place(record.place).map(Resource::Facility)
+        self.place_facility(record.place).map(Resource::Facility)
     }
 
     fn referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
         let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
-        Ok(Resource::CareParties(CareParties::referral(self.0, record)))
+        Ok(Resource::CareParties(CareParties::for_referral(self.0, record)))
     }
 
     /// Returns the resources for a decision about a booking whose consent was withdrawn. Keeping
@@ -263,7 +263,7 @@ impl Resolver<'_> {
     }
 
     fn consent(&self, id: ConsentId) -> Result<Resource, Rejection> {
-        Ok(Resource::CareParties(CareParties::consent(
+        Ok(Resource::CareParties(CareParties::for_consent(
             self.0.consent(id).ok_or(Rejection::UnknownConsent)?,
         )))
     }
@@ -277,10 +277,10 @@ impl Resolver<'_> {
     fn consent_request(&self, id: ConsentRequestId) -> Result<Resource, Rejection> {
         let view = self.0;
         let person = view.consent_request(id).ok_or(Rejection::UnknownConsentRequest)?.person;
-        let holds = view.dependents_of(BasisKind::ConsentRequest, id.0);
+        let holds = view.commitments_with_basis(BasisKind::ConsentRequest, id.0);
         let cares = holds.filter_map(|id| view.commitment(id)).map(|hold| {
             let referral = hold.referral().and_then(|id| view.referral(id));
-            CareParties::booking(view, hold).with_readers(view, referral)
+            CareParties::for_booking(view, hold).with_readers(view, referral)
         });
         let care = cares.reduce(|all, one| CareParties {
             facilities: [all.facilities, one.facilities].concat(),

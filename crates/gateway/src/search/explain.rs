@@ -7,11 +7,11 @@ use wire::v1;
 
 /// Adds the recomputed costs and the check result to a decision's message.
 pub(crate) fn add_recomputed_costs(view: &View, decision: &Decision, message: &mut v1::Decision) {
-    let Some(rows) = router::recompute(view, decision) else {
+    let Some(rows) = router::recompute_costs(view, decision) else {
         message.check = v1::DecisionCheck::PolicyUnknown.into();
         return;
     };
-    let is_valid = router::is_ordered(decision) && rows.iter().all(|row| row.matches);
+    let is_valid = router::is_sorted_by_cost(decision) && rows.iter().all(|row| row.matches);
     let check = if is_valid { v1::DecisionCheck::Holds } else { v1::DecisionCheck::Broken };
     message.check = check.into();
     for (row, recomputed) in message.rows.iter_mut().zip(&rows) {

@@ -253,7 +253,7 @@ fn response(
 
 /// Converts a candidate to the basic view: just what a client needs to book it.
 fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
-    let start = matches!(matched.place, Place::Slot(_)).then(|| view.start_of(matched.place));
+    let start = matches!(matched.place, Place::Slot(_)).then(|| view.slot_start_of(matched.place));
     v1::Candidate {
         place_number: place::number(matched.place),
         facility: names::facility_name(view, matched.facility),

@@ -14,7 +14,7 @@ use wire::{FieldError, Problem, names, time, v1};
 ///
 /// # Errors
 /// If it is not in this binary's time zone data.
-pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
+pub(crate) fn service_zone(view: &View, service: &Service) -> Result<Zone, FieldError> {
     let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
     zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))
 }
@@ -28,7 +28,12 @@ pub(crate) fn booker_for_caller(view: &View, call: &CallContext, author: Option<
 /// Returns the time from which to list a service's slots for `booker`. This is `now`, except that
 /// staff at the facility's own counter can still book a slot that has already started, in which
 /// case it is that slot's start.
-pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Moment) -> Moment {
+pub(crate) fn earliest_bookable_time(
+    view: &View,
+    id: ServiceId,
+    booker: Booker,
+    now: Moment,
+) -> Moment {
     let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
     let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
         let agenda = view.agenda(*id)?;
@@ -184,7 +189,7 @@ pub(crate) fn free_days(
         }
         let (mut free, mut first) = (0, None::<(Moment, SlotId)>);
         for (id, agenda) in &agendas {
-            scanned += agenda.shape.count_between(stretch.from, stretch.until);
+            scanned += agenda.shape.slot_count_between(stretch.from, stretch.until);
             for (index, start, _) in agenda.available_slots(stretch.from, stretch.until) {
                 let places @ 1.. = agenda.places_left_for(index, booker, now) else { continue };
                 free += u32::from(places);

@@ -14,15 +14,15 @@ use wire::convert::request;
 use wire::{FieldError, Problem, time, v1};
 
 /// The access service.
-pub(crate) struct Access(pub Arc<GatewayState>);
+pub(crate) struct AccessHandler(pub Arc<GatewayState>);
 
-impl AccessService for Access {
+impl AccessService for AccessHandler {
     unary! {
         sign_in(&SignInRequest) -> SignInResponse = sign_in::sign_in;
         share_calendar(&ShareCalendarRequest) -> ShareCalendarResponse = calendars::share;
         end_calendar(&EndCalendarRequest) -> ChangeResponse = calendars::revoke_url;
         get_calendar(&GetCalendarRequest) -> GetCalendarResponse = calendars::read;
-        get_calendar_entry(&GetCalendarEntryRequest) -> GetCalendarEntryResponse = calendars::entry;
+        get_calendar_entry(&GetCalendarEntryRequest) -> GetCalendarEntryResponse = calendars::get_entry;
     }
 
     async fn get_caller(
@@ -41,7 +41,7 @@ impl AccessService for Access {
         request: Request<v1::GetSignInPageRequest>,
     ) -> Result<Response<v1::GetSignInPageResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
-        call.respond(sign_in::page(&self.0, &input))
+        call.respond(sign_in::get_page(&self.0, &input))
     }
 
     async fn end_logins(

@@ -5,7 +5,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::ownership::check::Resource;
 use crate::ownership::resources;
-use crate::search::slots::zone_of;
+use crate::search::slots::service_zone;
 use crate::state::GatewayState;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::limits::WAITING_OFFERS_MAX;
@@ -33,7 +33,7 @@ pub(super) async fn confirm_attendance(
 }
 
 /// Swaps two patients' places. For appointments, returns the new bookings.
-pub(super) async fn exchange(
+pub(super) async fn exchange_places(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::ExchangeBookingsRequest,
@@ -56,7 +56,7 @@ pub(super) async fn exchange(
     Ok(v1::ChangeResponse {
         revision: changed.revision.0,
         exchanged: created_commitments(&changed).map(to_message).collect(),
-        in_the_way: gateway.conflicts(call, &changed, created_commitments(&changed)).await,
+        in_the_way: gateway.find_conflicts(call, &changed, created_commitments(&changed)).await,
         ..Default::default()
     })
 }
@@ -124,7 +124,7 @@ pub(super) async fn waiting_list(
         join_time: time::timestamp(entry.since),
         first_date: date(entry.earliest.max(entry.since)),
         last_date: date(Moment::from_micros(
-            view.latest_useful_start(id, entry).micros().saturating_sub(1),
+            view.latest_offer_start(id, entry).micros().saturating_sub(1),
         )),
         offer: view.offered_hold(entry, now).and_then(offer),
         offers_left: WAITING_OFFERS_MAX.saturating_sub(entry.offered.len()) as u32,
@@ -137,7 +137,7 @@ pub(super) async fn waiting_list(
 fn resolve_clinic(view: &View, name: &str) -> Result<(ServiceId, Zone), InputError> {
     let id = names::service(view, "service", name)?;
     let unknown = || InputError::unknown("service", name, Rejection::UnknownService);
-    Ok((id, zone_of(view, view.service(id).ok_or_else(unknown)?)?))
+    Ok((id, service_zone(view, view.service(id).ok_or_else(unknown)?)?))
 }
 
 /// Returns the specified patient, or else the calling citizen.

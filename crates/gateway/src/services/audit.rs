@@ -23,9 +23,9 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, names, time, v1};
 
 /// The audit service.
-pub(crate) struct Audit(pub Arc<GatewayState>);
+pub(crate) struct AuditHandler(pub Arc<GatewayState>);
 
-impl AuditService for Audit {
+impl AuditService for AuditHandler {
     type ExportStream = Export;
     type TailEventsStream = Events;
 
@@ -158,7 +158,8 @@ fn prove(
     input: &v1::ProveRequest,
 ) -> Result<TreeResult<UnsignedProof>, HistoryError> {
     let revision = Revision(input.revision.max(1));
-    let (Some(leaf), Some(head)) = (tree.leaf_of(revision)?, tree.head_at(tree.size())?) else {
+    let (Some(leaf), Some(head)) = (tree.leaf_containing(revision)?, tree.head_at(tree.size())?)
+    else {
         return revision_not_reached(tree).map(Err);
     };
     let inclusion = tree.inclusion_proof(leaf.number, head.batches)?.map(|proof| proof.path);

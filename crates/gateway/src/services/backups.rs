@@ -13,9 +13,9 @@ use wire::v1::backup_service_server::BackupService;
 use wire::v1::{self, ErrorReason};
 
 /// The backup service.
-pub(crate) struct Backups(pub Arc<GatewayState>);
+pub(crate) struct BackupHandler(pub Arc<GatewayState>);
 
-impl BackupService for Backups {
+impl BackupService for BackupHandler {
     unary! {
         get_backup_status(&GetBackupStatusRequest) -> GetBackupStatusResponse = status;
         list_backups(&ListBackupsRequest) -> ListBackupsResponse = list;

@@ -24,9 +24,9 @@ use wire::convert::{agenda, capacity, place};
 use wire::{InputError, names, time, v1};
 
 /// The capacity service.
-pub(crate) struct Capacity(pub Arc<GatewayState>);
+pub(crate) struct CapacityHandler(pub Arc<GatewayState>);
 
-impl CapacityService for Capacity {
+impl CapacityService for CapacityHandler {
     type StreamCapacityStream = FacilityStream;
     type WatchCapacityStream = CapacityWatch;
 
@@ -182,7 +182,8 @@ async fn list_slots(
     let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
     let (booker, now) =
         (slots::booker_for_caller(&view, call, call.caller.author), gateway.now(&view));
-    let earliest = earliest.unwrap_or_else(|| slots::bookable_from(&view, service, booker, now));
+    let earliest =
+        earliest.unwrap_or_else(|| slots::earliest_bookable_time(&view, service, booker, now));
     let earliest = earliest.max(Moment::from_micros(start_key[0]));
     let latest = input.latest_time.as_ref();
     let latest = latest.map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;

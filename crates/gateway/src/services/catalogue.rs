@@ -23,9 +23,9 @@ use wire::convert::{catalogue, request};
 use wire::{FieldError, MutatingRequest, Problem, names, outcome, v1};
 
 /// The catalogue service.
-pub(crate) struct Catalogue(pub Arc<GatewayState>);
+pub(crate) struct CatalogueHandler(pub Arc<GatewayState>);
 
-impl CatalogueService for Catalogue {
+impl CatalogueService for CatalogueHandler {
     unary! {
         import_facilities(&ImportFacilitiesRequest) -> ImportFacilitiesResponse = import;
         add_facility_service(&AddFacilityServiceRequest) -> ChangeResponse = add_service;

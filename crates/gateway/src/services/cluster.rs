@@ -23,9 +23,9 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 
 /// The cluster service.
-pub(crate) struct Cluster(pub Arc<GatewayState>);
+pub(crate) struct ClusterHandler(pub Arc<GatewayState>);
 
-impl ClusterService for Cluster {
+impl ClusterService for ClusterHandler {
     type CopySnapshotStream = SnapshotCopy;
     type WatchStream = Watch;
 
@@ -186,7 +186,7 @@ impl ClusterService for Cluster {
                 || (view.revision(), view.digest()),
                 |newest| (newest.revision(), newest.digest()),
             );
-            Ok(v1::SaveSnapshotResponse { revision: revision.0, digest: hexadecimal(digest) })
+            Ok(v1::SaveSnapshotResponse { revision: revision.0, digest: digest_to_hex(digest) })
         };
         call.respond(saved.await)
     }
@@ -209,8 +209,8 @@ impl ClusterService for Cluster {
             self.0.integrity_scan.join(move || replica.check_integrity(), call.deadline).await;
         call.respond(report.map(|report| v1::VerifySnapshotResponse {
             revision: report.revision.0,
-            digest: hexadecimal(report.digest),
-            recomputed_digest: hexadecimal(report.recomputed_digest),
+            digest: digest_to_hex(report.digest),
+            recomputed_digest: digest_to_hex(report.recomputed_digest),
             equal: report.digest == report.recomputed_digest,
             checkpoint_bytes: report.checkpoint_bytes,
             journal_revision: report.journal_revision.0,
@@ -227,7 +227,7 @@ impl ClusterService for Cluster {
     }
 }
 
-impl Cluster {
+impl ClusterHandler {
     /// Applies a membership change and returns the resulting members. If the caller's deadline
     /// passes first, the call fails with `OutcomeUnknown`, but the change may still complete.
     async fn apply_membership_change(
@@ -380,11 +380,11 @@ pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
             .collect(),
         revision: status.revision.0,
         moment: time::timestamp(status.moment),
-        digest: hexadecimal(status.digest),
+        digest: digest_to_hex(status.digest),
         incarnation: view.incarnation(),
         ready: gateway.is_ready(),
         facility_count: view.facility_count(),
-        live_commitment_count: view.live_count(),
+        live_commitment_count: view.live_commitment_count(),
         agenda_count: view.agenda_count(),
         figures: metrics,
         level: status.level.0.into(),
@@ -399,7 +399,7 @@ fn task_failure(failure: TaskFailure) -> v1::TaskFailure {
     v1::TaskFailure { node_id: node, task, item, count, last_time, stalled }
 }
 
-fn hexadecimal(digest: Digest) -> String {
+fn digest_to_hex(digest: Digest) -> String {
     format!("{:016x}", digest.0)
 }
 

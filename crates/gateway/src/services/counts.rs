@@ -28,8 +28,11 @@ pub(super) async fn report(
         return Err(ApiError::batch_too_large(input.counts.len(), WARD_COUNTS_MAX));
     }
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let counts: Vec<_> =
-        input.counts.iter().flat_map(|count| capacity::count_commands(&view, count)).collect();
+    let counts: Vec<_> = input
+        .counts
+        .iter()
+        .flat_map(|count| capacity::parse_count_commands(&view, count))
+        .collect();
     if counts.len() > WARD_COUNTS_MAX {
         return Err(ApiError::batch_too_large(counts.len(), WARD_COUNTS_MAX));
     }

@@ -17,9 +17,9 @@ use wire::v1;
 use wire::v1::health_service_server::HealthService;
 
 /// The health service.
-pub(crate) struct Health(pub Arc<GatewayState>);
+pub(crate) struct HealthHandler(pub Arc<GatewayState>);
 
-impl Health {
+impl HealthHandler {
     /// The name of the periodic check in logs and status.
     pub const TASK_NAME: &str = "health-checks";
 
@@ -31,7 +31,7 @@ impl Health {
             gateway.monitor.timeline().record_counters(&samples);
             let report = evaluate(&gateway, &samples);
             problem_log.update(&report);
-            gateway.replica.set_health_report(report.for_peers().encode_to_vec().into());
+            gateway.replica.set_health_report(report.to_peer_report().encode_to_vec().into());
             tokio::time::sleep(HEALTH_CHECK_INTERVAL).await;
         }
     }
@@ -59,7 +59,7 @@ impl Health {
     }
 }
 
-impl HealthService for Health {
+impl HealthService for HealthHandler {
     unary! {
         get_health(&GetHealthRequest) -> GetHealthResponse = get_health;
         get_metrics(&GetMetricsRequest) -> GetMetricsResponse = get_metrics;
@@ -67,7 +67,7 @@ impl HealthService for Health {
 }
 
 fn evaluate(gateway: &GatewayState, samples: &Samples) -> Report {
-    let earlier = gateway.monitor.timeline().window_start();
+    let earlier = gateway.monitor.timeline().window_start_counters();
     Report::evaluate(samples, &earlier, gateway.replica.clock().now())
 }
 
@@ -76,7 +76,7 @@ async fn get_health(
     call: &CallContext,
     _: &v1::GetHealthRequest,
 ) -> Result<v1::GetHealthResponse, ApiError> {
-    Ok(Health::report(gateway, call.language).await)
+    Ok(HealthHandler::report(gateway, call.language).await)
 }
 
 async fn get_metrics(
@@ -85,5 +85,5 @@ async fn get_metrics(
     _: &v1::GetMetricsRequest,
 ) -> Result<v1::GetMetricsResponse, ApiError> {
     let revision = gateway.replica.with_latest_view(|view| view.revision().0);
-    Ok(v1::GetMetricsResponse { text: node_metrics::text(gateway).await, revision })
+    Ok(v1::GetMetricsResponse { text: node_metrics::render(gateway).await, revision })
 }

@@ -14,9 +14,9 @@ use wire::{FieldError, Problem, v1};
 use workers::Executor;
 
 /// The settings service.
-pub(crate) struct NodeSettings(pub Arc<GatewayState>);
+pub(crate) struct SettingsHandler(pub Arc<GatewayState>);
 
-impl SettingsService for NodeSettings {
+impl SettingsService for SettingsHandler {
     unary! {
         get_settings(GetSettingsRequest) -> GetSettingsResponse = get_settings;
         reload_settings(ReloadSettingsRequest) -> ReloadSettingsResponse = reload;

@@ -1,7 +1,7 @@
 //! The people service: the patient registry.
 
 use super::catalogue::encode_page_token;
-use super::details::{Values, store_from_feed};
+use super::details::{DetailValues, store_from_feed};
 use super::{representatives, verify};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
@@ -26,9 +26,9 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 
 /// The people service.
-pub(crate) struct People(pub Arc<GatewayState>);
+pub(crate) struct PeopleHandler(pub Arc<GatewayState>);
 
-impl PeopleService for People {
+impl PeopleService for PeopleHandler {
     unary! {
         feed_affiliations(&FeedAffiliationsRequest) -> FeedAffiliationsResponse = feed;
         change_credential(&ChangeCredentialRequest) -> ChangeCredentialResponse = change_credential;
@@ -295,7 +295,7 @@ async fn apply_feed(
     let institution = person::institution("institution_code", &input.institution_code)?;
     let request = request::parse_uuid("request_id", &input.request_id)?;
     let lines = input.lines.iter().enumerate();
-    let lines = lines.map(|(index, count)| read_line(gateway, index, count));
+    let lines = lines.map(|(index, count)| parse_feed_line(gateway, index, count));
     let lines: Vec<FeedLine> = lines.collect::<Result<_, _>>()?;
     let identity = lines.iter().filter_map(|line| match &line.subject {
         PersonRef::IdentifierTokens(identity) => Some(identity),
@@ -344,10 +344,10 @@ struct FeedLine {
     coverage: ledger::model::Coverage,
     from: Day,
     until: Day,
-    details: Values,
+    details: DetailValues,
 }
 
-fn read_line(
+fn parse_feed_line(
     gateway: &GatewayState,
     index: usize,
     value: &v1::AffiliationLine,
@@ -364,7 +364,7 @@ fn read_line(
     let coverage = person::coverage("coverage", value.coverage).map_err(item)?;
     let from = time::parse_day("from_date", &value.from_date).map_err(item)?;
     let until = time::parse_day("until_date", &value.until_date).map_err(item)?;
-    let details = Values::parse(value.details.as_ref(), gateway.clock.now()).map_err(item)?;
+    let details = DetailValues::parse(value.details.as_ref(), gateway.clock.now()).map_err(item)?;
     Ok(FeedLine { subject, coverage, from, until, details })
 }
 

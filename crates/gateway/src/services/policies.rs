@@ -20,9 +20,9 @@ use wire::convert::{person, policy};
 use wire::{FieldError, Problem, free_text, v1};
 
 /// The policy service.
-pub(crate) struct Policies(pub Arc<GatewayState>);
+pub(crate) struct PolicyHandler(pub Arc<GatewayState>);
 
-impl PolicyService for Policies {
+impl PolicyService for PolicyHandler {
     async fn put_policy(
         &self,
         request: Request<v1::PutPolicyRequest>,

@@ -28,7 +28,7 @@ pub(super) async fn add(
     let kind = kind.ok_or_else(|| {
         FieldError::new("kind", Problem::UndefinedEnumValue { actual: input.kind })
     })?;
-    let today = Day::of(gateway.clock.now());
+    let today = Day::from_moment(gateway.clock.now());
     if agent.birth_month().and_then(adulthood_start).is_some_and(|day| today < day)
         && kind != Kind::Parent
     {

@@ -5,9 +5,11 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AFFECTED_APPOINTMENTS_MAX;
 use crate::ownership::check::Resource;
-use crate::search::slots::zone_of;
+use crate::search::slots::service_zone;
 use crate::state::GatewayState;
-use calendar::schedule::{Calendar, SlotLayout, find_overlap, has_slots, practitioner_overlap};
+use calendar::schedule::{
+    Calendar, SlotLayout, find_overlap, find_practitioner_overlap, has_slots,
+};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, official_holiday_on};
 use i18n::t;
 use ledger::model::{
@@ -164,7 +166,8 @@ fn check_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
 
 /// Rejects overlapping shifts.
 fn check_no_overlap(field: &str, shifts: &[Shift], before: &EditContext) -> Result<(), FieldError> {
-    let overlap = if before.supports_practitioners { practitioner_overlap } else { find_overlap };
+    let overlap =
+        if before.supports_practitioners { find_practitioner_overlap } else { find_overlap };
     let Some((both, date)) = overlap(shifts, before.today) else { return Ok(()) };
     let [first, second] = both
         .map(|at| shifts[at].from_minute)
@@ -184,7 +187,7 @@ async fn apply_schedule_change(
     let id = names::service(&view, "service", options.service)?;
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
     gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
-    let (zone, now) = (zone_of(&view, service)?, gateway.now(&view));
+    let (zone, now) = (service_zone(&view, service)?, gateway.now(&view));
     let today = zone.to_local(now).date.day_number();
     let request = request::parse_uuid("request_id", input.request_id()).map(RequestId::Unique);
     let is_retry = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
@@ -211,7 +214,7 @@ async fn apply_schedule_change(
     if !options.preview {
         // The ledger knows no time zones, so it detects only bookings that lose their slot. Check
         // here for bookings whose local time would change.
-        operation.check_stranding_allowed(
+        operation.check_may_remove_booked_slots(
             shifted_appointments(&view, &view, id, zone, now).into_keys().collect(),
         )?;
         revision = gateway
@@ -297,14 +300,14 @@ fn shifted_appointments(
     let existing = before.service(id).and_then(|service| service.timetable.0.as_ref());
     let live = view.service(id).into_iter().flat_map(|service| view.live_commitments_of(service));
     let shifted_appointments = live.filter_map(|id| {
-        let start = view.start_of(view.commitment(id)?.place);
+        let start = view.slot_start_of(view.commitment(id)?.place);
         let offset = existing?.horizon.offset_at(start)?;
         if start <= now || offset == zone.to_local(start).offset_seconds {
             return None;
         }
         let original_local = Zone::UTC
             .to_local(Moment::from_seconds(start.seconds().checked_add_signed(offset.into())?));
-        Some((id, zone.moment_or_next(original_local.date, original_local.time).ok()?))
+        Some((id, zone.to_moment_lenient(original_local.date, original_local.time).ok()?))
     });
     shifted_appointments.collect()
 }
@@ -322,7 +325,7 @@ fn affected_bookings(
     let live = view.service(id).into_iter().flat_map(|service| view.live_commitments_of(service));
     let mut items: Vec<_> = live.filter_map(|id| Some((id, view.commitment(id)?))).collect();
     items.retain(|(id, _)| shifted_appointments.contains_key(id) || view.is_stranded(*id));
-    items.sort_by_key(|(id, existing)| (view.start_of(existing.place), *id));
+    items.sort_by_key(|(id, existing)| (view.slot_start_of(existing.place), *id));
     let total = items.len();
     items.truncate(AFFECTED_APPOINTMENTS_MAX);
     gateway.record_listed_people(call, items.iter().filter_map(|(_, existing)| existing.person));
@@ -344,7 +347,7 @@ fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
 
 fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let service = view.service(id)?;
-    let (existing, zone) = (service.timetable.0.as_ref()?, zone_of(view, service).ok()?);
+    let (existing, zone) = (service.timetable.0.as_ref()?, service_zone(view, service).ok()?);
     // Find the last day that is open for booking. The booking horizon ends at the midnight after
     // that day, or near it if the time zone has changed, so twelve hours earlier is certain to fall
     // on that day.

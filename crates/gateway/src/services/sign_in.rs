@@ -27,7 +27,7 @@ use wire::{FieldError, Problem, time, v1};
 const OAUTH_STATE_CHARS_MAX: usize = 256;
 
 /// Returns the sign-in URL.
-pub(super) fn page(
+pub(super) fn get_page(
     gateway: &GatewayState,
     input: &v1::GetSignInPageRequest,
 ) -> Result<v1::GetSignInPageResponse, ApiError> {
@@ -62,7 +62,7 @@ pub(super) async fn sign_in(
             let person = gateway.while_key_is_stable(call, person).await?;
             // An unverified account may have been opened with another person's CURP.
             if verified {
-                let call = call.with_caller(citizen_context(person, verified, call.not_after));
+                let call = call.with_caller(citizen_identity(person, verified, call.not_after));
                 store_from_account(gateway, &call, person, &account.profile).await;
             }
             Ok(sign_in_response(
@@ -118,7 +118,7 @@ async fn find_or_register(
     }
     let request = request::parse_uuid("request_id", &input.request_id)?;
     let person = gateway.replica.with_latest_view(|view| identity.person_id(view, request));
-    let call = call.with_caller(citizen_context(person, verified, call.not_after));
+    let call = call.with_caller(citizen_identity(person, verified, call.not_after));
     let operation =
         |view: &View, _: &v1::SignInRequest| Ok(register_operation(&identity, view, request));
     match gateway.change(&call, input, operation).await?.done {
@@ -133,7 +133,7 @@ fn register_operation(identity: &IdentifierTokens, view: &View, request: u128) -
 }
 
 /// Returns the caller context of a citizen who has just authenticated.
-fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
+fn citizen_identity(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
     let (author, expires_at) = (CitizenSignIn::citizen_author(person), until.seconds());
     let (facility, institution, person) = (None, None, Some(person));
     let caller = Caller {
@@ -197,7 +197,7 @@ fn credential_holder(
 ) -> Result<PersonId, ApiError> {
     let (id, person) = view.person(id)?;
     person
-        .is_credential_valid(generation, Day::of(now))
+        .is_credential_valid(generation, Day::from_moment(now))
         .then_some(id)
         .ok_or_else(|| unauthenticated("credential"))
 }
@@ -212,7 +212,8 @@ pub(super) fn scanned_card_holder(
     let now = gateway.now(view);
     let verifier =
         gateway.settings.credential_verifier.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
-    let presented = PresentationTime { day: Day::of(now).into(), at_seconds: now.seconds() };
+    let presented =
+        PresentationTime { day: Day::from_moment(now).into(), at_seconds: now.seconds() };
     let card = SignedCredential::from_text(code).map_err(|_| unauthenticated("credential"))?;
     let claims =
         verifier.verify(&card, presented).map_err(|_| unauthenticated("credential"))?.credential;

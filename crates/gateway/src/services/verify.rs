@@ -205,7 +205,7 @@ impl EligibilityCheck {
                 v1::VerifyResponse {
                     standing: person.status as i32,
                     number: request::person_bytes(Some(id)),
-                    credential_good: person.is_credential_valid(generation, Day::of(now)),
+                    credential_good: person.is_credential_valid(generation, Day::from_moment(now)),
                     permitted: true,
                     basis: basis.as_ref().map(request::basis_message),
                     since_date: basis_start_day.map_or_else(String::new, time::day_text),
@@ -243,7 +243,7 @@ fn basis_start_day(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>
         }
         BasisKind::Emergency | BasisKind::ConsentRequest | BasisKind::Kept => None,
     };
-    began.map(Day::of)
+    began.map(Day::from_moment)
 }
 
 fn denied_response(response: v1::VerifyResponse, rejection: &Rejection) -> v1::VerifyResponse {

@@ -83,7 +83,7 @@ impl Batch {
                 let results =
                     applied.iter().zip(confirmed).map(|(result, confirmed)| match result {
                         Ok(applied) => {
-                            let conflicts = conflicts(gateway, applied, confirmed);
+                            let conflicts = find_conflicts(gateway, applied, confirmed);
                             v1::Outcome { in_the_way: conflicts, ..outcome::message(0, applied) }
                         }
                         Err(error) => error.outcome(0),
@@ -122,7 +122,7 @@ const fn confirmed_hold(operation: &Operation) -> Option<CommitmentId> {
 
 /// Returns the IDs of the patient's other commitments that conflict with the commitment that a
 /// command granted or confirmed, according to this node's current view.
-fn conflicts(
+fn find_conflicts(
     gateway: &GatewayState,
     applied: &Applied,
     confirmed: Option<CommitmentId>,

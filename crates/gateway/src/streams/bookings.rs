@@ -92,7 +92,7 @@ impl BulkStream {
         if first_sequence == 0 {
             return Err(FieldError::new("first_sequence", Problem::Missing).into());
         }
-        let timeout = timeout(message.timeout_millis)?;
+        let timeout = parse_timeout(message.timeout_millis)?;
         let rejection = self
             .gateway
             .admission
@@ -131,7 +131,7 @@ impl BulkStream {
     }
 }
 
-fn timeout(millis: u32) -> Result<Duration, FieldError> {
+fn parse_timeout(millis: u32) -> Result<Duration, FieldError> {
     let requested = Duration::from_millis(millis.into());
     if requested.is_zero() {
         return Ok(BULK_TIMEOUT_DEFAULT);

@@ -1,7 +1,7 @@
 //! Calendar subscriptions: ownership and revocation.
 
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::reads::readers;
+use crate::reads::wait_for_readers;
 use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
 use auth::TokenClaims;
@@ -26,7 +26,7 @@ async fn share(caller: &Connection, request: v1::ShareCalendarRequest) -> Result
 /// Returns the number of entries that an anonymous caller gets with this secret.
 async fn entry_count(served: &AuthenticatedNode, secret: &str) -> Result<usize, String> {
     let request = v1::GetCalendarRequest { secret: secret.into() };
-    let response = Access::new(served.anonymous()).get_calendar(request).await;
+    let response = Access::new(served.connect_anonymously()).get_calendar(request).await;
     response.map(|response| response.into_inner().entries.len()).map_err(|status| reason(&status))
 }
 
@@ -61,7 +61,7 @@ async fn personal_calendar_url_ends_on_replacement_or_erasure() {
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     book_bed_and_visits(&served, &hers).await;
-    let desk = served.signed_in(&token_claims(17, Role::Desk));
+    let desk = served.connect_with_claims(&token_claims(17, Role::Desk));
     for (other, expected) in [(&his, "NOT_YOURSELF"), (&desk, "ROLE_MISSING")] {
         assert_eq!(share(other, share_request("", ana.as_bytes())).await, Err(expected.into()));
     }
@@ -84,7 +84,7 @@ async fn personal_calendar_url_ends_on_replacement_or_erasure() {
 async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
     let served = AuthenticatedNode::new().await;
     let index = |clues| {
-        served.signed_in(&TokenClaims {
+        served.connect_with_claims(&TokenClaims {
             facility: Clues::parse(clues).ok(),
             ..token_claims(4, Role::Facility)
         })
@@ -96,7 +96,7 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
     let secret =
         share(&own, share_request(ROOM, &[])).await.expect("the clinic shares its own calendar");
     assert_eq!(entry_count(&served, &secret).await, Ok(1));
-    assert_eq!(readers(&served.world, 1).await, [4]);
+    assert_eq!(wait_for_readers(&served.world, 1).await, [4]);
     let end = v1::EndCalendarRequest {
         service: ROOM.into(),
         request_id: request_id(),
@@ -108,7 +108,7 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
 
 async fn entries(served: &AuthenticatedNode, secret: &str) -> Vec<v1::CalendarEntry> {
     let request = v1::GetCalendarRequest { secret: secret.into() };
-    let response = Access::new(served.anonymous()).get_calendar(request).await;
+    let response = Access::new(served.connect_anonymously()).get_calendar(request).await;
     response.expect("the secret is valid").into_inner().entries
 }
 
@@ -159,7 +159,7 @@ async fn fulfilled_visit_stays_in_both_feeds_and_a_cancelled_one_leaves() {
     let (_, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let clinic =
         TokenClaims { facility: Clues::parse(HOSPITAL).ok(), ..token_claims(4, Role::Facility) };
-    let clinic = served.signed_in(&clinic);
+    let clinic = served.connect_with_claims(&clinic);
     book_bed_and_visits(&served, &hers).await;
     let personal = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
     let service =

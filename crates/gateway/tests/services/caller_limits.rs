@@ -33,7 +33,7 @@ async fn try_book(caller: &Connection, request: v1::BookRequest) -> Result<Strin
 async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     let node = node_with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE_HOSPITAL)));
-    let app = node.signed_in(&token_claims(8, Role::Citizen));
+    let app = node.connect_with_claims(&token_claims(8, Role::Citizen));
     // Make the first booking through another gateway, to check that it still counts against the
     // citizen's quota.
     let author = Some(v1::Author { principal: 8, role: v1::Role::Citizen.into() });
@@ -51,7 +51,7 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
         Ok(&name),
         "a retry returns the original response"
     );
-    try_book(&node.signed_in(&token_claims(9, Role::Citizen)), bed())
+    try_book(&node.connect_with_claims(&token_claims(9, Role::Citizen)), bed())
         .await
         .expect("another citizen has a separate quota");
 
@@ -68,7 +68,7 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
 #[tokio::test]
 async fn rejected_booking_uses_no_quota() {
     let node = node_with_beds(1).await;
-    let app = node.signed_in(&token_claims(8, Role::Citizen));
+    let app = node.connect_with_claims(&token_claims(8, Role::Citizen));
     try_book(&app, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
     for _ in 0..=Settings::default().citizen_places_max {
         assert_eq!(try_book(&app, book(&ward(LARGE_HOSPITAL))).await, Err("TAKEN".into()));
@@ -78,7 +78,7 @@ async fn rejected_booking_uses_no_quota() {
 #[tokio::test]
 async fn desk_at_its_hold_quota_can_still_book() {
     let node = node_with_beds(1_100).await;
-    let connection = node.signed_in(&token_claims(17, Role::Desk));
+    let connection = node.connect_with_claims(&token_claims(17, Role::Desk));
     let mut desk = BookingServiceClient::new(connection.clone());
     let hold = |places| v1::CreateHoldRequest {
         legs: vec![leg(&ward(LARGE_HOSPITAL)); places],
@@ -111,7 +111,7 @@ async fn desk_at_its_hold_quota_can_still_book() {
 async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
     let node = node_with_beds(1).await;
     let [app, desk] =
-        [Role::Citizen, Role::Desk].map(|role| node.signed_in(&token_claims(8, role)));
+        [Role::Citizen, Role::Desk].map(|role| node.connect_with_claims(&token_claims(8, role)));
     try_book(&desk, book(&ward(LARGE_HOSPITAL))).await.expect("book the only bed");
     let over_capacity =
         || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE_HOSPITAL)) };
@@ -135,7 +135,8 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
     node.world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
     for (clues, expected_error) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE_HOSPITAL, None)] {
         let facility = Clues::parse(clues).ok();
-        let desk = node.signed_in(&auth::TokenClaims { facility, ..token_claims(8, Role::Desk) });
+        let desk = node
+            .connect_with_claims(&auth::TokenClaims { facility, ..token_claims(8, Role::Desk) });
         let slot = book(&format!("facilities/{LARGE_HOSPITAL}/slots/0-0"));
         let over_capacity = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
         assert_eq!(try_book(&desk, over_capacity).await.err().as_deref(), expected_error);

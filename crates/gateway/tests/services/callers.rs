@@ -83,13 +83,13 @@ impl AuthenticatedNode {
     }
 
     /// Returns a connection that authenticates with a newly issued token for these claims.
-    pub fn signed_in(&self, claims: &TokenClaims) -> Connection {
+    pub fn connect_with_claims(&self, claims: &TokenClaims) -> Connection {
         self.with_token(&self.issuer.issue(claims).expect("issue a token"))
     }
 
     /// Returns a connection that presents neither a token nor a certificate.
-    pub fn anonymous(&self) -> Connection {
-        self.as_role("nobody")
+    pub fn connect_anonymously(&self) -> Connection {
+        self.connect_as("nobody")
     }
 
     /// Returns a connection that sends this bearer token with every request.
@@ -99,7 +99,7 @@ impl AuthenticatedNode {
             request.headers_mut().insert("authorization", value.clone());
             request
         };
-        BoxCloneService::new(self.as_role("nobody").map_request(sign))
+        BoxCloneService::new(self.connect_as("nobody").map_request(sign))
     }
 
     /// Returns a connection that presents a certificate for `subject`, expiring in `seconds`
@@ -118,10 +118,10 @@ impl AuthenticatedNode {
         BoxCloneService::new(self.routes.clone().map_request(attach))
     }
 
-    fn as_role(&self, caller_name: &str) -> Connection {
+    fn connect_as(&self, caller_name: &str) -> Connection {
         let subject = match caller_name {
             "nobody" => None,
-            "facility" => Some(facility(HOSPITAL)),
+            "facility" => Some(facility_subject(HOSPITAL)),
             role => Some(format!("cupo://three/{role}/17").parse().expect("a valid subject")),
         };
         self.with_certificate(subject, 3_600)
@@ -150,7 +150,7 @@ fn write_citizen_config(folder: &Path, llave_mx: &str) -> String {
     )
 }
 
-fn facility(clues: &str) -> Subject {
+fn facility_subject(clues: &str) -> Subject {
     let clues = Clues::parse(clues).expect("a CLUES");
     Subject::Facility { cluster: "three".into(), clues }
 }
@@ -192,7 +192,7 @@ async fn each_role_can_call_only_its_own_methods() {
     for path in all_method_paths() {
         let mut allowed = Vec::new();
         for caller_name in CALLER_KINDS {
-            if is_authorized(&node.as_role(caller_name), &path).await {
+            if is_authorized(&node.connect_as(caller_name), &path).await {
                 allowed.push(caller_name);
             }
         }
@@ -209,7 +209,7 @@ async fn each_role_can_call_only_its_own_methods() {
 #[tokio::test]
 async fn facility_cannot_act_for_another_facility() {
     let node = AuthenticatedNode::new().await;
-    let mut ward_clerk = CapacityServiceClient::new(node.as_role("facility"));
+    let mut ward_clerk = CapacityServiceClient::new(node.connect_as("facility"));
     let count = |clues: &str| v1::WardCount {
         name: ward(clues),
         beds: Some(v1::BedCount { free: 2, ..Default::default() }),
@@ -243,9 +243,9 @@ async fn facility_cannot_act_for_another_facility() {
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     assert_eq!(reasons, [v1::ErrorReason::Unspecified, v1::ErrorReason::NotYourFacility]);
 
-    let mut bookings = BookingServiceClient::new(node.as_role("facility"));
-    let mut referrals = ReferralServiceClient::new(node.as_role("facility"));
-    let mut cluster = ClusterServiceClient::new(node.as_role("facility"));
+    let mut bookings = BookingServiceClient::new(node.connect_as("facility"));
+    let mut referrals = ReferralServiceClient::new(node.connect_as("facility"));
+    let mut cluster = ClusterServiceClient::new(node.connect_as("facility"));
     for (clues, expected) in [(HOSPITAL, ""), (NEIGHBOUR, "NOT_YOUR_FACILITY")] {
         let parent = format!("facilities/{clues}");
         let list = v1::ListBookingsRequest { parent: parent.clone(), ..Default::default() };
@@ -267,7 +267,7 @@ async fn facility_cannot_act_for_another_facility() {
 #[tokio::test]
 async fn authenticated_author_is_recorded_and_cannot_be_spoofed() {
     let node = AuthenticatedNode::new().await;
-    let mut desk = BookingServiceClient::new(node.as_role("desk"));
+    let mut desk = BookingServiceClient::new(node.connect_as("desk"));
     let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let name = booked.grants[0].name.clone();
     let get = || v1::GetBookingRequest { name: name.clone(), ..Default::default() };
@@ -291,7 +291,7 @@ async fn authenticated_author_is_recorded_and_cannot_be_spoofed() {
     let mut another = BookingServiceClient::new(node.with_certificate(Some(another), 3_600));
     let error = another.get_booking(get()).await.expect_err("another desk made the booking");
     assert_eq!(reason(&error), "NOT_YOURS");
-    let mut citizen = BookingServiceClient::new(node.as_role("citizen"));
+    let mut citizen = BookingServiceClient::new(node.connect_as("citizen"));
     let error = citizen.get_booking(get()).await.expect_err("the booking is not the citizen's");
     assert_eq!(reason(&error), "NOT_YOURSELF");
 }
@@ -323,7 +323,7 @@ async fn invalid_credentials_are_rejected_on_public_methods() {
     };
     let foreign = token(&another, 17);
     assert_eq!(
-        caller(node.as_role("nobody"), Some(&foreign)).await,
+        caller(node.connect_as("nobody"), Some(&foreign)).await,
         unauthenticated("unknownIssuer")
     );
     let (own, other) = (token(&node.issuer, 17), token(&node.issuer, 18));
@@ -332,16 +332,16 @@ async fn invalid_credentials_are_rejected_on_public_methods() {
     assert_eq!(result.proof(), v1::CallerProof::Token);
     assert_eq!(caller(subject(), Some(&other)).await, unauthenticated("otherCaller"));
     assert_eq!(
-        caller(node.as_role("nobody"), Some("Basic eDp5")).await,
+        caller(node.connect_as("nobody"), Some("Basic eDp5")).await,
         unauthenticated("malformed")
     );
     assert_eq!(
-        caller(node.with_certificate(Some(facility(HOSPITAL)), 0), None).await,
+        caller(node.with_certificate(Some(facility_subject(HOSPITAL)), 0), None).await,
         unauthenticated("expired")
     );
-    let result = caller(node.as_role("nobody"), Some("")).await.expect("the method is public");
+    let result = caller(node.connect_as("nobody"), Some("")).await.expect("the method is public");
     assert_eq!((result.proof(), result.author), (v1::CallerProof::Nothing, None));
-    let result = caller(node.as_role("facility"), None).await.expect("the certificate is valid");
+    let result = caller(node.connect_as("facility"), None).await.expect("the certificate is valid");
     assert_eq!(result.proof(), v1::CallerProof::Certificate);
     assert_eq!((&*result.facility, &*result.institution_code), ("facilities/OCIMB000010", "IMB"));
     assert!(result.expire_time.is_some());
@@ -354,7 +354,8 @@ async fn invalid_credentials_are_rejected_on_public_methods() {
 #[tokio::test]
 async fn stream_ends_with_an_error_when_credentials_expire() {
     let node = AuthenticatedNode::new().await;
-    let mut cluster = ClusterServiceClient::new(node.with_certificate(Some(facility(HOSPITAL)), 2));
+    let mut cluster =
+        ClusterServiceClient::new(node.with_certificate(Some(facility_subject(HOSPITAL)), 2));
     let watch =
         v1::WatchRequest { facility: format!("facilities/{HOSPITAL}"), ..Default::default() };
     let mut events = cluster.watch(watch).await.expect("the facility watches itself").into_inner();

@@ -11,7 +11,7 @@ use wire::v1;
 const HOSPITAL: &str = "OCIMB000010";
 
 /// Returns the reason and the field with which a request is rejected.
-async fn rejection_of(world: &World, request: v1::BookRequest) -> (String, String) {
+async fn rejection_details(world: &World, request: v1::BookRequest) -> (String, String) {
     let status = world.booking().await.book(request).await.expect_err("the request is invalid");
     let details = status.get_error_details();
     let violations = details.bad_request().map(|bad| bad.field_violations.as_slice());
@@ -24,7 +24,7 @@ async fn invalid_request_error_names_the_field() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 1).await;
     let check = async |request: v1::BookRequest, expected: &str, field: &str| {
-        let actual = rejection_of(&world, request).await;
+        let actual = rejection_details(&world, request).await;
         assert_eq!(actual, (expected.to_owned(), field.to_owned()));
     };
     let good = || book(&ward(HOSPITAL));

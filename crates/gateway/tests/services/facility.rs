@@ -12,7 +12,7 @@ use wire::v1::stream_capacity_response::Message as Down;
 const HOSPITAL: &str = "OCIMB000010";
 const OTHER_HOSPITAL: &str = "OCIMB000022";
 
-struct Facility {
+struct FacilityClient {
     sender: mpsc::Sender<v1::StreamCapacityRequest>,
     incoming: Streaming<v1::StreamCapacityResponse>,
     /// Changes received but not yet consumed.
@@ -22,7 +22,7 @@ struct Facility {
 /// A commitment change, with the revision from which the stream can resume.
 type Change = (v1::commitment_change::Kind, v1::CommitmentChange, u64);
 
-impl Facility {
+impl FacilityClient {
     async fn open(world: &World, resume_after_revision: Option<u64>) -> Self {
         let (sender, messages) = mpsc::channel(8);
         let first = v1::StreamCapacityRequest {
@@ -52,7 +52,7 @@ impl Facility {
     }
 
     /// Returns the next commitment change, skipping other messages.
-    async fn change(&mut self) -> Change {
+    async fn next_change(&mut self) -> Change {
         loop {
             if let Some(change) = self.received.pop_front() {
                 return change;
@@ -67,7 +67,7 @@ impl Facility {
         }
     }
 
-    async fn outcomes(&mut self) -> Vec<v1::Outcome> {
+    async fn next_outcomes(&mut self) -> Vec<v1::Outcome> {
         loop {
             if let Down::Outcomes(outcomes) = self.receive().await {
                 return outcomes.outcomes;
@@ -86,7 +86,7 @@ async fn set_up() -> World {
 #[tokio::test]
 async fn stream_accepts_reports_and_delivers_commitments() {
     let world = set_up().await;
-    let mut facility = Facility::open(&world, None).await;
+    let mut facility = FacilityClient::open(&world, None).await;
     let Down::Opened(opened) = facility.receive().await else {
         panic!("expected the opening message")
     };
@@ -97,12 +97,12 @@ async fn stream_accepts_reports_and_delivers_commitments() {
     assert!(live.complete && live.commitments.is_empty());
 
     facility.send(vec![report(HOSPITAL, 1, 3)]).await;
-    let outcomes = facility.outcomes().await;
+    let outcomes = facility.next_outcomes().await;
     assert_eq!((outcomes[0].sequence, outcomes[0].reason()), (1, v1::ErrorReason::Unspecified));
 
     let mut desk = world.booking().await;
     let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
-    let (kind, change, _) = facility.change().await;
+    let (kind, change, _) = facility.next_change().await;
     assert_eq!(kind, v1::commitment_change::Kind::Granted);
     assert_eq!((change.id, change.number), (booked.grants[0].id, 1));
     assert_eq!(change.place, ward(HOSPITAL));
@@ -113,16 +113,16 @@ async fn stream_accepts_reports_and_delivers_commitments() {
         .await;
     let mut kinds = Vec::new();
     while kinds.len() < 2 {
-        kinds.push(facility.change().await.0);
+        kinds.push(facility.next_change().await.0);
     }
     use v1::commitment_change::Kind::{Arrived, Ended};
     assert_eq!(kinds, [Arrived, Ended]);
 
     // A facility that was disconnected before the outcomes arrived can resend the same item on a
     // new stream.
-    let mut again = Facility::open(&world, None).await;
+    let mut again = FacilityClient::open(&world, None).await;
     again.send(vec![item(1, Item::Discharged(change.id))]).await;
-    assert_eq!(again.outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
+    assert_eq!(again.next_outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
 }
 
 #[tokio::test]
@@ -130,17 +130,17 @@ async fn disconnected_stream_resumes_at_its_revision() {
     let world = set_up().await;
     world.report(HOSPITAL, 1, 3).await;
     let mut desk = world.booking().await;
-    let mut facility = Facility::open(&world, None).await;
+    let mut facility = FacilityClient::open(&world, None).await;
     let first = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
-    let (_, change, seen) = facility.change().await;
+    let (_, change, seen) = facility.next_change().await;
     assert_eq!(change.id, first.grants[0].id);
     drop(facility);
     let second = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
-    let mut facility = Facility::open(&world, Some(seen)).await;
-    let (_, change, _) = facility.change().await;
+    let mut facility = FacilityClient::open(&world, Some(seen)).await;
+    let (_, change, _) = facility.next_change().await;
     assert_eq!(change.id, second.grants[0].id, "no change is lost or repeated");
 
-    let mut facility = Facility::open(&world, None).await;
+    let mut facility = FacilityClient::open(&world, None).await;
     facility.receive().await;
     let Down::Live(live) = facility.receive().await else {
         panic!("expected the live commitments")
@@ -151,7 +151,7 @@ async fn disconnected_stream_resumes_at_its_revision() {
 #[tokio::test]
 async fn items_about_another_facility_are_rejected() {
     let world = set_up().await;
-    let mut facility = Facility::open(&world, None).await;
+    let mut facility = FacilityClient::open(&world, None).await;
     let heartbeat =
         v1::Heartbeat { facility: format!("facilities/{OTHER_HOSPITAL}"), incarnation: 1 };
     let heartbeat = v1::CapacityItem { sequence: 3, item: Some(Item::Heartbeat(heartbeat)) };
@@ -160,7 +160,7 @@ async fn items_about_another_facility_are_rejected() {
     facility
         .send(vec![report(HOSPITAL, 1, 1), report(OTHER_HOSPITAL, 2, 1), heartbeat, none, back])
         .await;
-    let outcomes = facility.outcomes().await;
+    let outcomes = facility.next_outcomes().await;
     use v1::ErrorReason::{InvalidArgument, Unspecified};
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     assert_eq!(

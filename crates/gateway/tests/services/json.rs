@@ -43,11 +43,21 @@ impl HttpResponse {
 }
 
 /// Sends an HTTP/1.1 request with this request line, extra headers and body.
-async fn open(world: &World, line: &str, headers: &str, body: &[u8]) -> BufReader<TcpStream> {
-    open_at(world.nodes[0].address, line, headers, body).await
+async fn start_request(
+    world: &World,
+    line: &str,
+    headers: &str,
+    body: &[u8],
+) -> BufReader<TcpStream> {
+    start_request_at(world.nodes[0].address, line, headers, body).await
 }
 
-async fn open_at(node: SocketAddr, line: &str, headers: &str, body: &[u8]) -> BufReader<TcpStream> {
+async fn start_request_at(
+    node: SocketAddr,
+    line: &str,
+    headers: &str,
+    body: &[u8],
+) -> BufReader<TcpStream> {
     let mut stream = TcpStream::connect(node).await.expect("connect to the node");
     let length = body.len();
     let head = format!(
@@ -58,10 +68,10 @@ async fn open_at(node: SocketAddr, line: &str, headers: &str, body: &[u8]) -> Bu
 }
 
 async fn send_raw(world: &World, line: &str, headers: &str, body: &[u8]) -> HttpResponse {
-    response(open(world, line, headers, body).await).await
+    read_response(start_request(world, line, headers, body).await).await
 }
 
-async fn response(mut stream: BufReader<TcpStream>) -> HttpResponse {
+async fn read_response(mut stream: BufReader<TcpStream>) -> HttpResponse {
     let mut all = Vec::new();
     stream.read_to_end(&mut all).await.expect("read the response");
     let end = all
@@ -209,13 +219,14 @@ async fn read_next_event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
 async fn watch_streams_resumable_server_sent_events() {
     let mut world = world_with_beds(Settings::default()).await;
     let line = "GET /v1/capacities:watch";
-    let mut watch = open(&world, line, "", b"").await;
+    let mut watch = start_request(&world, line, "", b"").await;
     let (last_id, first) = read_next_event(&mut watch).await;
     assert_eq!(first["current"]["complete"], true, "{first}");
     drop(watch);
     let outcome = world.report(CLUES, 2, 1).await;
     assert_eq!(outcome.reason(), v1::ErrorReason::Unspecified);
-    let mut resumed = open(&world, line, &format!("last-event-id: {last_id}\r\n"), b"").await;
+    let mut resumed =
+        start_request(&world, line, &format!("last-event-id: {last_id}\r\n"), b"").await;
     let (next, missed) = read_next_event(&mut resumed).await;
     assert!(!missed["events"]["events"].as_array().expect("events").is_empty(), "{missed}");
     assert!(next.parse::<u64>().expect("a revision") > last_id.parse::<u64>().expect("a revision"));
@@ -281,7 +292,8 @@ async fn book_with_key(node: SocketAddr, key: &str, headers: &str, beds: usize) 
     let legs = vec![json!({ "candidates": [{ "name": ward(CLUES) }] }); beds];
     let body = json!({ "legs": legs }).to_string();
     let headers = format!("{headers}idempotency-key: {key}\r\n");
-    response(open_at(node, "POST /v1/bookings", &headers, body.as_bytes()).await).await
+    read_response(start_request_at(node, "POST /v1/bookings", &headers, body.as_bytes()).await)
+        .await
 }
 
 fn booking_name(booked: &HttpResponse) -> String {

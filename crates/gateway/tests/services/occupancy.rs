@@ -112,7 +112,7 @@ async fn corrupt_history_is_replaced_and_survives_a_restart() {
 }
 
 #[tokio::test]
-async fn state_near_its_limit_gets_a_mark_and_a_range() {
+async fn nearly_full_state_is_flagged_and_gets_a_forecast_range() {
     let (directory, now) = (tempfile::tempdir().expect("a directory"), clock::current().now());
     let mut history = History::default();
     for day in (1..=55).rev() {

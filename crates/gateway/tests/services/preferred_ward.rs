@@ -50,7 +50,7 @@ async fn full_ward_falls_back_to_the_nearest_free_bed() {
 }
 
 #[tokio::test]
-async fn unknown_ward_or_no_emergency_is_rejected() {
+async fn preferred_ward_must_exist_and_needs_an_emergency() {
     let (_world, mut client) = set_up_newest_level().await;
     for (clues, triage, code) in [
         (HOSPITALS[1], Triage::Green, Code::InvalidArgument),

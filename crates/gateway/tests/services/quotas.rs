@@ -11,7 +11,7 @@ const ZONE: &str = "America/Tijuana";
 const REMOTE_SERVICE: &str = "facilities/OCIMB000010/services/room";
 
 /// Wraps a message in a request from a desk at this service's facility.
-fn at_counter<T>(service: &str, message: T) -> Request<T> {
+fn desk_request<T>(service: &str, message: T) -> Request<T> {
     let mut request = Request::new(message);
     let clues = service.split('/').nth(1).expect("the service name includes a facility");
     for (key, value) in [("x-cupo-author", "desk:1"), ("x-cupo-facility", clues)] {
@@ -26,7 +26,7 @@ async fn list_slots(world: &World, service: &str) -> Vec<v1::Slot> {
     world
         .capacity()
         .await
-        .list_slots(at_counter(service, request))
+        .list_slots(desk_request(service, request))
         .await
         .expect("a list")
         .into_inner()
@@ -102,7 +102,12 @@ async fn counter_sees_slots_of_the_current_session() {
     world.capacity().await.publish_agenda(publish).await.expect("the agenda has not ended");
     let own = list_slots(&world, ROOM).await;
     assert_eq!(own[2..], crate::schedules::slots(&world).await);
-    world.booking().await.book(at_counter(ROOM, book(&own[0].name))).await.expect("book the slot");
+    world
+        .booking()
+        .await
+        .book(desk_request(ROOM, book(&own[0].name)))
+        .await
+        .expect("book the slot");
 }
 
 /// Sets up a clinic and, in another time zone, a specialist whose day-long slots start in ten

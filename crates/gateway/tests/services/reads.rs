@@ -15,7 +15,7 @@ use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::event::Happening;
 
 /// Waits for `count` reads of the hospital's lists in the journal, and returns their readers.
-pub async fn readers(world: &World, count: usize) -> Vec<u64> {
+pub async fn wait_for_readers(world: &World, count: usize) -> Vec<u64> {
     let reader = |event: v1::Event| match event.happening? {
         Happening::Cluster(read) if read.read_time.is_some() && read.name.ends_with(HOSPITAL) => {
             Some(event.author?.principal)
@@ -63,7 +63,7 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
         assert_eq!(response.expect("list the bookings").into_inner().commitments.len(), 1);
     };
     list("facility:1").await;
-    assert_eq!(readers(&world, 1).await, [1]);
+    assert_eq!(wait_for_readers(&world, 1).await, [1]);
 
     (1..=3).for_each(|node| world.disconnect(node));
     let is_alone = || world.nodes[0].replica.staleness().is_none_or(|age| age > staleness_default);
@@ -72,7 +72,7 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
         list(author).await;
     }
     (1..=3).for_each(|node| world.reconnect(node));
-    assert_eq!(readers(&world, 2).await, [1, 2]);
+    assert_eq!(wait_for_readers(&world, 2).await, [1, 2]);
     let disclosure =
         wait_for_disclosure(&world, Uuid::from_slice(&ana).expect("16 bytes"), v1::Role::Desk)
             .await;

@@ -126,7 +126,7 @@ async fn list(client: &mut Client, request: v1::ListReferralsRequest) -> Vec<u64
     page.referrals.iter().map(|referral| referral.id).collect()
 }
 
-fn service_of(world: &World, clues: &str) -> ServiceId {
+fn ward_id(world: &World, clues: &str) -> ServiceId {
     let view = world.nodes[0].replica.view();
     let clues = Clues::parse(clues).expect("a valid CLUES code");
     let code = ServiceCode::parse("ward").expect("a valid service code");
@@ -143,7 +143,7 @@ async fn propose_offer(
     mode: OfferMode,
     clues: &str,
 ) -> Applied {
-    let service = service_of(world, clues);
+    let service = ward_id(world, clues);
     let row = RankedCandidate {
         service,
         metres: 1_200,
@@ -216,7 +216,7 @@ async fn agenda(world: &World) -> String {
 
 /// Creates a referral in the `Searching` stage. It is triaged in a second request, because a
 /// referral created with a triage level is offered a place immediately.
-async fn create_searching(client: &mut Client) -> v1::ReferralChangeResponse {
+async fn create_searching_referral(client: &mut Client) -> v1::ReferralChangeResponse {
     let created = client.create_referral(create()).await.expect("create the referral").into_inner();
     let triaged = client.triage_referral(triage(&created.name)).await.expect("triage the referral");
     let triaged = triaged.into_inner();
@@ -438,7 +438,7 @@ async fn check_journal(world: &World, id: u64) {
 #[tokio::test]
 async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let (world, mut client) = set_up().await;
-    let created = create_searching(&mut client).await;
+    let created = create_searching_referral(&mut client).await;
     propose_offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
     let second = client.create_referral(second).await.expect("create a referral without a patient");
@@ -489,7 +489,7 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
 #[tokio::test]
 async fn merged_facility_keeps_its_outgoing_referrals() {
     let (world, mut client) = set_up().await;
-    let created = create_searching(&mut client).await;
+    let created = create_searching_referral(&mut client).await;
     let merged = v1::MergeFacilityRequest {
         name: facility(ORIGIN),
         into: facility(HOSPITAL),
@@ -540,7 +540,7 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
     let services = fetched.facility.expect("the response has the facility").services;
     assert!(services.iter().any(|service| service.intake == Some(automatic)), "{services:?}");
 
-    let created = create_searching(&mut client).await;
+    let created = create_searching_referral(&mut client).await;
     propose_offer(&world, created.id, created.round, OfferMode::Held, HOSPITAL).await;
     let fetched = get(&mut client, &created.name).await;
     assert_eq!(fetched.stage(), v1::ReferralStage::Accepted);
@@ -548,7 +548,7 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
 }
 
 #[tokio::test]
-async fn position_defaults_to_origin_and_homes_are_rounded() {
+async fn position_defaults_to_origin_and_home_position_is_rounded() {
     let (_world, mut client) = set_up().await;
     let request = |origin: &str, near| v1::CreateReferralRequest {
         origin: origin.into(),
@@ -678,7 +678,7 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     let nowhere = v1::CreateReferralRequest { origin: facility("OCIMB999990"), ..create() };
     let missing = client.create_referral(nowhere).await.expect_err("the facility does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_FACILITY");
-    let created = create_searching(&mut client).await;
+    let created = create_searching_referral(&mut client).await;
     let yes = answer_request(&created.name, 3, v1::OfferRefusal::Unspecified);
     let missing = client.answer_offer(yes).await.expect_err("the offer does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_OFFER");

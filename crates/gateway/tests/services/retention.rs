@@ -38,7 +38,7 @@ async fn start_replica(disk: &MemoryDisk, lag: Duration) -> Replica {
     let mut parts = Dependencies::new(
         Arc::new(disk.clone()),
         Box::new(MemoryStorage),
-        Arc::new(crate::world::Mesh::default()),
+        Arc::new(crate::world::MemoryNetwork::default()),
         Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
     parts.clock = Arc::new(LaggingClock(SystemClock::default(), lag));

@@ -50,13 +50,17 @@ pub fn settings_trusting(issuer: &BuiltInIssuer) -> Settings {
 /// Registers a citizen whose CURP starts with the 17 characters `first`, and signs them in. Returns
 /// their person id and connection.
 pub async fn citizen(node: &AuthenticatedNode, principal: u64, first: &str) -> (Uuid, Connection) {
-    let mut registrar = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let mut registrar =
+        PeopleServiceClient::new(node.connect_with_claims(&token_claims(1, Role::Operator)));
     let request = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
     let number =
         registrar.register_person(request).await.expect("register the person").into_inner().number;
     let number = Uuid::from_slice(&number).expect("16 bytes");
     let person = NonZeroU128::new(number.as_u128()).map(PersonId);
-    (number, node.signed_in(&TokenClaims { person, ..token_claims(principal, Role::Citizen) }))
+    (
+        number,
+        node.connect_with_claims(&TokenClaims { person, ..token_claims(principal, Role::Citizen) }),
+    )
 }
 
 #[tokio::test]
@@ -73,7 +77,8 @@ async fn citizen_accesses_only_their_own_bookings() {
     let for_her = v1::BookRequest { person: person_bytes, another, ..book(&ward(HOSPITAL)) };
     let error = his.book(for_her.clone()).await.expect_err("he may not book for her");
     assert_eq!((error.code(), &*reason(&error)), (Code::PermissionDenied, "NOT_YOURSELF"));
-    let mut desk = BookingServiceClient::new(node.signed_in(&token_claims(17, Role::Desk)));
+    let mut desk =
+        BookingServiceClient::new(node.connect_with_claims(&token_claims(17, Role::Desk)));
     let by_desk = desk.book(for_her).await.expect("desks book for others").into_inner();
 
     for booked in [own, by_desk] {
@@ -104,7 +109,7 @@ async fn staff_read_for_their_own_institution_by_default() {
     let (ana, _) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
     let desk =
         TokenClaims { institution: InstitutionCode::parse("IMB"), ..token_claims(17, Role::Desk) };
-    let mut desk = PeopleServiceClient::new(node.signed_in(&desk));
+    let mut desk = PeopleServiceClient::new(node.connect_with_claims(&desk));
     let number = Named::Number(ana.as_bytes().to_vec().into());
     let person = Some(v1::PersonReference { person: Some(number), ..Default::default() });
     let feed = |institution: &str| v1::FeedAffiliationsRequest {
@@ -123,7 +128,8 @@ async fn staff_read_for_their_own_institution_by_default() {
     let error =
         desk.feed_affiliations(feed("IMS")).await.expect_err("the feed is another institution's");
     assert_eq!(reason(&error), "NOT_YOUR_INSTITUTION");
-    let mut operator = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let mut operator =
+        PeopleServiceClient::new(node.connect_with_claims(&token_claims(1, Role::Operator)));
     operator.feed_affiliations(feed("IMB")).await.expect("apply the feed");
     let show = |institution: &str| v1::GetPersonRequest {
         person: person.clone(),
@@ -146,8 +152,8 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
         response.map(|response| response.into_inner().author.map(|author| author.principal))
     };
     let (lost, other) = (
-        node.signed_in(&token_claims(17, Role::Desk)),
-        node.signed_in(&token_claims(18, Role::Desk)),
+        node.connect_with_claims(&token_claims(17, Role::Desk)),
+        node.connect_with_claims(&token_claims(18, Role::Desk)),
     );
     assert_eq!(principal_of(&lost).await.expect("the token is valid"), Some(17));
     let end = |principal| v1::EndLoginsRequest {
@@ -157,7 +163,8 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
     };
     let error = AccessServiceClient::new(other.clone()).end_logins(end(17)).await;
     assert_eq!(reason(&error.expect_err("a desk may not revoke another's tokens")), "OTHER_ROLE");
-    let mut operator = AccessServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let mut operator =
+        AccessServiceClient::new(node.connect_with_claims(&token_claims(1, Role::Operator)));
     operator.end_logins(end(17)).await.expect("an operator may revoke tokens");
     let error = principal_of(&lost).await.expect_err("the token is revoked");
     assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
@@ -166,6 +173,6 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
     // Token issue times have a resolution of one second, so wait until a new token is dated after
     // the revocation.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
-    let again = node.signed_in(&token_claims(17, Role::Desk));
+    let again = node.connect_with_claims(&token_claims(17, Role::Desk));
     assert_eq!(principal_of(&again).await.expect("a newer token is valid"), Some(17));
 }

@@ -76,7 +76,7 @@ async fn stalled_worker_shows_in_status_and_fails_readiness() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn skipped_item_shows_on_every_node_and_keeps_it_ready() {
+async fn skipped_item_is_reported_everywhere_and_nodes_stay_ready() {
     let world = World::new(3).await;
     let leader = world.nodes.iter().position(|node| node.replica.status().role == Role::Leader);
     let failing = leader.unwrap_or_default();

@@ -52,7 +52,7 @@ fn verifier() -> Verifier {
     Verifier::new(PublishedKeys::new(keys).expect("the keys differ"))
 }
 
-fn presented_on(text: &str) -> PresentationTime {
+fn presentation_time(text: &str) -> PresentationTime {
     let day = day(text);
     PresentationTime { day, at_seconds: u64::try_from(day.0).expect("after 1970") * 86_400 }
 }
@@ -70,8 +70,9 @@ fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
     let signed =
         issuer(1).issue_until(card, ExpiryTimeZone::Mexico).expect("the dates are in order");
-    let verify_on =
-        |day| verifier().verify(&signed, presented_on(day)).map(|verified| verified.credential);
+    let verify_on = |day| {
+        verifier().verify(&signed, presentation_time(day)).map(|verified| verified.credential)
+    };
     assert_eq!(verify_on("2027-01-15"), Ok(card));
     assert_eq!(verify_on("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
 }
@@ -115,7 +116,7 @@ fn largest_credential_fits_the_size_limit() {
 fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
     fn assert_verdict_on(when: &str, expected: Result<(), VerifyError>) {
-        let result = verifier().verify(&signed_credential(), presented_on(when));
+        let result = verifier().verify(&signed_credential(), presentation_time(when));
         let expected = expected.map(|()| VerifiedCredential {
             credential: credential(),
             key: issuer(1).key_id(),
@@ -131,14 +132,14 @@ fn credential_is_valid_from_first_through_last_day() {
 
     let short = Credential { expires: day("2026-04-14"), ..credential() };
     let short = issuer(1).issue(short).expect("the dates are in order");
-    assert!(verifier().verify(&short, presented_on("2026-04-14")).is_ok());
-    let expired = verifier().verify(&short, presented_on("2026-04-15"));
+    assert!(verifier().verify(&short, presentation_time("2026-04-14")).is_ok());
+    let expired = verifier().verify(&short, presentation_time("2026-04-15"));
     assert_eq!(expired, Err(VerifyError::Expired { on: day("2026-04-14") }));
 }
 
 #[test]
 fn each_verification_failure_has_its_own_error() {
-    let on = presented_on("2026-05-01");
+    let on = presentation_time("2026-05-01");
     let id = issuer(1).key_id();
     let verify = |signed: &SignedCredential| verifier().verify(signed, on).map(drop);
 
@@ -178,7 +179,7 @@ fn revocation_list_and_credential_are_not_interchangeable() {
         RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("the times are in order");
     let list = SignedCredential::from(list.sign(&issuer(1)));
     let bytes = list.as_bytes().len();
-    let result = verifier().verify(&list, presented_on("2026-05-01"));
+    let result = verifier().verify(&list, presentation_time("2026-05-01"));
     assert_eq!(result, Err(VerifyError::Malformed { bytes }));
     assert!(verifier().set_revocation_list(signed_credential().as_bytes()).is_err());
 }
@@ -186,7 +187,7 @@ fn revocation_list_and_credential_are_not_interchangeable() {
 #[test]
 fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let mut verifier = verifier();
-    let at_seconds = presented_on("2026-05-01").at_seconds;
+    let at_seconds = presentation_time("2026-05-01").at_seconds;
     let revoked = [(credential().person, 1)];
     let list = RevocationList::new(at_seconds, at_seconds + 86_400, revoked)
         .expect("the times are in order");
@@ -194,7 +195,7 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
         .set_revocation_list(&list.sign(&issuer(2)))
         .expect("the list is signed by a published key");
 
-    let result = verifier.verify(&signed_credential(), presented_on("2026-05-02"));
+    let result = verifier.verify(&signed_credential(), presentation_time("2026-05-02"));
     let revoked = VerifyError::Revoked { as_of_seconds: at_seconds };
     assert!(revoked.to_string().contains("the list of 2026-05-01 "), "{revoked}");
     assert_eq!(result, Err(revoked));
@@ -210,9 +211,9 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
         let expected = RevocationStatus::List { age_seconds, overdue };
         assert_eq!(result.map(|verified| verified.revocations), Ok(expected));
     }
-    assert_list_age(verifier.verify(&next, presented_on("2026-05-01")), 0, false);
-    assert_list_age(verifier.verify(&next, presented_on("2026-05-02")), 86_400, true);
-    assert_list_age(verifier.verify(&next, presented_on("2026-04-30")), 0, false);
+    assert_list_age(verifier.verify(&next, presentation_time("2026-05-01")), 0, false);
+    assert_list_age(verifier.verify(&next, presentation_time("2026-05-02")), 86_400, true);
+    assert_list_age(verifier.verify(&next, presentation_time("2026-04-30")), 0, false);
 }
 
 #[test]
@@ -292,16 +293,19 @@ fn published_keys_are_parsed_and_validated() {
 }
 
 #[track_caller]
-fn check_flipped(bit: usize) {
+fn assert_bit_flip_rejected(bit: usize) {
     let mut bytes = signed_credential().as_bytes().to_vec();
     bytes[bit / 8] ^= 1 << (bit % 8);
-    assert!(verifier().verify(&bytes.into(), presented_on("2026-05-01")).is_err(), "bit {bit}");
+    assert!(
+        verifier().verify(&bytes.into(), presentation_time("2026-05-01")).is_err(),
+        "bit {bit}"
+    );
 }
 
 #[test]
 fn flipped_bit_in_each_byte_is_rejected() {
     for byte in 0..signed_credential().as_bytes().len() {
-        check_flipped(byte * 8 + byte % 8);
+        assert_bit_flip_rejected(byte * 8 + byte % 8);
     }
 }
 
@@ -319,7 +323,7 @@ fn malicious_cbor_is_rejected() {
     ];
     let malicious = nested.iter().map(|bytes| &bytes[..]).chain(huge_lengths);
     for bytes in malicious {
-        let result = verifier().verify(&bytes.to_vec().into(), presented_on("2026-05-01"));
+        let result = verifier().verify(&bytes.to_vec().into(), presentation_time("2026-05-01"));
         assert_eq!(result, Err(VerifyError::Malformed { bytes: bytes.len() }), "{bytes:?}");
         let deep = bytes.repeat(5_000);
         assert!(verifier().set_revocation_list(&deep).is_err());
@@ -329,7 +333,7 @@ fn malicious_cbor_is_rejected() {
 
 #[test]
 fn non_canonical_encodings_are_rejected() {
-    let (verifier, on) = (verifier(), presented_on("2026-05-01"));
+    let (verifier, on) = (verifier(), presentation_time("2026-05-01"));
     let bytes = signed_credential().as_bytes().to_vec();
     // Try three non-canonical variants of a valid credential: without the CBOR tag, with trailing
     // data, and with an entry in the unprotected header.
@@ -354,12 +358,12 @@ proptest! {
         let verifier = verifier();
         for text in [text, base] {
             if let Ok(signed) = SignedCredential::from_text(&text) {
-                prop_assert!(verifier.verify(&signed, presented_on("2026-05-01")).is_err());
+                prop_assert!(verifier.verify(&signed, presentation_time("2026-05-01")).is_err());
             }
             let _ = PublishedKeys::parse(&text);
             let _ = Issuer::parse(&text);
         }
-        prop_assert!(verifier.verify(&bytes.into(), presented_on("2026-05-01")).is_err());
+        prop_assert!(verifier.verify(&bytes.into(), presentation_time("2026-05-01")).is_err());
     }
 
     #[test]
@@ -389,6 +393,6 @@ proptest! {
 
     #[test]
     fn any_flipped_bit_is_rejected(bit in 0..114 * 8_usize) {
-        check_flipped(bit);
+        assert_bit_flip_rejected(bit);
     }
 }

@@ -27,14 +27,14 @@ pub struct FacilityPublicKey {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct SecretFile {
+struct SecretKeyFile {
     facility: String,
     secret: SecretText,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct PublicFile {
+struct PublicKeyFile {
     facility: String,
     public: String,
     fingerprint: String,
@@ -54,7 +54,7 @@ impl FacilityKey {
     /// # Errors
     /// If the file is malformed or has invalid values. The error includes no part of the secret.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
-        let file: SecretFile = parse_key_file(text)?;
+        let file: SecretKeyFile = parse_key_file(text)?;
         let secret = file.secret.key().ok_or(FacilityKeyError::InvalidKey)?;
         let key = suite::derive_public_key(&secret).ok_or(FacilityKeyError::InvalidKey)?;
         Ok(Self {
@@ -94,7 +94,7 @@ impl FacilityPublicKey {
     /// # Errors
     /// If the file is malformed, has invalid values, or its fingerprint does not match.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
-        let file: PublicFile = parse_key_file(text)?;
+        let file: PublicKeyFile = parse_key_file(text)?;
         let key = *decode_key(&file.public).ok_or(FacilityKeyError::InvalidKey)?;
         let parsed = Self { facility: parse_clues(&file.facility)?, key };
         if file.fingerprint != parsed.fingerprint().to_string() {

@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 
 type PublicKey = <X25519HkdfSha256 as Kem>::PublicKey;
 type PrivateKey = <X25519HkdfSha256 as Kem>::PrivateKey;
-type Encapsulated = <X25519HkdfSha256 as Kem>::EncappedKey;
+type EncapsulatedKey = <X25519HkdfSha256 as Kem>::EncappedKey;
 
 /// Derives a private and public key from random bytes (RFC 9180, 7.1.3).
 pub(super) fn derive_key_pair(
@@ -68,7 +68,7 @@ pub(super) fn unwrap(
     sealed: &[u8],
 ) -> Option<Zeroizing<Vec<u8>>> {
     let private = PrivateKey::from_bytes(private).ok()?;
-    let encapsulated = Encapsulated::from_bytes(encapsulated).ok()?;
+    let encapsulated = EncapsulatedKey::from_bytes(encapsulated).ok()?;
     hpke::single_shot_open::<HpkeAead, HkdfSha256, X25519HkdfSha256>(
         &OpModeR::Base,
         &private,

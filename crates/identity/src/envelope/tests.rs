@@ -148,12 +148,12 @@ fn facility_keys_are_parsed_and_validated() {
 }
 
 /// An envelope and its key, created once because that takes milliseconds in unoptimised builds.
-static SEALED: LazyLock<(Vec<u8>, FacilityKey)> =
+static ENVELOPE_AND_KEY: LazyLock<(Vec<u8>, FacilityKey)> =
     LazyLock::new(|| (sealed_envelope().to_bytes(), key(1)));
 
 #[track_caller]
-fn check_flipped(bit: usize) {
-    let (bytes, key) = &*SEALED;
+fn assert_bit_flip_rejected(bit: usize) {
+    let (bytes, key) = &*ENVELOPE_AND_KEY;
     let mut bytes = bytes.clone();
     let bit = bit % (bytes.len() * 8);
     bytes[bit / 8] ^= 1 << (bit % 8);
@@ -164,8 +164,8 @@ fn check_flipped(bit: usize) {
 
 #[test]
 fn flipped_bit_in_each_byte_is_rejected() {
-    for byte in 0..SEALED.0.len() {
-        check_flipped(byte * 8 + byte % 8);
+    for byte in 0..ENVELOPE_AND_KEY.0.len() {
+        assert_bit_flip_rejected(byte * 8 + byte % 8);
     }
 }
 
@@ -196,6 +196,6 @@ proptest! {
 
     #[test]
     fn any_flipped_bit_is_rejected(bit in 0..1_000_000_usize) {
-        check_flipped(bit);
+        assert_bit_flip_rejected(bit);
     }
 }

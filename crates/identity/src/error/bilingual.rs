@@ -4,7 +4,7 @@ use super::{
     CredentialError, FacilityKeyError, IssueError, KeysError, OpenError, PublishedKeysError,
     RevocationListError, SealError, SigningKeyError, VerifyError,
 };
-use crate::day::date_and_time;
+use crate::day::format_utc;
 use crate::limits::{
     CREDENTIAL_BYTES_MAX, CREDENTIAL_DAYS_MAX, CREDENTIAL_TEXT_CHARACTERS_MAX, ENVELOPE_BYTES_MAX,
     ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, PUBLISHED_KEYS_MAX,
@@ -63,7 +63,7 @@ impl Bilingual for VerifyError {
             Self::NotYetValid { from } => t!("identity-credential-not-valid-until", from),
             Self::Expired { on } => t!("identity-credential-expired", on),
             Self::Revoked { as_of_seconds } => {
-                t!("identity-credential-revoked-according", time = date_and_time(*as_of_seconds))
+                t!("identity-credential-revoked-according", time = format_utc(*as_of_seconds))
             }
         }
     }
@@ -74,8 +74,8 @@ impl Bilingual for RevocationListError {
         match self {
             Self::TimesOutOfOrder { issued_at_seconds, next_update_seconds } => t!(
                 "identity-list-issued-cannot-next",
-                issued = date_and_time(*issued_at_seconds),
-                next_update = date_and_time(*next_update_seconds)
+                issued = format_utc(*issued_at_seconds),
+                next_update = format_utc(*next_update_seconds)
             ),
             Self::TooManyEntries { at_least } => {
                 t!("identity-list-revoke-most", revocations_max = REVOCATIONS_MAX, at_least)
@@ -90,8 +90,8 @@ impl Bilingual for RevocationListError {
             Self::KeyNotInUse { id, issued } => t!("identity-issued-when-key-not-use", issued, id),
             Self::OlderThanCurrent { issued_at_seconds, current_issued_seconds } => t!(
                 "identity-list-issued-before-current",
-                issued = date_and_time(*issued_at_seconds),
-                current = date_and_time(*current_issued_seconds)
+                issued = format_utc(*issued_at_seconds),
+                current = format_utc(*current_issued_seconds)
             ),
         }
     }

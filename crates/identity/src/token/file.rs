@@ -19,14 +19,14 @@ pub struct KeyFile {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct FileText {
+struct SerializedKeyFile {
     current: u8,
-    key: Vec<KeyText>,
+    key: Vec<SerializedKey>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct KeyText {
+struct SerializedKey {
     version: u8,
     secret: SecretText,
 }
@@ -43,13 +43,13 @@ impl KeyFile {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(KeysError::TooLarge { bytes: text.len() });
         }
-        let parsed: FileText = toml::from_str(text)
+        let parsed: SerializedKeyFile = toml::from_str(text)
             .map_err(|error| KeysError::Malformed { line: error_line(text, &error) })?;
         if parsed.key.is_empty() || parsed.key.len() > KEY_VERSIONS_MAX {
             return Err(KeysError::InvalidKeyCount { count: parsed.key.len() });
         }
         let mut file = Self { current: parsed.current, secrets: BTreeMap::new() };
-        for KeyText { version, secret } in &parsed.key {
+        for SerializedKey { version, secret } in &parsed.key {
             file.insert(*version, secret.key())?;
         }
         file.with_current(parsed.current)

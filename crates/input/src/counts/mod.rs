@@ -341,7 +341,9 @@ pub(crate) fn parse_service_columns<C: table::Column>(
             let problem = invalid(t!("input-missing-specify-column"));
             return Err(column_error(clues_column, &problem));
         }
-        (text, _) => values::clues(text).map_err(|error| column_error(clues_column, &error))?,
+        (text, _) => {
+            values::parse_clues(text).map_err(|error| column_error(clues_column, &error))?
+        }
     };
     let code = crate::service::code_from_name(row.get(code_column)).ok_or_else(|| {
         let problem = invalid(t!("input-must-service-code-name"));

@@ -64,7 +64,7 @@ impl Catalogue {
         let warnings = table::read::<Column>(bytes, |line, row| {
             catalogue.row_count += 1;
             let reading = match row {
-                Ok(row) if service_sheet::lists_services(&row) => {
+                Ok(row) if service_sheet::is_service_sheet(&row) => {
                     let sheet = sheet.get_or_insert_with(|| service_sheet::Reader::new(&row));
                     return sheet.add_row(line.number, &row, since);
                 }

@@ -264,7 +264,7 @@ impl SkipReason {
 }
 
 impl RowRejection {
-    pub(crate) const fn at(column: Column, problem: Problem) -> Self {
+    pub(crate) const fn in_column(column: Column, problem: Problem) -> Self {
         Self { column: Some(column), problem }
     }
 
@@ -305,7 +305,7 @@ impl RowRejection {
         match &self.problem {
             Problem::MalformedLine(broken) => broken.texts(),
             Problem::MissingValue => t!("import-empty").into(),
-            Problem::BadClues(error) => bad_clues(*error),
+            Problem::BadClues(error) => describe_clues_error(*error),
             Problem::NotANumber { text } => {
                 t!("import-not-number", text)
             }
@@ -316,7 +316,7 @@ impl RowRejection {
                 t!("import-not-state", text, state = format!("{state:02}"))
             }
             Problem::OutsideMexico => t!("import-coordinates-not-mexico").into(),
-            Problem::BadText(error) => bad_text(*error),
+            Problem::BadText(error) => describe_text_error(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
             Problem::InvalidValue(texts) | Problem::Conflict(texts) => texts.clone(),
             Problem::RejectedByCluster { reason, details } => cluster_rejection(*reason, details),
@@ -333,7 +333,7 @@ fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts
     t!("import-cluster-rejected", name = row.name, what = Texts::from_fn(what), detail = texts)
 }
 
-fn bad_clues(error: CluesError) -> Texts<String> {
+fn describe_clues_error(error: CluesError) -> Texts<String> {
     match error {
         CluesError::Length { bytes } => t!("import-clues-11-characters-not", bytes),
         CluesError::Character { position } => {
@@ -343,7 +343,7 @@ fn bad_clues(error: CluesError) -> Texts<String> {
     }
 }
 
-fn bad_text(error: TextError) -> Texts<String> {
+fn describe_text_error(error: TextError) -> Texts<String> {
     match error {
         TextError::TooLong { bytes, bytes_max } => t!("import-text-bytes", bytes, bytes_max),
         TextError::ControlCharacter => t!("import-text-contains-control").into(),
@@ -369,10 +369,15 @@ mod tests {
             assert!(text.contains("CODES_DISAGREE") && text.contains("OCSSA000120"), "{text}");
         }
         assert!(
-            message.es.contains("fusiona primero las dos") && message.en.contains("merge the two facilities"),
+            message.es.contains("fusiona primero las dos")
+                && message.en.contains("merge the two facilities"),
             "{message:?}"
         );
         let message = rejection(ErrorReason::CatalogueFull, &[]).texts();
-        assert!(message.en.contains("close the facilities and services that no longer exist"), "{}", message.en);
+        assert!(
+            message.en.contains("close the facilities and services that no longer exist"),
+            "{}",
+            message.en
+        );
     }
 }

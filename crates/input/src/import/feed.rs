@@ -205,7 +205,8 @@ fn parse_person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
             return Err(problem.texts());
         }
         (curp, "") => {
-            let curp = values::curp(curp).map_err(|error| column_error(Column::Curp, &error))?;
+            let curp =
+                values::parse_curp(curp).map_err(|error| column_error(Column::Curp, &error))?;
             person_reference::Person::Curp(curp)
         }
         ("", number) => {

@@ -51,23 +51,23 @@ pub fn parse_position(
 ) -> Result<(Position, Option<Warning>), RowRejection> {
     let read = |text: &str, column| {
         let problem = Problem::NotANumber { text: text.chars().take(32).collect() };
-        parse_micro_degrees(text).ok_or(RowRejection::at(column, problem))
+        parse_micro_degrees(text).ok_or(RowRejection::in_column(column, problem))
     };
     if latitude.is_empty() && longitude.is_empty() {
         return Ok(default_position(state, municipality));
     }
     if latitude.is_empty() {
-        return Err(RowRejection::at(Column::Latitude, Problem::MissingValue));
+        return Err(RowRejection::in_column(Column::Latitude, Problem::MissingValue));
     }
     if longitude.is_empty() {
-        return Err(RowRejection::at(Column::Longitude, Problem::MissingValue));
+        return Err(RowRejection::in_column(Column::Longitude, Problem::MissingValue));
     }
     let (north, east) = (read(latitude, Column::Latitude)?, read(longitude, Column::Longitude)?);
     if (north, east) == (0, 0) {
         return Ok(default_position(state, municipality));
     }
     let (parsed, correction) = correct_coordinates(north, east)
-        .ok_or(RowRejection::at(Column::Latitude, Problem::OutsideMexico))?;
+        .ok_or(RowRejection::in_column(Column::Latitude, Problem::OutsideMexico))?;
     Ok((
         parsed,
         correction.or_else(|| is_far_from_state(parsed, state).then_some(Warning::PositionFar)),
@@ -84,11 +84,11 @@ pub fn correct_coordinates(north: i32, east: i32) -> Option<(Position, Option<Wa
         (east, -north, Some(Warning::PositionSwapped)),
     ];
     let (latitude_e6, longitude_e6, correction) =
-        readings.into_iter().find(|(north, east, _)| in_mexico(*north, *east))?;
+        readings.into_iter().find(|(north, east, _)| is_in_mexico(*north, *east))?;
     Some((Position { latitude_e6, longitude_e6 }, correction))
 }
 
-const fn in_mexico(north: i32, east: i32) -> bool {
+const fn is_in_mexico(north: i32, east: i32) -> bool {
     let [south_most, north_most, west_most, east_most] = MEXICO_BOUNDS;
     north >= south_most && north <= north_most && east >= west_most && east <= east_most
 }
@@ -175,18 +175,21 @@ mod tests {
         assert_position(["32.51", "-117.00"], Ok(tijuana));
         assert_position(
             ["40.4", "-3.7"],
-            Err(RowRejection::at(Column::Latitude, Problem::OutsideMexico)),
+            Err(RowRejection::in_column(Column::Latitude, Problem::OutsideMexico)),
         );
         assert_position(
             ["17.06", ""],
-            Err(RowRejection::at(Column::Longitude, Problem::MissingValue)),
+            Err(RowRejection::in_column(Column::Longitude, Problem::MissingValue)),
         );
         assert_position(
             ["", "-96.7"],
-            Err(RowRejection::at(Column::Latitude, Problem::MissingValue)),
+            Err(RowRejection::in_column(Column::Latitude, Problem::MissingValue)),
         );
         let unreadable = Problem::NotANumber { text: "17°03'".to_owned() };
-        assert_position(["17°03'", "-96.7"], Err(RowRejection::at(Column::Latitude, unreadable)));
+        assert_position(
+            ["17°03'", "-96.7"],
+            Err(RowRejection::in_column(Column::Latitude, unreadable)),
+        );
     }
 
     #[test]

@@ -77,7 +77,7 @@ impl FacilityRow<'_> {
         let state = self.state_number(clues, warnings)?;
         let municipality = state * 1_000 + self.municipality_number(state, warnings)?;
         let unknown = || Problem::UnknownState { text: state.to_string() };
-        let rejected = || RowRejection::at(Column::State, unknown());
+        let rejected = || RowRejection::in_column(Column::State, unknown());
         let state_info = state_by_number(state).ok_or_else(rejected)?;
         let zone = zone_of_municipality(municipality).ok_or_else(rejected)?;
         let (latitude, longitude) = (self.cell(Column::Latitude), self.cell(Column::Longitude));
@@ -111,10 +111,10 @@ impl FacilityRow<'_> {
         };
         let text = self.cell(column);
         if text.is_empty() {
-            return Err(RowRejection::at(column, Problem::MissingValue));
+            return Err(RowRejection::in_column(column, Problem::MissingValue));
         }
         let clues = Clues::parse(text)
-            .map_err(|error| RowRejection::at(column, Problem::BadClues(error)))?;
+            .map_err(|error| RowRejection::in_column(column, Problem::BadClues(error)))?;
         if !clues.has_valid_check_digit() {
             warnings.push(Warning::CheckDigit { expected: clues.check_digit() });
         }
@@ -159,11 +159,11 @@ impl FacilityRow<'_> {
         if text.is_empty() {
             let text = clues.state().to_owned();
             return by_letters
-                .ok_or(RowRejection::at(Column::State, Problem::UnknownState { text }));
+                .ok_or(RowRejection::in_column(Column::State, Problem::UnknownState { text }));
         }
         let unknown = || {
             let text = text.chars().take(32).collect();
-            RowRejection::at(Column::State, Problem::UnknownState { text })
+            RowRejection::in_column(Column::State, Problem::UnknownState { text })
         };
         let number = state::parse_number(text).map_err(|_| unknown())?;
         if by_letters != Some(number) {
@@ -194,7 +194,7 @@ impl FacilityRow<'_> {
             Ok((_, 1..)) => Problem::OtherState { text: excerpt(), state },
             _ => Problem::NotANumber { text: excerpt() },
         };
-        Err(RowRejection::at(Column::Municipality, problem))
+        Err(RowRejection::in_column(Column::Municipality, problem))
     }
 
     fn name(&self) -> Result<Text<NAME_BYTES_MAX>, RowRejection> {
@@ -204,9 +204,9 @@ impl FacilityRow<'_> {
         };
         let text = self.cell(column);
         if text.is_empty() {
-            return Err(RowRejection::at(Column::Name, Problem::MissingValue));
+            return Err(RowRejection::in_column(Column::Name, Problem::MissingValue));
         }
-        Text::new(text).map_err(|error| RowRejection::at(column, Problem::BadText(error)))
+        Text::new(text).map_err(|error| RowRejection::in_column(column, Problem::BadText(error)))
     }
 
     /// Returns the street address, whole or assembled from its parts; `None` without a street.

@@ -112,7 +112,8 @@ fn row_problems_give_expected_diagnostics() {
         let actual = diagnostic_kinds(&read(&[row(&all)]));
         assert_eq!(actual, [expected], "{changes:?}");
     }
-    let rejected = |column, problem| DiagnosticKind::Rejected(RowRejection::at(column, problem));
+    let rejected =
+        |column, problem| DiagnosticKind::Rejected(RowRejection::in_column(column, problem));
     let not_care =
         |what: &str| DiagnosticKind::Skipped(SkipReason::NotCareFacility { what: what.to_owned() });
     let text = |text: &str| text.to_owned();

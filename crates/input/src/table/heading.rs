@@ -36,7 +36,7 @@ pub trait Column: Copy + Eq + 'static {
     /// Returns whether `heading` names a column that cupo prints in its output but does not read as
     /// input.
     #[must_use]
-    fn is_informational(heading: &str) -> bool {
+    fn is_output_only(heading: &str) -> bool {
         // In printed output, each time column `x` is followed by a column `x_local` with the local
         // time.
         let key = heading.strip_suffix("_local").unwrap_or(heading);
@@ -99,7 +99,7 @@ impl<C: Column> Heading<C> {
         let cells = self.cells.iter().map(clean).enumerate();
         let unread = cells.filter(|(index, name)| {
             !name.is_empty()
-                && !C::is_informational(name)
+                && !C::is_output_only(name)
                 && self.indexes().all(|read| read != *index)
         });
         unread.map(|(_, name)| name.into_owned()).collect()

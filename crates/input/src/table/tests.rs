@@ -41,31 +41,31 @@ pub(super) fn warnings(bytes: &[u8]) -> String {
     read::<TestColumn>(bytes, |_, _| ()).expect("a table").to_english_text()
 }
 
-const PLAIN: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno, dos\",\r\n";
+const PLAIN_CSV: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno, dos\",\r\n";
 
 #[test]
 fn all_export_formats_give_the_same_rows() {
     let expected = ["2 07/Clínica del Niño/12", "3 08/Uno, dos/"];
-    check(PLAIN.as_bytes(), &expected);
-    check(format!("{PLAIN}Total,,12").as_bytes(), &expected);
-    let semicolons = PLAIN.replace("o, d", "o! d").replace(',', ";").replace('!', ",");
+    check(PLAIN_CSV.as_bytes(), &expected);
+    check(format!("{PLAIN_CSV}Total,,12").as_bytes(), &expected);
+    let semicolons = PLAIN_CSV.replace("o, d", "o! d").replace(',', ";").replace('!', ",");
     let tabs = semicolons.replace(';', "\t");
     let utf16 = tabs.encode_utf16().flat_map(u16::to_le_bytes);
     for text in [
         semicolons.clone(),
         tabs.clone(),
-        PLAIN.replace("\r\n", "\n"),
-        PLAIN.replace("\r\n", "\r"),
-        PLAIN.trim_end().to_owned(),
-        format!("{PLAIN}\r\n  \r\n,,\r\n,,\r\n"),
-        format!("\u{feff}sep=,\r\n{PLAIN}"),
+        PLAIN_CSV.replace("\r\n", "\n"),
+        PLAIN_CSV.replace("\r\n", "\r"),
+        PLAIN_CSV.trim_end().to_owned(),
+        format!("{PLAIN_CSV}\r\n  \r\n,,\r\n,,\r\n"),
+        format!("\u{feff}sep=,\r\n{PLAIN_CSV}"),
         format!("\"sep=;\"\r\n{semicolons}"),
-        PLAIN.replace("Camas", "Camas,").replace("12", "12,").replace("\",", "\",,"),
-        PLAIN
+        PLAIN_CSV.replace("Camas", "Camas,").replace("12", "12,").replace("\",", "\",,"),
+        PLAIN_CSV
             .replace("Clave", "CLAVE ")
             .replace("Nombre", "\"Nom\u{2060}bre\"")
             .replace('\u{2060}', ""),
-        PLAIN.replace("07", "=\"07\"").replace("12", "12.0"),
+        PLAIN_CSV.replace("07", "=\"07\"").replace("12", "12.0"),
     ] {
         check(text.as_bytes(), &expected);
     }
@@ -74,7 +74,7 @@ fn all_export_formats_give_the_same_rows() {
 
 #[test]
 fn unused_repeated_and_unnamed_columns_are_reported() {
-    assert_eq!(warnings(PLAIN.as_bytes()), "");
+    assert_eq!(warnings(PLAIN_CSV.as_bytes()), "");
     assert_eq!(warnings(b"clave,nombre,,\n1,Uno,,\n"), "");
     let text = b"clave,% camas,nombre,Nombre,,piso\x1b\n1,50,Uno,Otro,x,2\n";
     let expected = r#"["% camas", "Nombre", "piso\u{1b}", "(E)"] are not read"#;
@@ -113,7 +113,7 @@ fn formula_error_in_unused_column_is_ignored() {
 
 #[test]
 fn line_numbers_match_the_spreadsheet() {
-    let text = format!("Unidades de la región\r\n\r\nal 1 de enero,,\r\n{PLAIN}");
+    let text = format!("Unidades de la región\r\n\r\nal 1 de enero,,\r\n{PLAIN_CSV}");
     check(text.as_bytes(), &["5 07/Clínica del Niño/12", "6 08/Uno, dos/"]);
     for end in ["\n", "\r\n", "\r"] {
         let text = "clave,nombre\n1,\"Uno\ndos\"\n\n\n2,Dos\n".replace('\n', end);

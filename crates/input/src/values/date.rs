@@ -93,7 +93,7 @@ const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 /// names a weekday, an interpretation that falls on another weekday is dropped.
 #[must_use]
 pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
-    let (interpretations, weekday) = interpretations_and_weekday(text).unwrap_or_default();
+    let (interpretations, weekday) = candidates_and_weekday(text).unwrap_or_default();
     let is_match =
         |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
     interpretations.map(|day| day.filter(is_match))
@@ -101,7 +101,7 @@ pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
 
 /// Returns the most specific error for text in which [`interpretations`] found no valid date.
 pub(crate) fn date_error(text: &str) -> ValueError {
-    match interpretations_and_weekday(text) {
+    match candidates_and_weekday(text) {
         Some((interpretations, Some(_))) if interpretations != [None; 2] => WRONG_WEEKDAY,
         _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL_NUMBER_ERROR,
         _ => NOT_A_DATE,
@@ -125,7 +125,7 @@ fn split_time(text: &str) -> (&str, &str) {
     text.split_at(time_start.unwrap_or(text.len()))
 }
 
-fn interpretations_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
+fn candidates_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
     // Reject any time of day other than midnight, which database exports append to plain dates.
     if !["", "T", "Z", "TZ", "12AM"].contains(&normalize(time).replace(['0', ' '], "").as_str()) {

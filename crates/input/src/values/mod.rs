@@ -26,7 +26,7 @@ use uuid::Uuid;
 use wire::v1::{Author, BedType, Specialty};
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
-pub fn duration(text: &str) -> Result<Duration, ValueError> {
+pub fn parse_duration(text: &str) -> Result<Duration, ValueError> {
     const INVALID_DURATION: ValueError = invalid(t!("input-write-duration-500ms-10s"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
@@ -61,7 +61,7 @@ pub fn parse_person_id(text: &str) -> Result<Uuid, ValueError> {
 }
 
 /// Parses a CLUES (facility code), ignoring case.
-pub fn clues(text: &str) -> Result<Clues, ValueError> {
+pub fn parse_clues(text: &str) -> Result<Clues, ValueError> {
     Clues::parse(text).map_err(|_| invalid(t!("input-clues-five-letters-six")))
 }
 
@@ -107,13 +107,13 @@ pub fn parse_day(text: &str) -> Result<LocalDate, ValueError> {
 
 /// Parses a date, or a day relative to today in Mexico City: `hoy`, `mañana`, or a weekday such as
 /// `jueves` for its next occurrence, including today.
-pub fn relative_day(text: &str) -> Result<LocalDate, ValueError> {
+pub fn parse_relative_day(text: &str) -> Result<LocalDate, ValueError> {
     let today = Zone::MEXICO_CITY.to_local(tables::now()).date;
     date::parse_relative(text, today).map_or_else(|| parse_day(text), Ok)
 }
 
 /// Parses a CURP, ignoring spaces and hyphens.
-pub fn curp(text: &str) -> Result<String, ValueError> {
+pub fn parse_curp(text: &str) -> Result<String, ValueError> {
     let letters = text.chars().filter(|letter| letter.is_alphanumeric());
     let curp: String = letters.flat_map(char::to_uppercase).collect();
     match Curp::parse(&curp) {
@@ -123,13 +123,13 @@ pub fn curp(text: &str) -> Result<String, ValueError> {
 }
 
 /// Parses a public key of 64 hexadecimal digits.
-pub fn public_key(text: &str) -> Result<[u8; 32], ValueError> {
+pub fn parse_public_key(text: &str) -> Result<[u8; 32], ValueError> {
     audit::from_hex(&text.to_ascii_lowercase())
         .ok_or_else(|| invalid(t!("input-public-key-64-hexadecimal")))
 }
 
 /// Parses a jurisdiction such as `MX`.
-pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
+pub fn parse_jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
     text.parse().map_err(|_| invalid(t!("input-jurisdiction-two-capital")))
 }
 

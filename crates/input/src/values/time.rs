@@ -69,7 +69,7 @@ impl TimeInput {
             }
             Self::Day(day) => {
                 let midnight = LocalTime::new(0, 0, 0).map_err(|_| INVALID_DATE_TIME)?;
-                return zone.moment_or_next(day, midnight).map_err(|_| INVALID_DATE_TIME);
+                return zone.to_moment_lenient(day, midnight).map_err(|_| INVALID_DATE_TIME);
             }
         };
         let format_local = |moment| rfc3339::format_local(moment, zone);
@@ -127,7 +127,7 @@ pub fn parse_time(text: &str) -> Result<TimeInput, ValueError> {
 ///
 /// # Errors
 /// Fails if the text is not a time of day.
-pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
+pub fn parse_time_of_day(text: &str) -> Result<LocalTime, ValueError> {
     match parse_time(&format!("2027-01-01 {}", text.trim())) {
         Ok(TimeInput::Local(_, time)) => Ok(time),
         _ => Err(INVALID_TIME),
@@ -139,7 +139,8 @@ pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
 /// # Errors
 /// As [`parse_time`].
 pub fn parse_past_time(text: &str) -> Result<TimeInput, ValueError> {
-    parse_time(text).or_else(|error| time_of_day(text).map(TimeInput::Last).map_err(|_| error))
+    parse_time(text)
+        .or_else(|error| parse_time_of_day(text).map(TimeInput::Last).map_err(|_| error))
 }
 
 /// Returns the date on which this local time last occurred, allowing a few minutes of clock skew.
@@ -156,7 +157,7 @@ fn last_occurrence(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
 ///
 /// # Errors
 /// As [`parse_time`].
-pub fn range_start(text: &str) -> Result<TimeInput, ValueError> {
+pub fn parse_range_start(text: &str) -> Result<TimeInput, ValueError> {
     if text.contains(':') {
         parse_time(text)
     } else {
@@ -168,8 +169,8 @@ pub fn range_start(text: &str) -> Result<TimeInput, ValueError> {
 ///
 /// # Errors
 /// As [`parse_time`].
-pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
-    match range_start(text)? {
+pub fn parse_range_end(text: &str) -> Result<TimeInput, ValueError> {
+    match parse_range_start(text)? {
         TimeInput::Day(day) => day.plus_days(1).map(TimeInput::Day).ok_or(INVALID_DATE_TIME),
         time => Ok(time),
     }
@@ -179,17 +180,17 @@ pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
 /// displays it.
 ///
 /// # Errors
-/// As [`range_start`].
-pub fn range_start_mexico_city(text: &str) -> Result<Moment, ValueError> {
-    range_start(text)?.resolve_in(Zone::MEXICO_CITY)
+/// As [`parse_range_start`].
+pub fn parse_start_mexico_city(text: &str) -> Result<Moment, ValueError> {
+    parse_range_start(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 
 /// Parses the end of a range that has no location, in Mexico City time.
 ///
 /// # Errors
-/// As [`range_end`].
-pub fn range_end_mexico_city(text: &str) -> Result<Moment, ValueError> {
-    range_end(text)?.resolve_in(Zone::MEXICO_CITY)
+/// As [`parse_range_end`].
+pub fn parse_end_mexico_city(text: &str) -> Result<Moment, ValueError> {
+    parse_range_end(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 
 /// Parses a future time. A bare time of day means its next occurrence.
@@ -197,7 +198,8 @@ pub fn range_end_mexico_city(text: &str) -> Result<Moment, ValueError> {
 /// # Errors
 /// As [`parse_time`].
 pub fn parse_future_time(text: &str) -> Result<TimeInput, ValueError> {
-    parse_time(text).or_else(|error| time_of_day(text).map(TimeInput::Next).map_err(|_| error))
+    parse_time(text)
+        .or_else(|error| parse_time_of_day(text).map(TimeInput::Next).map_err(|_| error))
 }
 
 /// Parses an absolute time, for use where no time zone is known.
@@ -258,8 +260,12 @@ mod tests {
     fn bare_time_of_day_is_its_latest_occurrence() {
         let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a valid timestamp");
         let day = |text| {
-            last_occurrence(time_of_day(text).expect("a valid time of day"), Zone::MEXICO_CITY, now)
-                .to_string()
+            last_occurrence(
+                parse_time_of_day(text).expect("a valid time of day"),
+                Zone::MEXICO_CITY,
+                now,
+            )
+            .to_string()
         };
         assert_eq!(
             [day("12:19"), day("12:23"), day("12:40")],
@@ -276,14 +282,20 @@ mod tests {
             time.and_then(|time| time.resolve_near(position)).map(rfc3339::format)
         };
         let day = "2027-01-05";
-        assert_eq!(resolve(range_start(day), Some(TIJUANA)).as_deref(), Ok("2027-01-05T08:00:00Z"));
-        assert_eq!(resolve(range_end(day), Some(TIJUANA)).as_deref(), Ok("2027-01-06T08:00:00Z"));
         assert_eq!(
-            resolve(range_start("5 de enero de 2027"), None).as_deref(),
+            resolve(parse_range_start(day), Some(TIJUANA)).as_deref(),
+            Ok("2027-01-05T08:00:00Z")
+        );
+        assert_eq!(
+            resolve(parse_range_end(day), Some(TIJUANA)).as_deref(),
+            Ok("2027-01-06T08:00:00Z")
+        );
+        assert_eq!(
+            resolve(parse_range_start("5 de enero de 2027"), None).as_deref(),
             Ok("2027-01-05T06:00:00Z")
         );
-        assert_eq!(range_end("2027-01-05 9:00"), parse_time("2027-01-05 9:00"));
-        assert!(range_start("05/01/2027").is_err(), "the date is ambiguous");
+        assert_eq!(parse_range_end("2027-01-05 9:00"), parse_time("2027-01-05 9:00"));
+        assert!(parse_range_start("05/01/2027").is_err(), "the date is ambiguous");
     }
 
     #[test]

@@ -58,7 +58,7 @@ pub const SLOT_CAPACITY_MAX: u8 = 200;
 /// The number of agenda IDs skipped when a backup is restored, so that the IDs of agendas published
 /// after the backup are not reused. It exceeds a year of publications nationwide and allows 255
 /// restorations.
-pub const RESTORED_AGENDAS_SKIPPED: u32 = 1 << 24;
+pub const AGENDA_ID_RESTORE_GAP: u32 = 1 << 24;
 
 /// How far ahead an agenda may reach, in seconds: two years.
 pub const AGENDA_AHEAD_SECONDS_MAX: u64 = 2 * 366 * 86_400;

@@ -21,7 +21,7 @@ impl Day {
 
     /// Returns the date of a timestamp, clamped to the representable range.
     #[must_use]
-    pub fn of(moment: Moment) -> Self {
+    pub fn from_moment(moment: Moment) -> Self {
         let days = moment.seconds().saturating_sub(MEXICO_CITY_BEHIND_UTC_SECONDS) / 86_400;
         Self(u16::try_from(days.saturating_sub(DAYS_FROM_1970_TO_2000)).unwrap_or(u16::MAX))
     }
@@ -49,10 +49,10 @@ mod tests {
     fn day_starts_at_midnight_in_mexico_city() {
         // 2026-04-13T06:00:00Z is midnight in Mexico City.
         let midnight = Moment::from_seconds(1_776_060_000);
-        assert_eq!(Day::of(midnight), Day(9_599));
+        assert_eq!(Day::from_moment(midnight), Day(9_599));
         assert_eq!(Day(9_599).start(), midnight);
-        assert_eq!(Day::of(Moment::from_seconds(1_776_059_999)), Day(9_598));
-        assert_eq!(Day::of(Moment::ZERO), Day(0));
-        assert_eq!(Day::of(Moment::MAX), Day::MAX);
+        assert_eq!(Day::from_moment(Moment::from_seconds(1_776_059_999)), Day(9_598));
+        assert_eq!(Day::from_moment(Moment::ZERO), Day(0));
+        assert_eq!(Day::from_moment(Moment::MAX), Day::MAX);
     }
 }

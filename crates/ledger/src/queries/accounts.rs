@@ -65,6 +65,6 @@ impl Ledger {
     /// accounts.
     #[must_use]
     pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
-        earlier == current || self.state().accounts.may_share_holder(earlier, current)
+        earlier == current || self.state().accounts.may_be_same_person(earlier, current)
     }
 }

@@ -69,7 +69,7 @@ impl Ledger {
     /// Returns the person's representatives at `now`.
     #[must_use]
     pub fn representatives(&self, person: PersonId, now: Moment) -> Vec<Representation> {
-        self.state().people.representatives(person, Day::of(now)).collect()
+        self.state().people.representatives(person, Day::from_moment(now)).collect()
     }
 
     /// Returns the people that `representative` acts for at `now`.
@@ -79,7 +79,7 @@ impl Ledger {
         representative: PersonId,
         now: Moment,
     ) -> Vec<Representation> {
-        self.state().people.people_represented_by(representative, Day::of(now)).collect()
+        self.state().people.people_represented_by(representative, Day::from_moment(now)).collect()
     }
 
     /// Returns the representation that lets `representative` act for `person` at `now`.
@@ -90,7 +90,7 @@ impl Ledger {
         representative: PersonId,
         now: Moment,
     ) -> Option<Representation> {
-        self.state().people.representation(person, representative, Day::of(now))
+        self.state().people.representation(person, representative, Day::from_moment(now))
     }
 
     /// Returns the person that an identifier token resolves to.
@@ -122,7 +122,7 @@ impl Ledger {
     ) -> Result<Vec<CoveringInstitution<'_>>, Rejection> {
         let (id, person) = self.person(id)?;
         let patient = self.state().patient(Some(id), now)?;
-        let today = Day::of(now);
+        let today = Day::from_moment(now);
         Ok(patient.map_or_else(
             || {
                 let own = person.affiliations().filter(|a| a.is_active_on(today));
@@ -273,7 +273,7 @@ impl Ledger {
         &self,
         person: PersonId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
-        self.state().legal_bases.requests_of(person)
+        self.state().legal_bases.consent_requests_of(person)
     }
 
     /// Returns the pending consent request with this ID.
@@ -301,7 +301,7 @@ impl Ledger {
     }
 
     /// Returns the live commitments that depend on a legal basis, oldest first.
-    pub fn dependents_of(
+    pub fn commitments_with_basis(
         &self,
         kind: BasisKind,
         reference: u64,

@@ -157,8 +157,8 @@ impl Ledger {
     /// Returns the time before which a slot must start to be useful to a waiting patient: the end
     /// of their entry's time window, or the start of the visit that they have already booked.
     #[must_use]
-    pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
-        self.state().latest_useful_start(service, entry)
+    pub fn latest_offer_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+        self.state().latest_offer_start(service, entry)
     }
 
     /// The booking that a waiting patient gives up by accepting an offer that starts at `offered`.
@@ -180,11 +180,11 @@ impl Ledger {
     }
 
     /// Returns the retained visits of a series, including those that ended recently.
-    pub fn visits_of(
+    pub fn series_visits(
         &self,
         series: CommitmentId,
     ) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
-        self.state().visits_of(series)
+        self.state().series_visits(series)
     }
 
     /// Returns a visit and the later visits of its series that have the same status, in time order.
@@ -203,12 +203,12 @@ impl Ledger {
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.
     #[must_use]
-    pub fn is_entry_exhausted(
+    pub fn is_waiting_entry_exhausted(
         &self,
         service: ServiceId,
         entry: &WaitingEntry,
         now: Moment,
     ) -> bool {
-        self.state().is_entry_exhausted(service, entry, now)
+        self.state().is_waiting_entry_exhausted(service, entry, now)
     }
 }

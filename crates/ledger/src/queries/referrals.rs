@@ -132,7 +132,7 @@ impl Ledger {
     /// Returns the searching referrals whose need this service suits, in priority order, except
     /// those that have the service in `skipped_services`. Examines at most `limit` referrals of the
     /// service's class.
-    pub fn queue_for(
+    pub fn referral_queue_for(
         &self,
         service: ServiceId,
         limit: usize,

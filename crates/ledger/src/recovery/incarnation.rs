@@ -5,7 +5,7 @@
 //! is cached, and no bed is granted until its ward reports again.
 
 use crate::ledger::Ledger;
-use crate::limits::RESTORED_AGENDAS_SKIPPED;
+use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     CommitmentId, Feature, FeatureLevel, Moment, ReferralId, Restoration, Revision, ServiceId,
 };
@@ -80,7 +80,7 @@ impl Ledger {
         state.revision = Revision(first - 1);
         state.catalogue_revision = state.revision;
         state.next_commitment = first;
-        state.next_agenda = state.next_agenda.saturating_add(RESTORED_AGENDAS_SKIPPED);
+        state.next_agenda = state.next_agenda.saturating_add(AGENDA_ID_RESTORE_GAP);
         state.referrals.next = first;
         let permissions = &mut state.legal_bases;
         (permissions.next_consent, permissions.next_order) = (first, first);

@@ -7,7 +7,7 @@
 use crate::events::read::ReadEvent;
 use crate::events::{Event, EventKind};
 use crate::ledger::Ledger;
-use crate::limits::RESTORED_AGENDAS_SKIPPED;
+use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
     CommitmentId, Moment, Place, Revision, Status,
@@ -190,7 +190,7 @@ impl ApplyContext<'_> {
             EventKind::Corrected { commitment, ended, number, deadline, .. } => {
                 let exists = self.state.find_commitment(*commitment).is_ok();
                 if exists {
-                    self.undo_status(*commitment, *ended, *number, *deadline);
+                    self.undo_status_change(*commitment, *ended, *number, *deadline);
                 }
                 exists
             }
@@ -246,7 +246,7 @@ impl ApplyContext<'_> {
             });
         }
         let extras = CommitmentExtras {
-            basis: basis.map(|basis| self.existing_or_kept_basis(basis)),
+            basis: basis.map(|basis| self.basis_for_replay(basis)),
             overcapacity: reason.clone(),
             transferred_from: *transferred_from,
             ..CommitmentExtras::default()
@@ -272,7 +272,7 @@ impl ApplyContext<'_> {
     /// Returns `basis` if the consent or countersigned order that it refers to exists in this
     /// state, or if it refers to neither. Otherwise returns a basis of kind `Kept`, so that the
     /// booking stays valid.
-    fn existing_or_kept_basis(&self, basis: Basis) -> Basis {
+    fn basis_for_replay(&self, basis: Basis) -> Basis {
         let permissions = &self.state.legal_bases;
         let exists = match basis.kind {
             BasisKind::Consent => permissions.consents.get(basis.reference).is_some(),
@@ -290,7 +290,7 @@ impl ApplyContext<'_> {
         if agenda.0 < next {
             return self.set_agenda_weeks(agenda, publish.shape.rows);
         }
-        let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
+        let fits = (next..next.saturating_add(AGENDA_ID_RESTORE_GAP)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
         // Skip the overlap check: it passed originally, but could fail here because the slots of a
         // new schedule overlap those that the same change removed.
@@ -306,7 +306,7 @@ impl ApplyContext<'_> {
     fn replay_commitment_change(&mut self, id: CommitmentId, kind: &EventKind) -> bool {
         match kind {
             EventKind::Booked { deadline, crossing, .. } => {
-                let basis = crossing.map(|crossing| self.existing_or_kept_basis(crossing.basis));
+                let basis = crossing.map(|crossing| self.basis_for_replay(crossing.basis));
                 self.set_basis(id, basis);
                 self.state.set_deadline(id, *deadline);
                 self.state.commitments.update(id.0, |held| held.status = Status::Booked);
@@ -323,7 +323,7 @@ impl ApplyContext<'_> {
                 });
             }
             EventKind::Arrived { crossing, .. } => {
-                let basis = crossing.map(|crossing| self.existing_or_kept_basis(crossing.basis));
+                let basis = crossing.map(|crossing| self.basis_for_replay(crossing.basis));
                 self.set_basis(id, basis);
                 let place = self.state.commitments.update(id.0, |booking| {
                     booking.status = Status::Arrived;
@@ -341,10 +341,10 @@ impl ApplyContext<'_> {
                 });
             }
             EventKind::BasisChanged { basis, .. } => {
-                let basis = basis.map(|basis| self.existing_or_kept_basis(basis));
+                let basis = basis.map(|basis| self.basis_for_replay(basis));
                 self.set_basis(id, basis);
             }
-            EventKind::Undecided { deadline, .. } => self.await_decision(id, *deadline),
+            EventKind::Undecided { deadline, .. } => self.await_patient_decision(id, *deadline),
             EventKind::Ended { ending, .. } => self.end_commitment(id, *ending),
             _ => return false,
         }

@@ -82,7 +82,7 @@ impl Ledger {
         let moment = self.moment().max(latest.moment());
         let state = self.state_mut();
         // The journal continues after `latest`, and its timestamps must not decrease.
-        state.refresh_openings(moment);
+        state.refresh_earliest_openings(moment);
         state.moment = moment;
         let (before, revision) = (state.digest(), state.revision.next());
         let mut events = Vec::new();
@@ -134,7 +134,7 @@ impl ApplyContext<'_> {
                 let dependents = &self.state.legal_bases.dependents;
                 let holds = dependents.commitments_of(BasisKind::ConsentRequest, request.0);
                 let holds: Vec<CommitmentId> = holds.collect();
-                self.expire_request(*request);
+                self.expire_consent_request(*request);
                 for hold in holds {
                     self.withdraw_group(hold);
                 }
@@ -160,17 +160,17 @@ impl ApplyContext<'_> {
             }
             EventKind::RepresentationEnded(ended) => self.end_representation_of(ended),
             EventKind::Represented(new) => {
-                let today = Day::of(self.moment);
+                let today = Day::from_moment(self.moment);
                 let old = self.state.people.representation(new.person, new.representative, today);
                 if old.is_some_and(|old| old.kind != new.kind || old.until > new.until) {
                     self.end_representation_of(new);
                 }
             }
-            other => self.reapply_to_personal_data(other, latest),
+            other => self.reapply_data_withdrawal(other, latest),
         }
     }
 
-    fn reapply_to_personal_data(&mut self, event: &EventKind, latest: &State) {
+    fn reapply_data_withdrawal(&mut self, event: &EventKind, latest: &State) {
         match event {
             EventKind::Read(ReadEvent::CalendarPut { owner, calendar }) => {
                 // Replace a feed, but do not create one: its owner may not exist yet.
@@ -182,7 +182,7 @@ impl ApplyContext<'_> {
             }
             EventKind::CredentialChanged { person, generation, status, until } => {
                 let (generation, status, until) = (*generation, *status, *until);
-                self.advance_credential(*person, Credential { generation, until, status });
+                self.replace_credential(*person, Credential { generation, until, status });
             }
             EventKind::PersonUnlinked { person, .. } => self.copy_identifiers(*person, latest),
             EventKind::PersonDied { person, mistake } => {
@@ -218,12 +218,12 @@ impl ApplyContext<'_> {
             (ErasePerson { person }).erase(self)
         {
             for id in named {
-                self.settle_commitment(id, latest);
+                self.detach_basis_or_withdraw(id, latest);
             }
         }
     }
 
-    fn settle_commitment(&mut self, id: CommitmentId, latest: &State) {
+    fn detach_basis_or_withdraw(&mut self, id: CommitmentId, latest: &State) {
         let commitment = self.state.commitments.get(id.0);
         let Some(commitment) = commitment.filter(|found| found.status.is_live()) else { return };
         let (status, basis) = (commitment.status, self.basis_for_kept_booking(commitment.basis()));
@@ -252,14 +252,14 @@ impl ApplyContext<'_> {
     }
 
     /// Replaces a person's credential with a later one, and updates the revocation list.
-    fn advance_credential(&mut self, person: PersonId, next: Credential) {
+    fn replace_credential(&mut self, person: PersonId, next: Credential) {
         let Ok((id, record)) = self.state.people.person(person) else { return };
         let current = record.credential;
         let is_later = current.is_none_or(|current| current.generation <= next.generation);
         if id != person || record.status != PersonStatus::Registered || !is_later {
             return;
         }
-        let today = Day::of(self.moment);
+        let today = Day::from_moment(self.moment);
         for card in current.into_iter().chain([next]).filter(|card| today < card.until) {
             if card.generation == next.generation && next.status == CredentialStatus::Active {
                 self.state.people.remove_revocation(id, card.generation, card.until);
@@ -283,7 +283,7 @@ impl ApplyContext<'_> {
         let is_removed = |link: &&Link| !newest.links().any(|kept| kept == *link);
         let removed: Vec<Link> = record.links().filter(is_removed).copied().collect();
         for link in removed {
-            self.state.people.unlink_one(id, &link);
+            self.state.people.remove_link(id, &link);
             self.emit(None, EventKind::PersonUnlinked { person: id, version: link.version.get() });
         }
         for link in newest.links().filter(|_| !was_merged) {

@@ -58,7 +58,7 @@ impl Accounts {
     /// Whether an invitation could have let the holder of `current` also act as `earlier`: one
     /// login invited the other, or the same login invited both. An operator who invited both does
     /// not count, because operators can issue any credentials anyway.
-    pub fn may_share_holder(&self, earlier: Author, current: Author) -> bool {
+    pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
         let current_inviter = self.by_login(current).and_then(Account::inviter);
         let is_shared = |inviter: &Author| {
             inviter.principal == current.principal
@@ -171,7 +171,8 @@ impl State {
         (id, profile): (AccountId, &AccountProfile),
     ) -> bool {
         let policy = self.legal_bases.policy();
-        let is_feeder = policy.is_some_and(|(_, it)| it.feeders().contains(&profile.login(id)));
+        let is_feeder =
+            policy.is_some_and(|(_, it)| it.feed_senders().contains(&profile.login(id)));
         let is_within_own_access = profile.role == login.role && !profile.manager && !is_feeder;
         AccountProfile::supports_role(profile.role)
             && self.may_revoke_at(login, works_at, profile.facility)

@@ -13,7 +13,7 @@ const SERVICES_PER_WORD: u64 = 16;
 /// tree shallow for a quarter of a million services.
 const WORDS_PER_RECORD: u64 = 8;
 
-/// How many services `refresh_openings` updates in one call, among those whose first free slot is
+/// How many services `refresh_earliest_openings` updates in one call, among those whose first free slot is
 /// now in the past. At ten calls a second, all 310,000 services are covered within an hour.
 const OPENINGS_PER_REFRESH_MAX: usize = 16;
 
@@ -113,7 +113,7 @@ impl State {
     pub fn on_slot_changed(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let bound = self.availability.earliest_opening(id);
         if bound <= now || (now < start && start <= bound) {
-            self.recompute_opening(id, now);
+            self.recompute_earliest_opening(id, now);
         }
     }
 
@@ -121,12 +121,12 @@ impl State {
     pub fn on_agenda_added(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let bound = self.availability.earliest_opening(id);
         if bound <= now || start < bound {
-            self.recompute_opening(id, now);
+            self.recompute_earliest_opening(id, now);
         }
     }
 
     /// Recomputes the start of a service's first free slot after `now`.
-    pub fn recompute_opening(&mut self, id: ServiceId, now: Moment) {
+    pub fn recompute_earliest_opening(&mut self, id: ServiceId, now: Moment) {
         let number = u64::from(id.0);
         let Some(service) = self.services.get(number) else {
             return;
@@ -142,7 +142,7 @@ impl State {
     /// Recomputes `earliest_opening` for a batch of services whose first free slot has passed
     /// without being booked. Otherwise later searches would treat these services as available
     /// immediately. Call this before advancing the time to `now`.
-    pub fn refresh_openings(&mut self, now: Moment) {
+    pub fn refresh_earliest_openings(&mut self, now: Moment) {
         if now.micros() / 100_000 == self.moment.micros() / 100_000 {
             return;
         }
@@ -152,7 +152,7 @@ impl State {
         });
         for (_, id) in past.take(OPENINGS_PER_REFRESH_MAX).copied().collect::<alloc::vec::Vec<_>>()
         {
-            self.recompute_opening(id, now);
+            self.recompute_earliest_opening(id, now);
         }
     }
 

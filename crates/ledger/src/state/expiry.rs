@@ -87,7 +87,7 @@ impl ApplyContext<'_> {
                 Timer::Commitment(id) => self.on_commitment_timer(id),
                 Timer::Agenda(id) => self.on_agenda_timer(id),
                 Timer::Undecided(id) => self.on_decision_timer(id),
-                Timer::ConsentRequest(id) => self.expire_request(id),
+                Timer::ConsentRequest(id) => self.expire_consent_request(id),
                 Timer::Justification(id) => self.on_justification_timer(id, due_at),
                 Timer::Referral(id) => self.on_referral_timer(id),
             }
@@ -143,7 +143,7 @@ impl ApplyContext<'_> {
             let basis = self.state.basis_at_visit_start(booking).unwrap_or(None);
             return self.set_basis(id, basis);
         };
-        match (self.basis_for(id, Action::Book), self.default_disposition()) {
+        match (self.legal_basis_for(id, Action::Book), self.default_disposition()) {
             (Ok(other), _) => self.set_basis(id, other),
             (Err(_), Disposition::Keep) => {
                 let kept_basis = self.basis_for_kept_booking(Some(&lost));

@@ -35,7 +35,7 @@ impl State {
     }
 
     /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
-    pub fn start_of(&self, place: Place) -> Moment {
+    pub fn slot_start_of(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
             Place::Slot(slot) => {
@@ -308,7 +308,7 @@ impl ApplyContext<'_> {
         self.state.index_by_person(id);
         if let Some(basis) = &basis {
             self.state.legal_bases.dependents.remove(id, basis);
-            self.state.use_up_statement_consent(basis, ending);
+            self.state.mark_statement_consent_used(basis, ending);
         }
         match place {
             Place::Bed(service) => self.vacate_bed(service, number),

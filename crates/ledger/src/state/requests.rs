@@ -269,12 +269,12 @@ impl Requests {
 
     /// Creates an empty table, to be filled from a checkpoint. The arguments are the creation times
     /// before which unique requests and unknown streams are rejected.
-    pub(crate) fn with_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
+    pub(crate) fn with_creation_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }
 
     /// Restores a cached outcome from a checkpoint. Returns `false` for a duplicate.
-    pub(crate) fn restore_unique(&mut self, uuid: u128, cached: CachedOutcome) -> bool {
+    pub(crate) fn restore_unique_outcome(&mut self, uuid: u128, cached: CachedOutcome) -> bool {
         self.digest = self.digest.plus(hash_unique_request(uuid, &cached));
         self.unique.insert(uuid, cached).is_none()
     }

@@ -73,7 +73,10 @@ impl Restorer {
             next_agenda: meta.next_agenda,
             next_commitment: meta.next_commitment,
             next_ended: meta.next_ended,
-            requests: Requests::with_floors(meta.request_floor_millis, meta.stream_floor_millis),
+            requests: Requests::with_creation_floors(
+                meta.request_floor_millis,
+                meta.stream_floor_millis,
+            ),
             legal_bases: LegalBases {
                 next_consent: meta.next_consent,
                 next_order: meta.next_order,
@@ -239,7 +242,11 @@ impl Restorer {
         uuid: u128,
         cached: CachedOutcome,
     ) -> Result<(), RestoreError> {
-        ensure_valid("requests", uuid as u64, self.state.requests.restore_unique(uuid, cached))
+        ensure_valid(
+            "requests",
+            uuid as u64,
+            self.state.requests.restore_unique_outcome(uuid, cached),
+        )
     }
 
     /// Loads a bulk stream.
@@ -445,7 +452,7 @@ impl Restorer {
                 self.state.services.get(id.0.into()).map_or(&[][..], Service::waiting_entries);
             self.state.waiting.extend(entries.iter().map(|entry| (entry.person, id)));
             if self.state.services.get(number).is_some_and(|service| !service.agendas.is_empty()) {
-                self.state.recompute_opening(id, self.state.moment);
+                self.state.recompute_earliest_opening(id, self.state.moment);
             }
         }
         let found = self.state.digest();

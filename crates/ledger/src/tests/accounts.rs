@@ -21,7 +21,7 @@ const OPERATOR: Author = Author { principal: 1, role: Role::Operator };
 /// The login that belongs to facility 0 itself, rather than to a staff account.
 const HOSPITAL_LOGIN: Author = Author { principal: 2, role: Role::Facility };
 
-fn upgraded_script() -> Script {
+fn script_with_all_features() -> Script {
     check("0 o1 level 9 => ok")
 }
 
@@ -97,7 +97,7 @@ impl Script {
 
 #[test]
 fn invitation_expires_and_is_renewed_by_repeating_it() {
-    let mut script = upgraded_script();
+    let mut script = script_with_all_features();
     script.send(HOSPITAL_LOGIN, invitation(10, Role::Facility, 0, false)).unwrap();
     script.skip_seconds(INVITATION_SECONDS);
     assert_eq!(script.accept(10), Err(Rejection::InvitationInvalid));
@@ -111,8 +111,8 @@ fn invitation_expires_and_is_renewed_by_repeating_it() {
 }
 
 #[test]
-fn locks_grow_until_the_account_needs_an_invitation() {
-    let mut script = upgraded_script();
+fn failed_sign_ins_lengthen_lockout_then_require_new_invitation() {
+    let mut script = script_with_all_features();
     script.send(OPERATOR, invitation(10, Role::Desk, 0, false)).unwrap();
     script.accept(10).unwrap();
     (0..4).for_each(|_| script.sign_in(10, None).unwrap());
@@ -172,8 +172,8 @@ fn inviter_cannot_countersign_through_an_invited_account() {
 }
 
 #[test]
-fn full_facility_replaces_only_a_long_revoked_account() {
-    let mut script = upgraded_script();
+fn account_limit_evicts_only_long_revoked_accounts() {
+    let mut script = script_with_all_features();
     let (last, full) = (
         10 + ACCOUNTS_PER_FACILITY_MAX as u64,
         Rejection::CatalogueFull { bound: Limit::Accounts },
@@ -191,8 +191,8 @@ fn full_facility_replaces_only_a_long_revoked_account() {
 }
 
 #[test]
-fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
-    let mut script = upgraded_script();
+fn replay_never_restores_old_credentials_or_revoked_accounts() {
+    let mut script = script_with_all_features();
     for id in 10..14 {
         script.send(OPERATOR, invitation(id, Role::Desk, 0, false)).unwrap();
     }
@@ -216,8 +216,8 @@ fn replay_never_revives_a_link_a_phone_or_a_revoked_account() {
 }
 
 #[test]
-fn restore_to_an_earlier_time_revives_no_link_or_password() {
-    let mut script = upgraded_script();
+fn point_in_time_restore_keeps_old_credentials_invalid() {
+    let mut script = script_with_all_features();
     let mut earlier_states = alloc::vec::Vec::new();
     for id in [10, 11, 12] {
         script.send(OPERATOR, invitation(id, Role::Facility, 0, false)).unwrap();

@@ -1,7 +1,7 @@
 //! Feature levels only increase, and every newer operation requires its level.
 
 use super::check;
-use super::recovery::restoring::check_restored;
+use super::recovery::restoring::assert_restore_round_trips;
 use crate::model::{Author, FeatureLevel, Moment, Role};
 use crate::operations::RaiseLevel;
 use crate::{Command, EventKind, Ledger, Operation, Outcome, Rejection};
@@ -24,7 +24,7 @@ fn level_is_raised_once_and_never_lowered() {
     let raised = |kind: &&EventKind| matches!(kind, EventKind::LevelRaised { .. });
     let raised: Vec<_> = script.events.iter().map(|event| &event.kind).filter(raised).collect();
     assert_eq!(raised, [&EventKind::LevelRaised { level: FeatureLevel(2) }]);
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 /// A node of the first release must compute the same digests while the first level is in force.

@@ -18,7 +18,7 @@ fn retry_gets_the_first_outcome() {
         99 d1 hold OCIMS000015/icu for=60 id=10.1 => granted 0 at 0
         ",
     );
-    assert_eq!(script.ledger.live_count(), 0);
+    assert_eq!(script.ledger.live_commitment_count(), 0);
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn apply(script: &mut Script, operation: Operation) -> Outcome {
     script.ledger.apply(script.ledger.moment(), &[command], &mut script.events).remove(0).outcome
 }
 
-fn upgraded_script() -> Script {
+fn script_with_all_features() -> Script {
     let mut script = check("");
     apply(&mut script, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     script
@@ -37,8 +37,8 @@ fn add_service(code: &str) -> Operation {
 }
 
 #[test]
-fn full_facility_can_rename_and_remove_but_not_add() {
-    let (mut script, max) = (upgraded_script(), PRACTITIONER_NAMES_PER_FACILITY_MAX);
+fn display_name_limit_allows_rename_and_remove_but_not_add() {
+    let (mut script, max) = (script_with_all_features(), PRACTITIONER_NAMES_PER_FACILITY_MAX);
     let (done, full) =
         (Outcome::Done(Done::Plain), Rejection::CatalogueFull { bound: Limit::DisplayNames });
     for number in 0..max {
@@ -54,7 +54,7 @@ fn full_facility_can_rename_and_remove_but_not_add() {
 
 #[test]
 fn replay_recovers_names_and_services_that_keep_their_id() {
-    let mut script = upgraded_script();
+    let mut script = script_with_all_features();
     let (mut copy, base) = (script.ledger.clone(), script.events.len());
     for operation in [
         put_name(0, 1, Some("Ejemplo")),

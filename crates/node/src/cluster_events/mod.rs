@@ -137,14 +137,14 @@ impl Change {
             Self::QuorumRegained { down_seconds } => {
                 tracing::info!(leader, down_seconds, "quorum regained");
             }
-            Self::DiskFull(is_full) => log_disk(is_full),
-            Self::ClockSkewed(is_skewed) => log_clock(is_skewed),
+            Self::DiskFull(is_full) => log_disk_full(is_full),
+            Self::ClockSkewed(is_skewed) => log_clock_skew(is_skewed),
             Self::Diverged(is_diverged) => log_divergence(is_diverged, status.revision.0),
         }
     }
 }
 
-fn log_disk(is_full: bool) {
+fn log_disk_full(is_full: bool) {
     if is_full {
         tracing::error!("disk full; this node rejects writes until space is freed");
     } else {
@@ -152,7 +152,7 @@ fn log_disk(is_full: bool) {
     }
 }
 
-fn log_clock(is_skewed: bool) {
+fn log_clock_skew(is_skewed: bool) {
     if is_skewed {
         tracing::warn!("clock skew detected; this node will not lead until its clock is corrected");
     } else {

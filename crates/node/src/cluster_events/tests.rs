@@ -26,7 +26,7 @@ fn assert_changes(steps: &[(u64, Observation, &[Change])]) {
 }
 
 #[test]
-fn quorum_loss_is_logged_once_and_a_failover_is_not_one() {
+fn quorum_loss_is_logged_once_but_not_for_a_failover() {
     let leaderless = || Observation { leader: None, lacks_quorum: true, ..led_by(1, 1) };
     assert_changes(&[
         (10, led_by(1, 1), &[]),

@@ -22,7 +22,7 @@ const LIBRARY_DIRECTIVES: [(&str, &str); 5] = [
 ];
 
 /// Lifecycle messages, level changes and counts of suppressed lines are logged at any level.
-const OWN_DIRECTIVE: &str = "node::logging=info";
+const LIFECYCLE_DIRECTIVE: &str = "node::logging=info";
 
 /// The `log` setting, and an operator's override of it.
 pub(super) struct FilterState {
@@ -81,7 +81,7 @@ impl FilterState {
 
 /// Returns the filter with its implicit directives. They come first, so that an explicit directive
 /// for the same target overrides them.
-pub(super) fn expand(filter: &str) -> String {
+pub(super) fn with_implicit_directives(filter: &str) -> String {
     let directives = || filter.split(',').map(split_directive);
     let is_named = |library: &str| directives().any(|(target, _)| target == library);
     let libraries = LIBRARY_DIRECTIVES.iter().filter(|(library, _)| !is_named(library));
@@ -89,7 +89,7 @@ pub(super) fn expand(filter: &str) -> String {
         let (_, current) = RENAMED_LOG_TARGETS.iter().find(|(released, _)| *released == target)?;
         Some(format!("{current}{level}"))
     });
-    let implicit = libraries.map(|(_, directives)| *directives).chain([OWN_DIRECTIVE]);
+    let implicit = libraries.map(|(_, directives)| *directives).chain([LIFECYCLE_DIRECTIVE]);
     let all: Vec<_> = implicit.map(str::to_owned).chain(renamed).chain([filter.into()]).collect();
     all.join(",")
 }
@@ -122,7 +122,7 @@ mod tests {
             ("info,gateway=off", "workers", Level::ERROR, false),
             ("gateway=off,workers=info", "workers", Level::INFO, true),
         ] {
-            let targets: Targets = expand(filter).parse().unwrap();
+            let targets: Targets = with_implicit_directives(filter).parse().unwrap();
             assert_eq!(targets.would_enable(target, &level), expected, "{filter}: {target}");
         }
     }

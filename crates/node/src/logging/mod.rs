@@ -70,7 +70,7 @@ pub(crate) fn init(node: &Node) -> io::Result<()> {
 }
 
 fn env_filter(state: &FilterState) -> EnvFilter {
-    let directives = filter::expand(&state.current());
+    let directives = filter::with_implicit_directives(&state.current());
     #[cfg(feature = "opentelemetry")]
     let directives = otlp::with_exported_spans(directives);
     EnvFilter::new(directives)
@@ -134,7 +134,7 @@ fn is_json() -> bool {
 pub(crate) fn announce(level: Level, message: Texts<String>, language: Language) {
     if !is_json() {
         let now = wire::time::text(output::tables::now());
-        writer::remember(level, &format!("{now} {level:>5} node: {}\n", message.en));
+        writer::push_recent_line(level, &format!("{now} {level:>5} node: {}\n", message.en));
         output::print_stderr(&message.into_language(language));
     } else if level == Level::WARN {
         tracing::warn!("{}", message.en);

@@ -24,14 +24,14 @@ const SPAN_DIRECTIVE: &str = "gateway::admission::span=debug";
 static PROVIDER: OnceLock<SdkTracerProvider> = OnceLock::new();
 
 /// Returns the first of the variables `OTEL_EXPORTER_OTLP_[TRACES_]{name}` that is set.
-fn variable(name: &str) -> Option<String> {
+fn otlp_variable(name: &str) -> Option<String> {
     let read = |signal| std::env::var(format!("OTEL_EXPORTER_OTLP_{signal}{name}")).ok();
     ["TRACES_", ""].into_iter().filter_map(read).find(|value| !value.is_empty())
 }
 
 /// Adds the spans to a log filter if they are exported.
 pub(super) fn with_exported_spans(directives: String) -> String {
-    match variable("ENDPOINT") {
+    match otlp_variable("ENDPOINT") {
         Some(_) => format!("{SPAN_DIRECTIVE},{directives}"),
         None => directives,
     }
@@ -44,12 +44,13 @@ pub(super) fn with_exported_spans(directives: String) -> String {
 pub(super) fn layer<S: Subscriber + for<'a> LookupSpan<'a>>(
     node: &Node,
 ) -> Result<Option<OpenTelemetryLayer<S, SdkTracer>>, &'static str> {
-    let Some(endpoint) = variable("ENDPOINT") else { return Ok(None) };
-    let authorities = variable("CERTIFICATE").map(PathBuf::from);
+    let Some(endpoint) = otlp_variable("ENDPOINT") else { return Ok(None) };
+    let authorities = otlp_variable("CERTIFICATE").map(PathBuf::from);
     let client = HttpClient::new(authorities.as_deref(), &endpoint).map_err(
         |_| "the endpoint must be an HTTPS URL or on localhost, and its CA file must be readable",
     )?;
-    let exporter = SpanExporter::builder().with_http().with_http_client(Collector(client)).build();
+    let exporter =
+        SpanExporter::builder().with_http().with_http_client(ExportClient(client)).build();
     let exporter = exporter.map_err(|_| "an OTEL_EXPORTER_OTLP_ variable is invalid")?;
     let service = std::env::var("OTEL_SERVICE_NAME").unwrap_or_else(|_| "cupo".to_owned());
     let resource = Resource::builder().with_service_name(service).with_attributes([
@@ -66,17 +67,17 @@ pub(super) fn layer<S: Subscriber + for<'a> LookupSpan<'a>>(
 /// Exports the spans that are still queued.
 pub(super) fn flush() {
     if let Some(provider) = PROVIDER.get() {
-        // `Collector` has already logged the cause of a failure.
+        // `ExportClient` has already logged the cause of a failure.
         drop(provider.shutdown());
     }
 }
 
 /// The HTTP client of the exporter. It may block, because the exporter has its own thread.
 #[derive(Debug)]
-struct Collector(HttpClient);
+struct ExportClient(HttpClient);
 
 #[async_trait::async_trait]
-impl opentelemetry_http::HttpClient for Collector {
+impl opentelemetry_http::HttpClient for ExportClient {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
         let agent = self.0.agent(&request.uri().to_string()).map_err(|problem| problem.en)?;
         let response = agent.run(request.map(Vec::from));

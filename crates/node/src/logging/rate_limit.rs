@@ -18,11 +18,11 @@ const SUBJECT_FIELDS: [&str; 2] = ["peer", "task"];
 
 /// The layer that drops repeated lines. Clones share their counts.
 #[derive(Clone, Default)]
-pub(super) struct RateLimit(Arc<Mutex<BTreeMap<Source, Window>>>);
+pub(super) struct RateLimit(Arc<Mutex<BTreeMap<LineSource, Window>>>);
 
 /// What the limit counts separately.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Source {
+struct LineSource {
     /// The event's name, which consists of the statement's file and line.
     statement: &'static str,
     subject: String,
@@ -38,7 +38,7 @@ struct Window {
 
 impl RateLimit {
     /// Counts a line, and returns whether it may be written.
-    fn admit(&self, source: Source, line: String, now: Instant) -> bool {
+    fn admit(&self, source: LineSource, line: String, now: Instant) -> bool {
         let mut windows = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let window =
             windows.entry(source).or_insert(Window { opened: now, lines: 0, last: String::new() });
@@ -71,7 +71,7 @@ impl<S: Subscriber> Layer<S> for RateLimit {
         }
         let mut text = EventText::default();
         event.record(&mut text);
-        let source = Source { statement: metadata.name(), subject: text.subject };
+        let source = LineSource { statement: metadata.name(), subject: text.subject };
         self.admit(source, text.line, Instant::now())
     }
 }
@@ -104,9 +104,9 @@ mod tests {
 
     /// Counts the events that get past the limit.
     #[derive(Clone, Default)]
-    struct Written(Arc<AtomicU64>);
+    struct EventCounter(Arc<AtomicU64>);
 
-    impl<S: Subscriber> Layer<S> for Written {
+    impl<S: Subscriber> Layer<S> for EventCounter {
         fn on_event(&self, _: &Event<'_>, _: Context<'_, S>) {
             self.0.fetch_add(1, Ordering::Relaxed);
         }
@@ -114,7 +114,7 @@ mod tests {
 
     #[test]
     fn repeats_are_dropped_and_counted_for_each_subject() {
-        let (limit, written) = (RateLimit::default(), Written::default());
+        let (limit, written) = (RateLimit::default(), EventCounter::default());
         let subscriber = tracing_subscriber::registry().with(written.clone()).with(limit.clone());
         let _guard = subscriber.set_default();
         // The logging module's own lines are never limited, so these need another target.

@@ -8,10 +8,10 @@ use tracing::{Level, Metadata};
 use tracing_subscriber::fmt::MakeWriter;
 
 /// The recent lines of the info level and above.
-static EVENTS: Mutex<RecentLines> = Mutex::new(RecentLines::new());
+static RECENT_INFO_LINES: Mutex<RecentLines> = Mutex::new(RecentLines::new());
 
 /// The recent debug and trace lines. They are kept apart, so that they cannot evict the events.
-static DETAILS: Mutex<RecentLines> = Mutex::new(RecentLines::new());
+static RECENT_DEBUG_LINES: Mutex<RecentLines> = Mutex::new(RecentLines::new());
 
 /// Returns the recent lines of the buffer that holds this level, oldest first.
 pub(crate) fn recent_lines(level: Level) -> String {
@@ -19,12 +19,12 @@ pub(crate) fn recent_lines(level: Level) -> String {
 }
 
 /// Adds a line, which ends with a line break, to the recent ones.
-pub(super) fn remember(level: Level, line: &str) {
+pub(super) fn push_recent_line(level: Level, line: &str) {
     buffer_for(level).push(line);
 }
 
 fn buffer_for(level: Level) -> MutexGuard<'static, RecentLines> {
-    let buffer = if level > Level::INFO { &DETAILS } else { &EVENTS };
+    let buffer = if level > Level::INFO { &RECENT_DEBUG_LINES } else { &RECENT_INFO_LINES };
     buffer.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -51,7 +51,7 @@ impl MakeWriter<'_> for LogWriter {
 
 impl Write for LogWriter {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        remember(self.0, &String::from_utf8_lossy(line));
+        push_recent_line(self.0, &String::from_utf8_lossy(line));
         io::stderr().write_all(line).map(|()| line.len())
     }
 

@@ -86,7 +86,7 @@ impl<'a> Coordinator<'a> {
     }
 
     /// Sends a step to all members at once, and fails if any of them does.
-    pub async fn require_all(
+    pub async fn try_broadcast(
         &self,
         step: Step,
         validate_only: bool,

@@ -48,7 +48,7 @@ impl Controller {
             (false, true) => keys::check_writable(path),
             (false, false) => keys::write_key_file(path, &file),
         });
-        written.map_err(|error| read_only(path, &error))?;
+        written.map_err(|error| read_only_rejection(path, &error))?;
         if !validate_only {
             self.load_keys(if is_stored { &stored } else { &wanted });
         }
@@ -114,7 +114,7 @@ impl Controller {
     }
 }
 
-fn read_only(path: &Path, error: &std::io::Error) -> Rejection {
+fn read_only_rejection(path: &Path, error: &std::io::Error) -> Rejection {
     let (file, cause) = (path.display(), i18n::io_error(error));
     let problem = t!("settings-cannot-write", file, cause);
     Rejection { reason: ErrorReason::KeyFileReadOnly, problem }

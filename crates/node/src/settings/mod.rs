@@ -16,7 +16,7 @@ pub(crate) use transition::peer_address;
 
 use crate::limits::READY_STALENESS_MAX;
 use crate::servers::Server;
-use crate::shared_record::{SharedRecord, shared_settings};
+use crate::shared_record::{SettingsRecord, shared_settings};
 use crate::transport::{PeerClient, PeerServer};
 use auth::{Authenticator, Tls};
 use configuration::Configuration;
@@ -32,7 +32,7 @@ use tokio::sync::{Notify, watch};
 use wire::v1;
 
 /// The parts of a running node that a change of its settings affects.
-pub(crate) struct Parts {
+pub(crate) struct NodeComponents {
     /// The configuration that the node started with, including the shared settings in force.
     pub config: Configuration,
     pub disk: Arc<dyn Disk>,
@@ -50,15 +50,15 @@ pub(crate) struct Parts {
 /// Changes the settings of a running node, and coordinates changes across the cluster.
 pub(crate) struct Controller {
     this: Weak<Self>,
-    parts: Parts,
+    parts: NodeComponents,
     /// Held during each step that changes this node, so that such steps never overlap.
     step_lock: tokio::sync::Mutex<()>,
-    state: Mutex<State>,
+    state: Mutex<ControllerState>,
     restart: Notify,
 }
 
-struct State {
-    record: SharedRecord,
+struct ControllerState {
+    record: SettingsRecord,
     /// The configuration as it was last loaded from the files.
     loaded: Configuration,
     /// The hash of the secrets with which the message channels were opened.
@@ -81,8 +81,12 @@ pub(crate) fn initial_status() -> watch::Sender<ReloadStatus> {
 impl Controller {
     /// Creates the controller, and resumes any unfinished change. `loaded` is the configuration as
     /// the files have it.
-    pub async fn start(parts: Parts, loaded: &Configuration, record: SharedRecord) -> Arc<Self> {
-        let state = Mutex::new(State {
+    pub async fn start(
+        parts: NodeComponents,
+        loaded: &Configuration,
+        record: SettingsRecord,
+    ) -> Arc<Self> {
+        let state = Mutex::new(ControllerState {
             record,
             loaded: loaded.clone(),
             message_secrets: crate::messages::hash_secrets(loaded),
@@ -103,7 +107,7 @@ impl Controller {
         self.restart.notified().await;
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, ControllerState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -112,7 +116,7 @@ impl Controller {
     }
 
     /// Returns the shared settings that this process runs with.
-    fn shared(&self) -> v1::SharedSettings {
+    fn running_settings(&self) -> v1::SharedSettings {
         shared_settings(&self.parts.config.cluster)
     }
 
@@ -134,9 +138,9 @@ impl Controller {
             problem: String::new(),
             ready,
             changing: state.is_changing,
-            shared: Some(self.shared()),
+            shared: Some(self.running_settings()),
             change: state.record.change.clone(),
-            file_outdated: shared_settings(&state.loaded.cluster) != self.shared(),
+            file_outdated: shared_settings(&state.loaded.cluster) != self.running_settings(),
             last_reload: state.last_reload.as_ref().map(|reload| reload.to_message(language)),
             key_versions: self.parts.replica.agreement().identity_keys().into_keys().collect(),
             current_key_version: keys.registering_version().unwrap_or(0).into(),

@@ -3,7 +3,7 @@
 use super::Controller;
 use super::step::Rejection;
 use crate::error::StartError;
-use crate::shared_record::SharedRecord;
+use crate::shared_record::SettingsRecord;
 use crate::{check, keys, messages, rate_limits};
 use configuration::Configuration;
 use i18n::{Language, Texts, t};
@@ -34,7 +34,7 @@ impl LastReload {
 }
 
 /// The validated contents of a node's files.
-struct Loaded {
+struct LoadedFiles {
     config: Configuration,
     identity_keys: Option<Keys>,
     messenger: Option<Arc<Messenger>>,
@@ -42,7 +42,7 @@ struct Loaded {
 
 /// When a changed setting takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Effect {
+enum ApplyTime {
     OnReload,
     OnRestart,
     /// Editing the file has no effect: `cupo settings apply` changes the shared settings, and `cupo
@@ -51,17 +51,17 @@ enum Effect {
 }
 
 /// Returns when a setting takes effect. A setting that is not listed here needs a restart.
-fn when_setting_applies(key: &str) -> Effect {
+fn when_setting_applies(key: &str) -> ApplyTime {
     match key.split_once('.').map_or(key, |(table, _)| table) {
-        "log" | "messages" => Effect::OnReload,
-        "admission" if key.ends_with("commands_per_second") => Effect::OnReload,
-        "peer_port_offset" | "jurisdictions" | "consensus" | "members" => Effect::ByCommand,
-        _ => Effect::OnRestart,
+        "log" | "messages" => ApplyTime::OnReload,
+        "admission" if key.ends_with("commands_per_second") => ApplyTime::OnReload,
+        "peer_port_offset" | "jurisdictions" | "consensus" | "members" => ApplyTime::ByCommand,
+        _ => ApplyTime::OnRestart,
     }
 }
 
 /// Returns the keys of the settings with this effect whose values differ.
-fn changed_keys(old: &Configuration, new: &Configuration, wanted: Effect) -> Vec<String> {
+fn changed_keys(old: &Configuration, new: &Configuration, wanted: ApplyTime) -> Vec<String> {
     let pairs = old.values.iter().zip(&new.values);
     let changed = pairs
         .filter(|(old, new)| old.value != new.value && when_setting_applies(&new.key) == wanted);
@@ -81,7 +81,7 @@ impl Controller {
             loaded => loaded.and_then(|loaded| self.apply(loaded)),
         };
         let (time, mut state) = (SystemTime::now(), self.state());
-        let restart_needed = changed_keys(&self.parts.config, &state.loaded, Effect::OnRestart);
+        let restart_needed = changed_keys(&self.parts.config, &state.loaded, ApplyTime::OnRestart);
         match &result {
             Ok(applied) => tracing::info!(applied = applied.join(","), "settings: reloaded"),
             Err(Rejection { problem, .. }) => {
@@ -103,12 +103,12 @@ impl Controller {
     }
 
     /// Reads the configuration again, and checks it and its files as `cupo config check` does.
-    pub(super) fn read_files(&self, record: &SharedRecord) -> Result<Configuration, Rejection> {
+    pub(super) fn read_files(&self, record: &SettingsRecord) -> Result<Configuration, Rejection> {
         // Use `block_in_place` so that other tasks keep running, because a large table of travel
         // times takes seconds to read.
         tokio::task::block_in_place(|| {
             let config = self.parts.config.read_again().map_err(Rejection::from_error)?;
-            if !record.knows(&config.cluster.fingerprint()) {
+            if !record.has_accepted(&config.cluster.fingerprint()) {
                 return Err(Rejection::invalid(t!("settings-shared-differ")));
             }
             check(&config).map_err(Rejection::from_error)?;
@@ -116,7 +116,7 @@ impl Controller {
         })
     }
 
-    async fn load_files(&self) -> Result<Loaded, Rejection> {
+    async fn load_files(&self) -> Result<LoadedFiles, Rejection> {
         let record = self.state().record.clone();
         let mut config = self.read_files(&record)?;
         let key_file = keys::read(&self.parts.config.node.identity_keys);
@@ -130,14 +130,14 @@ impl Controller {
         let key_path = std::mem::replace(&mut config.node.identity_keys, key_path);
         let messenger = messages::load(&config).map_err(Rejection::from_error)?;
         config.node.identity_keys = key_path;
-        Ok(Loaded { config, identity_keys, messenger })
+        Ok(LoadedFiles { config, identity_keys, messenger })
     }
 
     /// Applies validated files, and returns the settings that changed.
-    fn apply(&self, loaded: Loaded) -> Result<Vec<String>, Rejection> {
-        let Loaded { config, identity_keys, messenger } = loaded;
+    fn apply(&self, loaded: LoadedFiles) -> Result<Vec<String>, Rejection> {
+        let LoadedFiles { config, identity_keys, messenger } = loaded;
         self.reload_credentials()?;
-        let mut applied = changed_keys(&self.state().loaded, &config, Effect::OnReload);
+        let mut applied = changed_keys(&self.state().loaded, &config, ApplyTime::OnReload);
         let has_changed = |table: &str| applied.iter().any(|key| key.starts_with(table));
         crate::diagnostics::set_configuration(&config);
         if self.state().loaded.node.admission != config.node.admission {

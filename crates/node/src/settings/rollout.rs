@@ -81,9 +81,9 @@ impl Coordinator<'_> {
         change: SharedSettingsChange,
         validate_only: bool,
     ) -> Result<(), ControlError> {
-        self.require_all(Step::Prepare(change.clone()), true).await?;
+        self.try_broadcast(Step::Prepare(change.clone()), true).await?;
         // Members may be unready precisely because their settings differ, which this step fixes.
-        if let Some(rejection) = unready_member(reports).filter(|_| all_agree(reports)) {
+        if let Some(rejection) = unready_member(reports).filter(|_| all_share_settings(reports)) {
             return Err(self.reject(rejection));
         }
         if validate_only { Ok(()) } else { self.send_in_order(Step::Prepare(change)).await }
@@ -100,8 +100,8 @@ impl Coordinator<'_> {
         if running.all(|shared| shared.peer_port_offset == wanted.peer_port_offset) {
             return Ok(());
         }
-        let probed = self.require_all(Step::Probe(wanted.peer_port_offset), false).await;
-        if probed.is_err() && all_agree(reports) {
+        let probed = self.try_broadcast(Step::Probe(wanted.peer_port_offset), false).await;
+        if probed.is_err() && all_share_settings(reports) {
             self.send_in_order(Step::Finish(())).await?;
         }
         probed.map(drop)
@@ -126,7 +126,7 @@ fn check_quorum(members: &[MemberStatus]) -> Result<(), Rejection> {
     }
 }
 
-fn all_agree(reports: &[MemberSettings]) -> bool {
+fn all_share_settings(reports: &[MemberSettings]) -> bool {
     reports.windows(2).all(|pair| pair[0].shared == pair[1].shared)
 }
 

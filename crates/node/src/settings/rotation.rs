@@ -20,7 +20,7 @@ impl Coordinator<'_> {
     ) -> Result<(), ControlError> {
         let file = parse_key_file(std::mem::take(&mut request.key_file));
         let file = file.map_err(|rejection| self.reject(rejection))?;
-        let reports = self.require_all(Step::Report(()), false).await?;
+        let reports = self.try_broadcast(Step::Report(()), false).await?;
         let checked = self.check_key_file(&file, &reports, request.retire_version);
         checked.map_err(|rejection| self.reject(rejection))?;
         let install = |file: &KeyFile| {
@@ -37,7 +37,7 @@ impl Coordinator<'_> {
             file.clone().with_current(version).map_err(|_| self.reject(missing))
         };
         let finished = with_current(wanted)?;
-        self.require_all(install(&finished), true).await?;
+        self.try_broadcast(install(&finished), true).await?;
         if request.validate_only {
             return Ok(());
         }

@@ -136,9 +136,9 @@ impl Controller {
             Step::Report(()) => Ok(()),
             Step::Reload(()) => self.reload_files(validate_only).await,
             Step::Prepare(change) => self.prepare(change, validate_only).await,
-            Step::Probe(offset) => self.probe(offset).await,
+            Step::Probe(offset) => self.probe_peer_ports(offset).await,
             Step::Restart(settings) => self.restart_with(settings).await,
-            Step::Finish(()) => self.finish().await,
+            Step::Finish(()) => self.finish_transition().await,
             Step::InstallKeys(request) => self.install_keys(request, validate_only).await,
         }
     }

@@ -6,7 +6,7 @@ use super::step::Rejection;
 use crate::data::{IDENTITY_DIR, adopt_settings};
 use crate::error::StartError;
 use crate::servers::Server;
-use crate::shared_record::{SharedRecord, fingerprint, with_shared_settings};
+use crate::shared_record::{SettingsRecord, fingerprint, with_shared_settings};
 use configuration::Configuration;
 use i18n::t;
 use std::net::SocketAddr;
@@ -27,13 +27,13 @@ impl Controller {
     /// Continues a change that was unfinished when this node started.
     pub(super) async fn resume_transition(&self) {
         let record = self.state().record.clone();
-        if let Some(other) = record.other_side() {
+        if let Some(other) = record.transition_settings() {
             tracing::info!("settings: a change of the shared settings is unfinished");
-            match self.bind_other_port(other).await {
-                Ok(listener) => self.accept_other_side(&record, listener),
+            match self.bind_transition_port(other).await {
+                Ok(listener) => self.accept_transition_peers(&record, listener),
                 Err(Rejection { problem, .. }) => {
                     tracing::error!(problem = problem.en, "settings: cannot open the other port");
-                    self.accept_other_side(&record, None);
+                    self.accept_transition_peers(&record, None);
                 }
             }
         } else if fingerprint(&record.settings) != self.state().loaded.cluster.fingerprint() {
@@ -50,7 +50,7 @@ impl Controller {
         change: SharedSettingsChange,
         validate_only: bool,
     ) -> Result<(), Rejection> {
-        let (record, running) = (self.state().record.clone(), self.shared());
+        let (record, running) = (self.state().record.clone(), self.running_settings());
         if record.change.as_ref() == Some(&change) {
             return Ok(());
         }
@@ -59,21 +59,25 @@ impl Controller {
         }
         let is_a_side = [&change.before, &change.after].contains(&&Some(running.clone()));
         let record = record.with_change(change);
-        let other = record.other_side().filter(|_| is_a_side);
+        let other = record.transition_settings().filter(|_| is_a_side);
         let other = other.ok_or_else(|| Rejection::invalid(t!("settings-neither-side")))?;
-        self.check_start(&record, other)?;
+        self.check_can_start(&record, other)?;
         check_transition(&running, other)?;
-        let listener = self.bind_other_port(other).await?;
+        let listener = self.bind_transition_port(other).await?;
         if !validate_only {
             self.save(&record)?;
-            self.accept_other_side(&record, listener);
+            self.accept_transition_peers(&record, listener);
             tracing::info!("settings: a change of the shared settings has begun");
         }
         Ok(())
     }
 
     /// Checks that this node would start with these settings and its present files.
-    fn check_start(&self, record: &SharedRecord, with: &SharedSettings) -> Result<(), Rejection> {
+    fn check_can_start(
+        &self,
+        record: &SettingsRecord,
+        with: &SharedSettings,
+    ) -> Result<(), Rejection> {
         let mut config = self.read_files(record)?;
         let (running, node) = (&self.parts.config.node, &config.node);
         if (node.node, node.listen, &node.data) != (running.node, running.listen, &running.data) {
@@ -90,7 +94,7 @@ impl Controller {
 
     /// Binds the peer port of the settings that this node is changing to or from, if that port
     /// differs from the one in use.
-    async fn bind_other_port(
+    async fn bind_transition_port(
         &self,
         other: &SharedSettings,
     ) -> Result<Option<TcpListener>, Rejection> {
@@ -106,13 +110,13 @@ impl Controller {
 
     /// While `record` has an unfinished change, also accepts peers that run with the settings that
     /// this node is changing to or from. Otherwise stops accepting such peers.
-    fn accept_other_side(&self, record: &SharedRecord, listener: Option<TcpListener>) {
-        let other = record.other_side().map(fingerprint);
+    fn accept_transition_peers(&self, record: &SettingsRecord, listener: Option<TcpListener>) {
+        let other = record.transition_settings().map(fingerprint);
         self.parts.replica.agreement().set_transition_fingerprint(other);
         self.parts.reload_status.send_modify(|status| status.change_unfinished = other.is_some());
         let server = listener.map(|listener| {
             let stop = CancellationToken::new();
-            let server = self.parts.peer_server.clone().with_stop(stop.clone());
+            let server = self.parts.peer_server.clone().with_stop_token(stop.clone());
             Server::spawn("peer-server", server.serve(listener), stop)
         });
         if let Some(old) = std::mem::replace(&mut self.state().second_peer_server, server) {
@@ -120,7 +124,7 @@ impl Controller {
         }
     }
 
-    fn save(&self, record: &SharedRecord) -> Result<(), Rejection> {
+    fn save(&self, record: &SettingsRecord) -> Result<(), Rejection> {
         let written = record.write(&*self.parts.disk, IDENTITY_DIR);
         written.map_err(StartError::from).map_err(Rejection::from_error)?;
         self.state().record = record.clone();
@@ -128,7 +132,7 @@ impl Controller {
     }
 
     /// Checks that this node reaches every member with another port offset.
-    pub(super) async fn probe(&self, offset: u32) -> Result<(), Rejection> {
+    pub(super) async fn probe_peer_ports(&self, offset: u32) -> Result<(), Rejection> {
         let network = self.parts.network.with_port_offset(u16::try_from(offset).unwrap_or(0));
         let coordinator = Coordinator { network: &network, ..Coordinator::for_reports(self) };
         match coordinator.reports().await.iter().find(|report| !report.problem.is_empty()) {
@@ -145,13 +149,13 @@ impl Controller {
         if record.settings == settings {
             return Ok(());
         }
-        if record.other_side() != Some(&settings) {
+        if record.transition_settings() != Some(&settings) {
             return Err(Rejection::invalid(t!("settings-other-change")));
         }
-        self.check_start(&record, &settings)?;
+        self.check_can_start(&record, &settings)?;
         record.settings = settings;
         let is_prepared = |peer: &MemberSettings| peer.change == record.change;
-        self.change_alone(is_prepared, || self.save(&record)).await?;
+        self.change_exclusively(is_prepared, || self.save(&record)).await?;
         // A failure is harmless, because the next start updates the stored fingerprint too.
         // Updating it now matters only if an older release starts next.
         if let Err(error) = adopt_settings(&*self.parts.disk, &self.parts.config, &record) {
@@ -163,14 +167,14 @@ impl Controller {
     }
 
     /// Ends the change, if every member runs with this node's settings.
-    pub(super) async fn finish(&self) -> Result<(), Rejection> {
+    pub(super) async fn finish_transition(&self) -> Result<(), Rejection> {
         let mut record = self.state().record.clone();
         if record.change.take().is_none() {
             return Ok(());
         }
         let agrees = |peer: &MemberSettings| peer.shared.as_ref() == Some(&record.settings);
-        self.change_alone(agrees, || self.save(&record)).await?;
-        self.accept_other_side(&record, None);
+        self.change_exclusively(agrees, || self.save(&record)).await?;
+        self.accept_transition_peers(&record, None);
         self.state().is_changing = false;
         tracing::info!("settings: the change of the shared settings has ended");
         Ok(())
@@ -179,7 +183,7 @@ impl Controller {
     /// Runs `change` if every peer is ready and as expected. If it succeeds, this node stays marked
     /// as changing. The mark is set before the peers are asked, so of two members that try at the
     /// same time, at least one sees the other's mark and gives up.
-    async fn change_alone(
+    async fn change_exclusively(
         &self,
         is_expected: impl Fn(&MemberSettings) -> bool,
         change: impl FnOnce() -> Result<(), Rejection>,
@@ -242,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn distant_timings_need_an_intermediate_step() {
+    fn large_election_timing_change_needs_an_intermediate_step() {
         let (fast, slow) = (timing(100, 300, 400), timing(1_000, 3_000, 4_000));
         let between = timing(100, 3_000, 4_000);
         assert!(check_transition(&fast, &slow).is_err() && check_transition(&slow, &fast).is_err());

@@ -141,7 +141,7 @@ const fn channel_kind_for(call: PeerCall, bytes: usize) -> ChannelKind {
         // A leader forwards no commands, so its forwarding channel is free for large appends, which
         // would otherwise delay its heartbeats. It is harmless if appends on the two channels
         // overtake each other.
-        PeerCall::Append if bytes > limits::PEER_HEARTBEAT_BYTES_MAX => ChannelKind::Forwarding,
+        PeerCall::Append if bytes > limits::BYTES_AHEAD_OF_HEARTBEAT_MAX => ChannelKind::Forwarding,
         PeerCall::Handshake
         | PeerCall::Vote
         | PeerCall::Append

@@ -52,7 +52,7 @@ impl PeerServer {
 
     /// Sets the token that stops the server.
     #[must_use]
-    pub fn with_stop(self, stop: CancellationToken) -> Self {
+    pub fn with_stop_token(self, stop: CancellationToken) -> Self {
         Self { stop, ..self }
     }
 

@@ -87,7 +87,7 @@ impl SmtpClient {
         let to: Address = to.parse().map_err(|error| invalid(format!("{error}")))?;
         let message = self.build_message(id, &to, subject, text);
         let message = message.map_err(|error| invalid(error.to_string()))?;
-        let mut connection = self.connect().map_err(|error| session_failure(&error))?;
+        let mut connection = self.connect().map_err(|error| classify_session_error(&error))?;
         let sent = self.send_smtp_commands(&mut connection, to, &message);
         // Close the connection with QUIT. The server's reply to it does not affect the result of
         // the send.
@@ -144,29 +144,29 @@ impl SmtpClient {
         message: &Message,
     ) -> Result<(), DeliveryError> {
         let sender = commands::Mail::new(Some(self.from.clone()), Vec::new());
-        connection.command(sender).map_err(|error| session_failure(&error))?;
+        connection.command(sender).map_err(|error| classify_session_error(&error))?;
         connection
             .command(commands::Rcpt::new(to, Vec::new()))
             .and_then(|_| connection.command(commands::Data))
             .and_then(|_| connection.message(&message.formatted()))
             .map(drop)
-            .map_err(|error| message_failure(&error))
+            .map_err(|error| classify_message_error(&error))
     }
 }
 
 /// Classifies a failure that happened before the server saw the recipient.
-fn session_failure(error: &Error) -> DeliveryError {
+fn classify_session_error(error: &Error) -> DeliveryError {
     let misconfigured = error.is_permanent() || error.is_client() || error.is_tls();
     DeliveryError::Unavailable { detail: error_detail(error), misconfigured, retry_after: None }
 }
 
 /// Classifies an SMTP failure in response to the recipient's address or the message content.
-fn message_failure(error: &Error) -> DeliveryError {
+fn classify_message_error(error: &Error) -> DeliveryError {
     let detail = error_detail(error);
     match error.status().map(u16::from) {
         // There is no reply, the server is shutting down (421), or it requires authentication
         // (530). These affect every message.
-        None | Some(421 | 530) => session_failure(error),
+        None | Some(421 | 530) => classify_session_error(error),
         Some(..500) => DeliveryError::Deferred { detail, misconfigured: false },
         // An enhanced status code 5.7.x is a policy refusal (RFC 3463), such as "relaying denied".
         // The address may still be valid, so retry later.

@@ -208,7 +208,7 @@ impl Appointment {
 
     /// Whether the booking's local start time differs from the time that the patient knows, for
     /// example after the facility's time zone changed.
-    pub fn start_differs_from_known(&self) -> bool {
+    pub fn has_unannounced_start(&self) -> bool {
         self.booked
             && self.known.state == VisitStatus::Booked
             && self.known.start != self.local_start()

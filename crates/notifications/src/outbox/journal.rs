@@ -73,7 +73,7 @@ impl Outbox {
         for (details, event) in
             commitment_changes(batch).filter(|(details, _)| details.kind() == Kind::Ended)
         {
-            self.confirm_replacement(details.id, event.revision);
+            self.announce_replacement(details.id, event.revision);
         }
         if !slots.is_empty() || !schedules.is_empty() {
             self.apply_schedule_changes(&slots, &schedules, now);
@@ -83,7 +83,7 @@ impl Outbox {
     }
 
     /// Fills in the patient hashes of an outbox converted from the legacy format.
-    pub fn identify_patients(&mut self, batch: &TailEventsResponse) {
+    pub fn backfill_patient_hashes(&mut self, batch: &TailEventsResponse) {
         for (details, _) in
             commitment_changes(batch).filter(|(details, _)| !details.person.is_empty())
         {
@@ -100,7 +100,7 @@ impl Outbox {
     /// patient's most recently granted booking, which is probably the replacement. This is because
     /// a desk makes the new booking before it cancels the old one, and accepting a waiting-list
     /// offer ends the appointment that the offer replaces.
-    fn confirm_replacement(&mut self, id: u64, revision: u64) {
+    fn announce_replacement(&mut self, id: u64, revision: u64) {
         // Only a visit's first booking matters here, because the end of a later slot of the visit
         // is not announced separately.
         let ended =

@@ -7,15 +7,15 @@ use std::collections::BTreeMap;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct LegacyOutbox {
     facility: String,
     next: u64,
-    appointments: BTreeMap<u64, Entry>,
+    appointments: BTreeMap<u64, LegacyEntry>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Entry {
+struct LegacyEntry {
     start: u64,
     zone: String,
     booked: bool,
@@ -36,13 +36,13 @@ struct Entry {
 
 /// Converts a legacy outbox, preserving which messages were sent and which are pending.
 pub fn parse(bytes: &[u8]) -> Option<OutboxData> {
-    let File { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
+    let LegacyOutbox { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
     let appointments = appointments.into_iter().map(|(id, entry)| (id, convert(id, entry)));
     let appointments = appointments.collect();
     Some(OutboxData { facility, next, appointments, lacks_patients: true, ..OutboxData::default() })
 }
 
-fn convert(id: u64, entry: Entry) -> Appointment {
+fn convert(id: u64, entry: LegacyEntry) -> Appointment {
     let is_held = !entry.booked && !entry.ended;
     let state = match (is_held, entry.closed) {
         (true, true) => VisitStatus::Lapsed,

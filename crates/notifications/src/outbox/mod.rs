@@ -181,7 +181,7 @@ impl Outbox {
             let hours =
                 || quiet.due_lead_hours(before, parse_zone_or_default(&entry.zone), start, now);
             let is_due = entry.dirty
-                || (entry.start_differs_from_known() && !entry.rejected)
+                || (entry.has_unannounced_start() && !entry.rejected)
                 || (entry.booked
                     && hours().is_some_and(|due| entry.sent.is_none_or(|item| due < item)));
             if is_due {

@@ -4,7 +4,7 @@ use crate::Error;
 use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::plan::Options;
-use crate::round::{self, DeliveryCounts, Environment};
+use crate::round::{self, DeliveryCounts, RoundIo};
 use crate::text::Reminder;
 use crate::timing::QuietHours;
 use errors::LocalError;
@@ -45,18 +45,18 @@ pub enum Agenda {
 
 pub type Slot = (Agenda, u32);
 
-pub fn start_of((agenda, index): Slot) -> Moment {
+pub fn slot_start_of((agenda, index): Slot) -> Moment {
     let (day, column) = (u64::from(index / SLOTS_A_DAY), u64::from(index % SLOTS_A_DAY));
     let early = if agenda == Agenda::EarlyRoom { 900 } else { 0 };
     Moment::from_seconds(FIRST_SLOT_START + day * 24 * HOUR + column * 1_800 - early)
 }
 
-pub fn facility_of((agenda, _): Slot) -> [&'static str; 3] {
+pub fn slot_facility((agenda, _): Slot) -> [&'static str; 3] {
     FACILITIES[usize::from(agenda > Agenda::Specialist)]
 }
 
-fn name_of(slot: Slot) -> String {
-    format!("{}/slots/{}-{}", facility_of(slot)[0], slot.0 as u32, slot.1)
+fn slot_name(slot: Slot) -> String {
+    format!("{}/slots/{}-{}", slot_facility(slot)[0], slot.0 as u32, slot.1)
 }
 
 #[derive(Clone, Debug)]
@@ -81,7 +81,7 @@ pub enum Fault {
 }
 
 #[derive(Debug, Default)]
-pub struct FakeEnvironment {
+pub struct FakeRoundIo {
     pub now: u64,
     pub by_citizen: bool,
     pub bookings: BTreeMap<u64, Booking>,
@@ -99,7 +99,7 @@ pub struct FakeEnvironment {
     events: Vec<v1::Event>,
 }
 
-impl FakeEnvironment {
+impl FakeRoundIo {
     /// Creates a fake whose clock is this many hours before the first slot.
     pub fn new(hours: u64) -> Self {
         Self { now: FIRST_SLOT_START - hours * HOUR, ..Self::default() }
@@ -212,9 +212,9 @@ impl FakeEnvironment {
             id,
             kind: kind.into(),
             status: booking.status.into(),
-            place: name_of(booking.slot),
+            place: slot_name(booking.slot),
             person: booking.person.to_be_bytes().to_vec().into(),
-            slot_start_time: timestamp(start_of(booking.slot)),
+            slot_start_time: timestamp(slot_start_of(booking.slot)),
             transferred_from: from.map(|from| format!("bookings/{from}")).unwrap_or_default(),
             joint_index: joint.first().map_or(0, |first| id - first) as u32,
             joint_count: joint.len() as u32,
@@ -228,8 +228,8 @@ impl FakeEnvironment {
         self.events.push(v1::Event {
             revision: self.revision,
             time: timestamp(Moment::from_seconds(self.now)),
-            facility: facility_of(slot)[0].into(),
-            time_zone: self.zone_of(facility_of(slot)).into(),
+            facility: slot_facility(slot)[0].into(),
+            time_zone: self.zone_of(slot_facility(slot)).into(),
             author: Some(v1::Author { principal: 1, role }),
             happening: Some(kind_of_event),
             ..Default::default()
@@ -287,7 +287,7 @@ impl FakeEnvironment {
     }
 }
 
-impl Environment for FakeEnvironment {
+impl RoundIo for FakeRoundIo {
     fn now(&self) -> Moment {
         Moment::from_seconds(self.now)
     }
@@ -307,11 +307,11 @@ impl Environment for FakeEnvironment {
 
     async fn fetch_booking(&self, id: u64) -> Result<v1::GetBookingResponse, Error> {
         let (booking, participants) = (&self.bookings[&id], self.participants(id));
-        let start = start_of(booking.slot);
+        let start = slot_start_of(booking.slot);
         let mut commitment = v1::Commitment {
             id,
             name: format!("bookings/{id}"),
-            place: name_of(booking.slot),
+            place: slot_name(booking.slot),
             status: booking.status.into(),
             person: booking.person.to_be_bytes().to_vec().into(),
             slot_start_time: timestamp(start),
@@ -331,7 +331,7 @@ impl Environment for FakeEnvironment {
             });
         }
         commitment.service =
-            format!("{}/services/psychiatry-{:?}", facility_of(booking.slot)[0], booking.slot.0);
+            format!("{}/services/psychiatry-{:?}", slot_facility(booking.slot)[0], booking.slot.0);
         commitment.slot_end_time = timestamp(start.plus_seconds(1_800));
         commitment.modality = participants
             .first()
@@ -339,8 +339,8 @@ impl Environment for FakeEnvironment {
         let slots =
             participants.iter().map(|participant| self.bookings[participant].slot).map(|slot| {
                 v1::Slot {
-                    name: name_of(slot),
-                    start_time: timestamp(start_of(slot)),
+                    name: slot_name(slot),
+                    start_time: timestamp(slot_start_of(slot)),
                     ..Default::default()
                 }
             });
@@ -385,7 +385,7 @@ impl Environment for FakeEnvironment {
         match fault {
             None => Ok(Ok(())),
             Some(Fault::Crashes) => Err(LocalError::impossible(Texts::untranslated("crash"))),
-            Some(_) => Ok(Err(unavailable(false, None))),
+            Some(_) => Ok(Err(unavailable_error(false, None))),
         }
     }
 
@@ -394,7 +394,7 @@ impl Environment for FakeEnvironment {
     }
 }
 
-pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> DeliveryError {
+pub fn unavailable_error(misconfigured: bool, retry_after: Option<u64>) -> DeliveryError {
     let retry_after = retry_after.map(std::time::Duration::from_secs);
     DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
 }

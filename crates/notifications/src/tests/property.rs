@@ -1,9 +1,7 @@
 //! After any sequence of changes, failed deliveries and crashes, a patient's last message states
 //! the true time, place and modality.
 
-use super::fake::{
-    self as fake, Agenda, FACILITIES, FakeEnvironment, Fault, HOUR, SLOTS_A_DAY, Slot,
-};
+use super::fake::{self as fake, Agenda, FACILITIES, FakeRoundIo, Fault, HOUR, SLOTS_A_DAY, Slot};
 use crate::channels::DeliveryError;
 use crate::round::DeliveryCounts;
 use crate::text::Reminder;
@@ -49,7 +47,7 @@ struct Patient {
 }
 
 struct World {
-    fake: FakeEnvironment,
+    fake: FakeRoundIo,
     rng: StdRng,
     patients: Vec<Patient>,
     /// The path of each outbox file, and the facility that it serves (`None` for all).
@@ -126,7 +124,7 @@ impl World {
         let deferred = DeliveryError::Deferred { detail: String::new(), misconfigured: false };
         let faults = [
             Fault::Fails(deferred),
-            Fault::Fails(fake::unavailable(true, None)),
+            Fault::Fails(fake::unavailable_error(true, None)),
             Fault::TimesOut,
             Fault::Crashes,
         ];
@@ -177,8 +175,9 @@ impl World {
         };
         let slot = specialist.unwrap_or(first).slot;
         let [facility, time_zone, _] =
-            if at_room { FACILITIES[1] } else { fake::facility_of(slot) };
-        let start = rfc3339::format_local(fake::start_of(slot), parse_zone_or_default(time_zone));
+            if at_room { FACILITIES[1] } else { fake::slot_facility(slot) };
+        let start =
+            rfc3339::format_local(fake::slot_start_of(slot), parse_zone_or_default(time_zone));
         if first.status == Status::Cancelled {
             VisitState::Cancelled
         } else if ids.iter().any(|id| self.fake.has_closed_slot(*id)) {
@@ -224,7 +223,7 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
         let mut world = World {
             // Choose the start so that some runs pass the time of the first reminder, but none
             // reaches the first slot.
-            fake: FakeEnvironment::new(40 + seed % 60),
+            fake: FakeRoundIo::new(40 + seed % 60),
             rng: StdRng::seed_from_u64(seed),
             patients: Vec::new(),
             outboxes: outboxes.collect(),

@@ -1,7 +1,7 @@
 //! Tests of which messages a round sends and when it retries them.
 
 use super::fake::Agenda::*;
-use super::fake::{FACILITIES, FIRST_SLOT_START, FakeEnvironment, Fault, HOUR, unavailable};
+use super::fake::{FACILITIES, FIRST_SLOT_START, FakeRoundIo, Fault, HOUR, unavailable_error};
 use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::round::DeliveryCounts;
@@ -11,19 +11,19 @@ use ledger::model::Clues;
 use std::path::PathBuf;
 use wire::v1::{CommitmentStatus as Status, Modality};
 
-struct Test {
-    fake: FakeEnvironment,
+struct Fixture {
+    fake: FakeRoundIo,
     file: PathBuf,
     quiet: QuietHours,
     _folder: tempfile::TempDir,
 }
 
-impl Test {
+impl Fixture {
     /// Creates a test whose clock is `hours` before the first slot, with an outbox that has already
     /// read the journal.
     fn new(hours: u64) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
-        let (fake, file) = (FakeEnvironment::new(hours), folder.path().join("outbox"));
+        let (fake, file) = (FakeRoundIo::new(hours), folder.path().join("outbox"));
         let test = Self { fake, file, quiet: QuietHours::default(), _folder: folder };
         test.round();
         test
@@ -64,7 +64,7 @@ const NO_MESSAGES: [&str; 0] = [];
 
 #[test]
 fn each_reminder_is_sent_once() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     test.fake.book(1, &[(Clinic, 0)]);
     assert_eq!(test.round_at(49), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["1-48"]);
@@ -80,7 +80,7 @@ fn each_reminder_is_sent_once() {
 
 #[test]
 fn second_closure_has_a_new_id() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     test.fake.book(1, &[(Clinic, 0)]);
     for (closed, id) in [(true, "1-closed-2"), (false, "1-stands-3"), (true, "1-closed-4")] {
         test.fake.set_closed((Clinic, 0), closed);
@@ -91,7 +91,7 @@ fn second_closure_has_a_new_id() {
 
 #[test]
 fn change_undone_between_rounds_sends_nothing() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     [true, false].into_iter().for_each(|closed| test.fake.set_closed((Clinic, 0), closed));
     [Status::Cancelled, Status::Booked].into_iter().for_each(|to| test.fake.set_status(&ids, to));
@@ -100,7 +100,7 @@ fn change_undone_between_rounds_sends_nothing() {
 
 #[test]
 fn remote_visit_and_modality_changes_are_announced() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Specialist, 0)]);
     test.round();
     test.assert_last(
@@ -117,7 +117,7 @@ fn remote_visit_and_modality_changes_are_announced() {
 
 #[test]
 fn teleconsultation_is_one_visit_at_the_specialists_time() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     test.fake.book(1, &[(EarlyRoom, 0), (Specialist, 0)]);
     assert_eq!(test.round_at(49), NO_MESSAGES);
     assert_eq!(test.round_at(48), ["1-48"]);
@@ -129,8 +129,8 @@ fn teleconsultation_is_one_visit_at_the_specialists_time() {
 
 #[test]
 fn outboxes_of_both_participants_use_the_same_ids() {
-    let mut test = Test::new(40);
-    let both = |test: &Test| {
+    let mut test = Fixture::new(40);
+    let both = |test: &Fixture| {
         for (index, [facility, ..]) in FACILITIES.into_iter().enumerate() {
             let file = test.file.with_extension(index.to_string());
             test.fake.remind(&file, Some(facility), test.quiet);
@@ -145,7 +145,7 @@ fn outboxes_of_both_participants_use_the_same_ids() {
 
 #[test]
 fn booking_after_a_cancellation_is_announced_last() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let ids = test.fake.book(1, &[(Clinic, 4)]);
     test.fake.set_status(&ids, Status::Cancelled);
     test.fake.book(1, &[(Clinic, 0)]);
@@ -156,7 +156,7 @@ fn booking_after_a_cancellation_is_announced_last() {
 
 #[test]
 fn booking_made_before_the_cancellation_is_confirmed_last() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(1, &[(Clinic, 4)]);
     assert_eq!(test.round(), NO_MESSAGES);
@@ -166,7 +166,7 @@ fn booking_made_before_the_cancellation_is_confirmed_last() {
 
 #[test]
 fn offer_that_replaces_a_booking_is_announced_last() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let later = test.fake.book(1, &[(Clinic, 8)])[0];
     let offer = test.fake.offer(1, (Clinic, 0));
     assert_eq!(test.round(), ["2-offer"]);
@@ -176,7 +176,7 @@ fn offer_that_replaces_a_booking_is_announced_last() {
 
 #[test]
 fn series_cancellation_and_undo_are_sent_per_visit() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let ids = [0, 4].map(|index| test.fake.book(1, &[(Clinic, index)])[0]);
     test.fake.set_status(&ids, Status::Cancelled);
     assert_eq!(test.round_after(HOUR), ["1-cancelled-3", "2-cancelled-3"]);
@@ -186,7 +186,7 @@ fn series_cancellation_and_undo_are_sent_per_visit() {
 
 #[test]
 fn adjacent_slots_are_one_visit_even_if_booked_separately() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     for (person, index) in [(1, 1), (1, 0), (1, 3), (2, 2)] {
         test.fake.book(person, &[(Clinic, index)]);
     }
@@ -198,7 +198,7 @@ fn adjacent_slots_are_one_visit_even_if_booked_separately() {
 
 #[test]
 fn cancelling_first_slot_announces_the_later_start() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Clinic, 0), (Clinic, 1)]);
     assert_eq!(test.round(), ["1-48"]);
     test.fake.set_status(&[1], Status::Cancelled);
@@ -208,7 +208,7 @@ fn cancelling_first_slot_announces_the_later_start() {
 
 #[test]
 fn two_slot_visit_gets_one_message_per_change() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0), (Clinic, 1)]);
     let ids = test.fake.transfer(&ids, &[(OtherClinic, 4), (OtherClinic, 5)], true);
     assert_eq!(test.round(), ["3-moved-2"]);
@@ -219,7 +219,7 @@ fn two_slot_visit_gets_one_message_per_change() {
 
 #[test]
 fn patients_own_change_only_corrects_a_sent_message() {
-    let mut test = Test::new(100);
+    let mut test = Fixture::new(100);
     test.fake.by_citizen = true;
     let ids = test.fake.book(1, &[(Clinic, 1)]);
     let ids = test.fake.transfer(&ids, &[(Clinic, 0)], false);
@@ -231,7 +231,7 @@ fn patients_own_change_only_corrects_a_sent_message() {
 
 #[test]
 fn move_between_facilities_is_announced_by_both() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.transfer(&ids, &[(OtherClinic, 0)], false);
     for (index, [facility, ..]) in FACILITIES.into_iter().enumerate() {
@@ -243,7 +243,7 @@ fn move_between_facilities_is_announced_by_both() {
 
 #[test]
 fn move_to_a_past_time_withdraws_the_later_time() {
-    let mut test = Test::new(1);
+    let mut test = Fixture::new(1);
     let ids = test.fake.book(1, &[(Clinic, 8)]);
     test.fake.transfer(&ids, &[(Clinic, 0)], false);
     assert_eq!(test.round_after(2 * HOUR), ["2-gone-2"]);
@@ -252,7 +252,7 @@ fn move_to_a_past_time_withdraws_the_later_time() {
 
 #[test]
 fn change_of_time_zone_is_announced() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     test.fake.book(1, &[(Clinic, 0)]);
     for (zone, time) in [("America/Cancun", "10:00"), ("America/Merida", "09:00")] {
         test.round();
@@ -264,7 +264,7 @@ fn change_of_time_zone_is_announced() {
 
 #[test]
 fn offer_is_announced_again_after_its_slot_reopens() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     let id = test.fake.offer(1, (Clinic, 0));
     assert_eq!(test.round(), ["1-offer"]);
     for (closed, id) in [(true, "1-closed-2"), (false, "1-offer-3")] {
@@ -279,7 +279,7 @@ fn offer_is_announced_again_after_its_slot_reopens() {
 #[test]
 fn withdrawn_offer_is_announced_unless_declined() {
     for (by_citizen, expected) in [(false, &["1-closed-2"][..]), (true, &[])] {
-        let mut test = Test::new(400);
+        let mut test = Fixture::new(400);
         let id = test.fake.offer(1, (Clinic, 0));
         assert_eq!(test.round(), ["1-offer"]);
         test.fake.by_citizen = by_citizen;
@@ -291,7 +291,7 @@ fn withdrawn_offer_is_announced_unless_declined() {
 
 #[test]
 fn death_sends_no_cancellation() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     assert_eq!(test.round(), ["1-48"]);
     test.fake.record_death(1);
@@ -300,7 +300,7 @@ fn death_sends_no_cancellation() {
 
 #[test]
 fn change_notice_waits_for_quiet_hours_to_end() {
-    let mut test = Test::new(106);
+    let mut test = Fixture::new(106);
     test.quiet = QuietHours::parse("21:00-8:00").expect("valid hours");
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_status(&ids, Status::Cancelled);
@@ -310,7 +310,7 @@ fn change_notice_waits_for_quiet_hours_to_end() {
 
 #[test]
 fn closure_delivered_before_a_crash_is_withdrawn() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_closed((Clinic, 0), true);
     test.fake.faults.replace([Some(Fault::Crashes), Some(Fault::Crashes)].into());
@@ -321,7 +321,7 @@ fn closure_delivered_before_a_crash_is_withdrawn() {
 
 #[test]
 fn lost_outbox_retracts_a_possibly_sent_closure() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_closed((Clinic, 0), true);
     test.round();
@@ -332,7 +332,7 @@ fn lost_outbox_retracts_a_possibly_sent_closure() {
 
 #[test]
 fn rejected_message_is_not_retried_but_next_is_sent() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(2, &[(Clinic, 1)]);
     let person = uuid::Uuid::from_u128(1);
@@ -349,7 +349,7 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
 
 #[test]
 fn deferred_message_does_not_delay_other_patients() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     test.inject_failures(vec![
         DeliveryError::Deferred {
@@ -366,25 +366,25 @@ fn deferred_message_does_not_delay_other_patients() {
 
 #[test]
 fn retry_after_pauses_the_channel() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     (1..=2).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.inject_failures([unavailable(false, Some(500))]);
+    test.inject_failures([unavailable_error(false, Some(500))]);
     assert_eq!([0, 499, 1].map(|seconds| test.round_after(seconds).len()), [1, 0, 2]);
 }
 
 #[test]
 fn delayed_change_notice_keeps_its_id() {
-    let mut test = Test::new(400);
+    let mut test = Fixture::new(400);
     (1..=2).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.fake.set_closed((Clinic, 0), true);
-    test.inject_failures([unavailable(false, None)]);
+    test.inject_failures([unavailable_error(false, None)]);
     assert_eq!(test.round(), ["1-closed-3"]);
     assert_eq!(test.round(), ["2-closed-3", "1-closed-3"]);
 }
 
 #[test]
 fn many_deferrals_stop_the_round() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     (1..=20).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.inject_failures(vec![
         DeliveryError::Deferred {
@@ -398,9 +398,9 @@ fn many_deferrals_stop_the_round() {
 
 #[test]
 fn bad_password_holds_messages_until_secret_changes() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     (1..=3).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.inject_failures(vec![unavailable(true, None); 2]);
+    test.inject_failures(vec![unavailable_error(true, None); 2]);
     assert_eq!([0, 899, 1, 60].map(|seconds| test.round_after(seconds).len()), [1, 0, 1, 0]);
     assert_eq!(test.run_round_counts(), Some(DeliveryCounts { sent: 0, unsent: 3 }));
     let mut outbox = Outbox::open(&test.file, None).expect("it was saved");
@@ -412,7 +412,7 @@ fn bad_password_holds_messages_until_secret_changes() {
 
 #[test]
 fn legacy_outbox_resends_nothing_and_keeps_pending() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     let slots = [(1, 0), (1, 1), (2, 2), (3, 3)];
     slots.into_iter().for_each(|(person, index)| drop(test.fake.book(person, &[(Clinic, index)])));
     test.fake.set_closed((Clinic, 2), true);
@@ -446,7 +446,7 @@ fn legacy_outbox_resends_nothing_and_keeps_pending() {
 
 #[test]
 fn outbox_of_the_first_release_resends_nothing() {
-    let mut test = Test::new(40);
+    let mut test = Fixture::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     let text = r#"{"facility":"","next":2,"appointments":{"1":{"start":1800025200,
         "zone":"America/Mexico_City","booked":true,"sent":48,"slot":"0-0","news":false}}}"#;
@@ -457,7 +457,7 @@ fn outbox_of_the_first_release_resends_nothing() {
 
 #[test]
 fn outbox_belongs_to_one_process_and_one_facility() {
-    let test = Test::new(40);
+    let test = Fixture::new(40);
     let outbox = Outbox::open(&test.file, None).expect("it was saved");
     assert!(matches!(Outbox::open(&test.file, None), Err(LocalError::ImpossibleAction { .. })));
     drop(outbox);

@@ -38,7 +38,7 @@ const fn field(
 }
 
 /// The form's fields, in printed order.
-pub static FORM: [FormField; 19] = [
+pub static FORM_FIELDS: [FormField; 19] = [
     field(
         "patient_name",
         "Nombre del paciente (5.9)",
@@ -218,11 +218,11 @@ impl Note {
             let before = text.bytes().take(from).filter(|byte| *byte == b'\n');
             NoteError::Malformed { line: before.count() + 1 }
         })?;
-        if table.keys().any(|key| FORM.iter().all(|field| field.key != key)) {
-            let keys: Vec<_> = FORM.iter().map(|field| field.key).collect();
+        if table.keys().any(|key| FORM_FIELDS.iter().all(|field| field.key != key)) {
+            let keys: Vec<_> = FORM_FIELDS.iter().map(|field| field.key).collect();
             return Err(NoteError::UnknownKey { known: keys.join(", ") });
         }
-        FORM.iter().try_for_each(|field| validate_field(field, table.get(field.key)))?;
+        FORM_FIELDS.iter().try_for_each(|field| validate_field(field, table.get(field.key)))?;
         Ok(Self(table))
     }
 
@@ -282,7 +282,7 @@ const SAMPLE_HEADER: &str = "\
 #[must_use]
 pub fn sample() -> String {
     let mut text = SAMPLE_HEADER.to_owned();
-    for field in &FORM {
+    for field in &FORM_FIELDS {
         let required =
             if field.is_required { "obligatorio / required" } else { "opcional / optional" };
         let (label, max, key) = (field.label, field.characters_max, field.key);
@@ -311,7 +311,7 @@ mod tests {
             table.insert(key.to_owned(), value.into());
             Note::parse(&table.to_string())
         };
-        for field in &FORM {
+        for field in &FORM_FIELDS {
             let (key, characters_max) = (field.key, field.characters_max);
             let missing = field.is_required.then_some(NoteError::MissingField { key });
             assert_eq!(with(key, " ").err(), missing, "{key}");

@@ -109,7 +109,7 @@ impl Cell {
         match self {
             Self::Empty => "–".to_owned(),
             Self::Text(text) => text.clone(),
-            Self::Count(number) => with_separators(*number),
+            Self::Count(number) => format_thousands(*number),
             Self::Number(number) => number.to_string(),
             Self::Decimal { value, decimals } => format!("{value:.decimals$}"),
             Self::Label { names, .. } => names.into_language(language).to_owned(),
@@ -126,7 +126,7 @@ impl Cell {
                 .map(|cell| cell.to_display_text(language))
                 .collect::<Vec<_>>()
                 .join(", "),
-            Self::Records(rows) => with_separators(rows.len() as u64),
+            Self::Records(rows) => format_thousands(rows.len() as u64),
         }
     }
 
@@ -145,7 +145,7 @@ impl Cell {
 }
 
 /// Formats a number with commas as thousands separators, as is usual in Mexico.
-fn with_separators(number: u64) -> String {
+fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
     for (index, digit) in digits.chars().enumerate() {

@@ -38,7 +38,7 @@ fn rows() -> Vec<Row<WARD>> {
     ]
 }
 
-fn printed(format: Format, language: Language) -> String {
+fn print_to_string(format: Format, language: Language) -> String {
     let mut out = Vec::new();
     Printer::new(&mut out, format, language)
         .print_table(&WARD, &rows())
@@ -49,18 +49,18 @@ fn printed(format: Format, language: Language) -> String {
 
 #[test]
 fn table_is_translated() {
-    insta::assert_snapshot!(printed(Format::Table, Language::Es));
-    insta::assert_snapshot!(printed(Format::Table, Language::En));
+    insta::assert_snapshot!(print_to_string(Format::Table, Language::Es));
+    insta::assert_snapshot!(print_to_string(Format::Table, Language::En));
 }
 
 #[test]
 fn machine_formats_are_language_independent() {
     for format in [Format::Json, Format::Ndjson, Format::Csv] {
-        assert_eq!(printed(format, Language::Es), printed(format, Language::En));
+        assert_eq!(print_to_string(format, Language::Es), print_to_string(format, Language::En));
     }
-    insta::assert_snapshot!(printed(Format::Json, Language::Es));
-    insta::assert_snapshot!(printed(Format::Ndjson, Language::Es));
-    insta::assert_snapshot!(printed(Format::Csv, Language::Es));
+    insta::assert_snapshot!(print_to_string(Format::Json, Language::Es));
+    insta::assert_snapshot!(print_to_string(Format::Ndjson, Language::Es));
+    insta::assert_snapshot!(print_to_string(Format::Csv, Language::Es));
 }
 
 #[test]

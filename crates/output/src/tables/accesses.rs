@@ -12,7 +12,7 @@ use wire::v1::event::Happening;
 use wire::v1::{self, AccessBasis, AccessKind};
 
 /// The kinds of access that a filter can select.
-pub const KINDS: [i32; 6] = [
+pub const ACCESS_KINDS: [i32; 6] = [
     AccessKind::Read as i32,
     AccessKind::ListRead as i32,
     AccessKind::Booking as i32,
@@ -22,7 +22,7 @@ pub const KINDS: [i32; 6] = [
 ];
 
 /// The legal bases that a filter can select.
-pub const BASES: [i32; 6] = [
+pub const LEGAL_BASES: [i32; 6] = [
     AccessBasis::Duties as i32,
     AccessBasis::Consent as i32,
     AccessBasis::Emergency as i32,
@@ -65,7 +65,7 @@ pub fn basis(number: i32) -> Cell {
 
 /// Returns the person that an event concerns; empty if there is none.
 #[must_use]
-pub fn person_of(event: &v1::Event) -> &[u8] {
+pub fn event_person_id(event: &v1::Event) -> &[u8] {
     match &event.happening {
         Some(Happening::Commitment(change)) => &change.person,
         Some(Happening::Person(change)) => &change.person,
@@ -119,7 +119,7 @@ sheet! {
     /// The columns for the staff member who accessed the data, and the person whose data it was.
     PARTIES parties(event: &v1::Event, display_name: &str) {
         "display_name" t!("staff-column-display-name") => Cell::text(display_name);
-        "person" t!("column-event-person") => bookings::person(person_of(event));
+        "person" t!("column-event-person") => bookings::person(event_person_id(event));
     }
 }
 

@@ -31,7 +31,7 @@ pub const fn role(role: v1::Role) -> Cell {
     }
 }
 
-fn login(author: Option<&v1::Author>) -> Cell {
+fn login_cell(author: Option<&v1::Author>) -> Cell {
     author.map_or(Cell::Empty, |author| Cell::text(author_text(author)))
 }
 
@@ -44,8 +44,8 @@ sheet! {
         "clues" t!("account-column-clues") => Cell::text(last_segment(&account.facility));
         "manager" t!("account-column-manager") => Cell::Flag(account.manager);
         "status" t!("account-column-status") => state(account.state);
-        "login" t!("account-column-login") => login(account.login.as_ref());
-        "inviter" t!("account-column-inviter") => login(account.inviter.as_ref());
+        "login" t!("account-column-login") => login_cell(account.login.as_ref());
+        "inviter" t!("account-column-inviter") => login_cell(account.inviter.as_ref());
         "last_sign_in_time" t!("account-column-last-sign-in") =>
             moment(account.last_sign_in_time.as_ref(), NO_FACILITY);
     }

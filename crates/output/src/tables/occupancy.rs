@@ -7,14 +7,14 @@ use i18n::t;
 use wire::names::last_segment;
 use wire::v1;
 
-fn count(number: Option<u32>) -> Cell {
+fn count_cell(number: Option<u32>) -> Cell {
     number.map_or(Cell::Empty, |number| Cell::Count(number.into()))
 }
 
 sheet! {
     /// The columns of bed totals.
     BEDS beds(beds: &v1::BedTotals) {
-        "percent" t!("occupancy-column-percent") => count(beds.percent);
+        "percent" t!("occupancy-column-percent") => count_cell(beds.percent);
         "free" t!("occupancy-column-free") => Cell::Count(beds.free.into());
         "reporting" t!("occupancy-column-reporting") => Cell::Count(beds.reporting.into());
         "stale" t!("occupancy-column-stale") => Cell::Count(beds.stale.into());
@@ -39,11 +39,11 @@ sheet! {
         "late_wards" t!("occupancy-column-late") => Cell::Count(region.late_wards.into());
         "overcommitted" t!("occupancy-column-overcommitted") =>
             Cell::Count(region.overcommitted.into());
-        "low_percent" t!("occupancy-column-low") => count(outlook.low_percent);
-        "high_percent" t!("occupancy-column-high") => count(outlook.high_percent);
-        "near_limit_percent" t!("occupancy-column-near") => count(outlook.near_limit_percent);
+        "low_percent" t!("occupancy-column-low") => count_cell(outlook.low_percent);
+        "high_percent" t!("occupancy-column-high") => count_cell(outlook.high_percent);
+        "near_limit_percent" t!("occupancy-column-near") => count_cell(outlook.near_limit_percent);
         "reached_limit_percent" t!("occupancy-column-reached") =>
-            count(outlook.reached_limit_percent);
+            count_cell(outlook.reached_limit_percent);
         "distance_metres" t!("occupancy-column-distance") => region
             .distance_metres
             .map_or(Cell::Empty, |metres| Cell::Distance { metres: metres.into() });

@@ -38,7 +38,7 @@ sheet! {
     pub REMEDY remedy(label: Cell, place: &v1::Candidate) {
         "remedy" t!("column-remedy-remedy") => label;
         "place" t!("column-remedy-place") => Cell::text(&place.place);
-        "distance_metres" t!("column-remedy-distance-metres") => distance(place.distance_metres);
+        "distance_metres" t!("column-remedy-distance-metres") => distance_cell(place.distance_metres);
         "cost_minutes" t!("column-remedy-cost-minutes") =>
             minutes(place.cost.unwrap_or_default().total_seconds);
         "start_time" t!("column-remedy-start-time") =>
@@ -46,7 +46,7 @@ sheet! {
     }
 }
 
-fn distance(metres: Option<u32>) -> Cell {
+fn distance_cell(metres: Option<u32>) -> Cell {
     metres.map_or(Cell::Empty, |metres| Cell::Distance { metres: metres.into() })
 }
 
@@ -79,7 +79,7 @@ sheet! {
             Cell::text(last_segment(&candidate.institution));
         "kind" t!("column-place-kind") => labels::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>
-            distance(candidate.distance_metres);
+            distance_cell(candidate.distance_metres);
         "free" t!("column-place-free") => Cell::Count(candidate.free.into());
         "last_heard_seconds" t!("column-place-last-heard-seconds") =>
             times::age(candidate.heard_time.as_ref(), now);

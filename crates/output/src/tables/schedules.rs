@@ -152,7 +152,7 @@ sheet! {
         "buffer" t!("column-shift-buffer") => non_default_cell(0, shift.buffer_minutes);
         "capacity" t!("column-shift-capacity") => non_default_cell(0, shift.capacity);
         "every_weeks" t!("column-shift-every-weeks") => non_default_cell(1, shift.every_weeks);
-        "month_weeks" t!("column-shift-month-weeks") => weeks(&shift.month_weeks);
+        "month_weeks" t!("column-shift-month-weeks") => weeks_cell(&shift.month_weeks);
         "first_date" t!("column-shift-first-date") => Cell::text(&shift.first_date);
         "last_date" t!("column-shift-last-date") => Cell::text(&shift.last_date);
         "on_holidays" t!("column-shift-on-holidays") => Cell::Flag(shift.on_holidays);
@@ -332,7 +332,7 @@ fn non_default_cell(default: u32, number: u32) -> Cell {
     if number == default { Cell::Empty } else { Cell::Count(number.into()) }
 }
 
-fn weeks(weeks: &[u32]) -> Cell {
+fn weeks_cell(weeks: &[u32]) -> Cell {
     let week = |week: &u32| {
         if *week == 5 {
             label("last", t!("word-schedule-last"))

@@ -16,7 +16,7 @@ pub type Fingerprints = BTreeMap<u32, u64>;
 
 /// The result of checking a set of keys against the people in a ledger.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct KeyCheck {
+pub struct KeyCheckResult {
     /// A key version that some person's token uses, and for which the key being checked differs
     /// from the key recorded with the data. The scan stops at the first such version.
     pub mismatched_version: Option<u32>,
@@ -38,7 +38,7 @@ pub fn compare_fingerprints(
     view: &View,
     recorded: &Fingerprints,
     given: &Fingerprints,
-) -> KeyCheck {
+) -> KeyCheckResult {
     let differs = |version: &u32| {
         recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
     };
@@ -47,11 +47,11 @@ pub fn compare_fingerprints(
     let was_retired = |version: &u32| {
         !recorded.contains_key(version) && recorded.keys().any(|newer| newer > version)
     };
-    let mut fit = KeyCheck::default();
+    let mut fit = KeyCheckResult::default();
     for (_, person) in view.people_from(0) {
         let versions = || person.links().map(|link| u32::from(link.version.get()));
         if let Some(version) = versions().find(differs) {
-            return KeyCheck { mismatched_version: Some(version), ..fit };
+            return KeyCheckResult { mismatched_version: Some(version), ..fit };
         }
         let present = || versions().filter(|version| given.contains_key(version));
         if present().next().is_some() {
@@ -69,14 +69,14 @@ pub fn compare_fingerprints(
     for (person, value) in details.chain(summaries) {
         let version = u32::from(value.key_version());
         if differs(&version) {
-            return KeyCheck { mismatched_version: Some(version), ..fit };
+            return KeyCheckResult { mismatched_version: Some(version), ..fit };
         }
         if !given.contains_key(&version) && !was_retired(&version) {
             unreadable.insert(person, version);
         }
     }
     let unreadable = unreadable.values().next().map(|version| (*version, unreadable.len() as u64));
-    KeyCheck { missing: fit.missing.or(unreadable), ..fit }
+    KeyCheckResult { missing: fit.missing.or(unreadable), ..fit }
 }
 
 /// Counts of the records that need one version of the identity keys.
@@ -149,12 +149,16 @@ mod tests {
     }
 
     #[track_caller]
-    fn check_keys(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyCheck {
+    fn check_keys(
+        versions: &[&[u8]],
+        recorded: &[(u32, u64)],
+        given: &[(u32, u64)],
+    ) -> KeyCheckResult {
         let [recorded, given] = [recorded, given].map(|keys| keys.iter().copied().collect());
         compare_fingerprints(&people(versions), &recorded, &given)
     }
 
-    const KEYS_MATCH: KeyCheck = KeyCheck {
+    const KEYS_MATCH: KeyCheckResult = KeyCheckResult {
         mismatched_version: None,
         missing: None,
         any_key_in_use: true,
@@ -164,10 +168,10 @@ mod tests {
     const KEY_V2: (u32, u64) = (2, 22);
 
     #[test]
-    fn other_key_matters_only_if_its_version_is_in_use() {
+    fn mismatched_key_matters_only_if_its_version_is_in_use() {
         assert_eq!(check_keys(&[&[1]], &[KEY_V1], &[(1, 99)]).mismatched_version, Some(1));
         assert_eq!(check_keys(&[&[1]], &[KEY_V1, KEY_V2], &[KEY_V1, (2, 99)]), KEYS_MATCH);
-        assert_eq!(check_keys(&[], &[KEY_V1], &[(1, 99)]), KeyCheck::default());
+        assert_eq!(check_keys(&[], &[KEY_V1], &[(1, 99)]), KeyCheckResult::default());
     }
 
     #[test]
@@ -209,9 +213,9 @@ mod tests {
     fn keys_are_unverified_without_recorded_fingerprints() {
         assert_eq!(
             check_keys(&[&[1]], &[], &[KEY_V1]),
-            KeyCheck { unverified: true, ..KEYS_MATCH }
+            KeyCheckResult { unverified: true, ..KEYS_MATCH }
         );
-        let missing = KeyCheck { missing: Some((1, 1)), ..KeyCheck::default() };
+        let missing = KeyCheckResult { missing: Some((1, 1)), ..KeyCheckResult::default() };
         assert_eq!(check_keys(&[&[1]], &[], &[KEY_V2]), missing);
     }
 }

@@ -1,6 +1,6 @@
 //! Serialises a ledger into chunks of records, and restores it.
 //!
-//! Start at [`write()`] and [`Restoration`]. A checkpoint is written from a clone of the ledger, on
+//! Start at [`write()`] and [`CheckpointRestorer`]. A checkpoint is written from a clone of the ledger, on
 //! any thread, with one chunk in memory at a time. The next chunk is built only after the caller
 //! has consumed the previous one.
 //!
@@ -50,7 +50,7 @@ const REFERRALS_PER_CHUNK: u64 = 512;
 /// checkpoint record, called a run. Each response takes about 35 bytes.
 const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
 /// The average number of runs (see [`STREAM_OUTCOMES_PER_RUN`]) per chunk.
-const RUNS_PER_CHUNK: u128 = 8;
+const OUTCOME_RUNS_PER_CHUNK: u128 = 8;
 
 /// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first
 /// record. Returns the encoded metadata: the counters that belong to no record.
@@ -149,7 +149,7 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
             // This key decides whether a new chunk starts here. Stream IDs end in random bits, so
             // the key is pseudo-random, yet the same in every checkpoint.
             let boundary_key = stream.wrapping_add(run.into());
-            if boundary_key.is_multiple_of(RUNS_PER_CHUNK) {
+            if boundary_key.is_multiple_of(OUTCOME_RUNS_PER_CHUNK) {
                 region = boundary_key;
             }
             let mut run_receipts = Vec::new();
@@ -191,7 +191,7 @@ impl<F> Chunker<F> {
     where
         F: FnMut(&str, &[u8]) -> Result<(), E>,
     {
-        let current = (table_of(record), region);
+        let current = (table_name(record), region);
         if self.region != current {
             self.flush()?;
             self.region = current;
@@ -219,7 +219,7 @@ impl<F> Chunker<F> {
     }
 }
 
-const fn table_of(record: &Record) -> &'static str {
+const fn table_name(record: &Record) -> &'static str {
     match record {
         Record::Institution { .. } => "institutions",
         Record::Facility { .. } => "facilities",
@@ -252,7 +252,7 @@ const fn table_of(record: &Record) -> &'static str {
 
 /// Returns a record's table and ID, as text that sorts in ID order.
 fn chunk_name_of(record: &Record) -> String {
-    let table = table_of(record);
+    let table = table_name(record);
     let dense = |number: u64| format!("{table}-{number:020}");
     match record {
         Record::Institution { code, .. } | Record::Feed { institution: code, .. } => {
@@ -321,11 +321,11 @@ pub enum RestorationError {
 
 /// Restores a ledger from chunks, which must be added in the order in which they were written.
 #[derive(Debug)]
-pub struct Restoration {
+pub struct CheckpointRestorer {
     restorer: Restorer,
 }
 
-impl Restoration {
+impl CheckpointRestorer {
     /// Starts a restoration from a checkpoint's metadata.
     ///
     /// # Errors

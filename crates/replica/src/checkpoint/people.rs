@@ -24,7 +24,7 @@ const CONSENTS_PER_CHUNK: u64 = 4_096;
 /// Judicial orders per chunk, about 150 bytes each.
 const ORDERS_PER_CHUNK: u64 = 1_024;
 /// Consent requests or justifications per chunk. They take about 60 bytes each and are short-lived.
-const PENDING_BASES_PER_CHUNK: u64 = 4_096;
+const PENDING_LEGAL_BASES_PER_CHUNK: u64 = 4_096;
 /// Envelopes (documents attached to bookings) per checkpoint chunk, several kilobytes each.
 const ENVELOPES_PER_CHUNK: u64 = 64;
 
@@ -112,12 +112,12 @@ fn write_legal_bases<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         chunker.put(region.into(), &Record::Order { number, order: order.clone() })?;
     }
     for (number, request) in ledger.consent_requests_from(ConsentRequestId(0)) {
-        let region = number.0 / PENDING_BASES_PER_CHUNK;
+        let region = number.0 / PENDING_LEGAL_BASES_PER_CHUNK;
         let record = Record::ConsentRequest { number, request: request.clone() };
         chunker.put(region.into(), &record)?;
     }
     for (number, justification) in ledger.justifications_from(JustificationId(0)) {
-        let region = number.0 / PENDING_BASES_PER_CHUNK;
+        let region = number.0 / PENDING_LEGAL_BASES_PER_CHUNK;
         chunker
             .put(region.into(), &Record::Justification { number, owed: justification.clone() })?;
     }

@@ -7,7 +7,7 @@ pub(crate) mod open;
 pub(crate) mod peer_handler;
 pub(crate) mod start;
 
-use crate::agreement::Agreement;
+use crate::agreement::PeerCompatibility;
 use crate::backup::CheckpointBackup;
 use crate::codec;
 use crate::core::ClusterClock;
@@ -411,7 +411,7 @@ impl Replica {
 
     /// Returns the configuration and identity key fingerprints that must match those of the peers.
     #[must_use]
-    pub fn agreement(&self) -> &Agreement {
+    pub fn agreement(&self) -> &PeerCompatibility {
         &self.inner.core.agreement
     }
 

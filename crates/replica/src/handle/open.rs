@@ -8,7 +8,7 @@ use crate::histogram::DurationHistogram;
 use crate::journal::{self, JournalWriter};
 use crate::limits::{JOURNAL_QUEUE_MAX, LOG_QUEUE_MAX};
 use crate::raft::checkpoint_worker::{self, CheckpointWorker};
-use crate::raft::log::check_tail_levels;
+use crate::raft::log::check_log_feature_levels;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::raft::writer::{self, LogWriter};
 use crate::runtime::background::supervisor::{OnPanic, Supervisor};
@@ -115,7 +115,7 @@ fn check_compatibility(
         covered = metadata.meta().last_log_id.map_or(0, |last| last.index);
     }
     let log = ScannedLog::read(dependencies.disk.clone(), "log", options)?;
-    check_tail_levels(&log.reader(), covered, settings.supported_level)?;
+    check_log_feature_levels(&log.reader(), covered, settings.supported_level)?;
     Ok(log)
 }
 

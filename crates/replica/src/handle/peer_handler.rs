@@ -15,7 +15,8 @@ use crate::raft::messages::{
     AppendMessage, AppendResponseMessage, VoteRequestMessage, VoteResponseMessage,
 };
 use crate::raft::network::{
-    ChunkMessage, EmptyMessage, InstallResponseMessage, MissingChunksMessage, OfferMessage,
+    CheckpointOfferMessage, ChunkMessage, EmptyMessage, InstallResponseMessage,
+    MissingChunksMessage,
 };
 use crate::raft::snapshot::SnapshotHandle;
 use crate::raft::submission::Priority;
@@ -175,7 +176,7 @@ impl Inner {
 
     async fn handle_checkpoint_offer(
         &self,
-        message: OfferMessage,
+        message: CheckpointOfferMessage,
     ) -> Result<MissingChunksMessage, PeerError> {
         let missing =
             self.checkpoint_receiver.begin_install(message.manifest).await.map_err(unavailable)?;
@@ -193,7 +194,7 @@ impl Inner {
     async fn handle_install(
         &self,
         from: NodeId,
-        message: OfferMessage,
+        message: CheckpointOfferMessage,
     ) -> Result<InstallResponseMessage, PeerError> {
         let (Some(vote), Some(snapshot_meta)) = (message.vote, message.position) else {
             return Err(malformed("a required field is missing"));

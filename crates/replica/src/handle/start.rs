@@ -1,6 +1,6 @@
 //! Replica startup. Every component is opened, created and started here.
 
-use crate::agreement::Agreement;
+use crate::agreement::PeerCompatibility;
 use crate::core::Core;
 use crate::error::StartError;
 use crate::gate::AdmissionGate;
@@ -17,7 +17,7 @@ use crate::membership::MembershipManager;
 use crate::membership::gossip::{Gossip, ProcessRun};
 use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::peers::Peers;
-use crate::peers::clocks::Clocks;
+use crate::peers::clocks::MemberClocks;
 use crate::peers::digests::Digests;
 use crate::peers::health_reports::HealthReports;
 use crate::propose::Proposer;
@@ -200,7 +200,7 @@ async fn start_raft(
     let config =
         config::config(settings).map_err(|reason| StartError::InvalidSettings { reason })?;
     let node = settings.node;
-    let clocks = Arc::new(Clocks::new(node, dependencies.clock.clone()));
+    let clocks = Arc::new(MemberClocks::new(node, dependencies.clock.clone()));
     let peers =
         Peers::new(dependencies.network.clone(), settings.cluster_identity, node, tasks.clone());
     let early_send = Arc::new(EarlyAppendStreams::default());
@@ -234,7 +234,7 @@ async fn start_raft(
         store_id: settings.store_id,
         supported_level: settings.supported_level,
         residency: settings.residency.clone(),
-        agreement: Arc::new(Agreement::new(settings)),
+        agreement: Arc::new(PeerCompatibility::new(settings)),
         metrics: raft.metrics(),
         raft,
         peers,

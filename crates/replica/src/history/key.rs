@@ -27,17 +27,17 @@ const PERSON_EVENT_PREFIX: u8 = b's';
 /// ordinal (both bitwise inverted, so that the newest sort first).
 const TRAIL_PREFIX: u8 = b'a';
 /// The key that stores the revision up to which audit trails are complete.
-const TRAIL_WATERMARK: u8 = b'A';
+const TRAIL_WATERMARK_KEY: u8 = b'A';
 /// The key that stores the revision up to which the audit trail of personal-data accesses is
 /// complete. It is separate because older versions did not write that trail.
-const ACCESS_WATERMARK: u8 = b'B';
+const ACCESS_WATERMARK_KEY: u8 = b'B';
 /// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
 /// number.
 const LEAF_PREFIX: u8 = b't';
 /// The key that stores the Merkle tree's current state.
 const TREE_STATE_KEY: u8 = b'T';
 /// The key that stores the summary of the Merkle tree's pruned prefix.
-const PRUNED_PREFIX: u8 = b'S';
+const PRUNED_PREFIX_KEY: u8 = b'S';
 
 /// The size of the commitment ID at the end of a person or facility key.
 const COMMITMENT_ID_BYTES: usize = 8;
@@ -162,13 +162,13 @@ pub(super) fn trail_event_key(trail: AuditTrailKey, revision: Revision, ordinal:
 
 /// Returns the key that stores the revision up to which audit trails are complete.
 pub(super) fn trail_watermark_key() -> Vec<u8> {
-    vec![TRAIL_WATERMARK]
+    vec![TRAIL_WATERMARK_KEY]
 }
 
 /// Returns the key that stores the revision up to which the audit trail of personal-data accesses
 /// is complete.
 pub(super) fn access_watermark_key() -> Vec<u8> {
-    vec![ACCESS_WATERMARK]
+    vec![ACCESS_WATERMARK_KEY]
 }
 
 /// Returns the key of a tree leaf, counting from 0.
@@ -183,7 +183,7 @@ pub(super) fn tree_state_key() -> Vec<u8> {
 
 /// Returns the key of the summary of the Merkle tree's pruned leaves.
 pub(super) fn pruned_prefix_key() -> Vec<u8> {
-    vec![PRUNED_PREFIX]
+    vec![PRUNED_PREFIX_KEY]
 }
 
 /// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too

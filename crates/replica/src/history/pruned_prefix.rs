@@ -113,7 +113,7 @@ impl History {
     /// `revision`, if an indexed batch ends at that revision.
     pub(crate) fn pruned_summary_at(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.with_merkle_tree(|tree| {
-            let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);
+            let leaf = tree.leaf_containing(revision)?.filter(|leaf| leaf.last == revision);
             let Some(leaf) = leaf else { return Ok(None) };
             let mark = IndexedPosition { revision: revision.0, head: leaf.head };
             let (events, moment) = (leaf.events, leaf.moment);

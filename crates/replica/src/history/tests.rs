@@ -501,7 +501,7 @@ fn indexing_resumes_after_a_full_disk() {
 }
 
 #[test]
-fn index_with_a_mismatched_mark_is_rebuilt() {
+fn index_with_a_mismatched_journal_position_is_rebuilt() {
     let world = World::with_bookings();
     let (expected, mut first) = open(MemoryStorage);
     catch_up(&mut first, &world.reader());

@@ -72,7 +72,7 @@ impl Page {
 
 /// Splits the events of the log entry just applied into pages, and extends the ledger's hash chain
 /// with those pages. `commands` is the number of commands in that entry.
-pub(crate) fn chain_events(
+pub(crate) fn split_and_chain_events(
     ledger: &mut Ledger,
     commands: usize,
     events: Vec<Event>,

@@ -34,13 +34,13 @@ impl Housekeeper {
         let Self { core, log_growth, policy, journal, disk, free_bytes_min, stopping } = self;
         let (raft, gate, tasks) = (core.raft, core.gate, core.tasks);
         let checkpoints = async move { take_checkpoints(&raft, &log_growth, policy).await };
-        tasks.spawn("checkpoint-timer", until_stop(stopping.clone(), checkpoints));
+        tasks.spawn("checkpoint-timer", run_until_stopped(stopping.clone(), checkpoints));
         let sync = async move { sync_journal(&journal).await };
-        tasks.spawn("journal-sync", until_stop(stopping.clone(), sync));
+        tasks.spawn("journal-sync", run_until_stopped(stopping.clone(), sync));
         let failures = tasks.failures().clone();
         let space =
             async move { monitor_disk_space(&*disk, &gate, free_bytes_min, &failures).await };
-        tasks.spawn(DISK_SPACE_TASK, until_stop(stopping.clone(), space));
+        tasks.spawn(DISK_SPACE_TASK, run_until_stopped(stopping.clone(), space));
         tasks.spawn("consensus-monitor", monitor_raft(core.metrics, stopping, core.on_fatal));
     }
 }
@@ -49,7 +49,7 @@ impl Housekeeper {
 const DISK_SPACE_TASK: &str = "disk-space";
 
 /// Runs a task until this node stops.
-async fn until_stop(mut stopping: watch::Receiver<bool>, task: impl Future<Output = ()>) {
+async fn run_until_stopped(mut stopping: watch::Receiver<bool>, task: impl Future<Output = ()>) {
     tokio::select! {
         _ = stopping.wait_for(|stopping| *stopping) => {}
         () = task => {}

@@ -1,6 +1,6 @@
 //! The handshake that identifies a node before it joins the cluster.
 
-use crate::agreement::Agreement;
+use crate::agreement::PeerCompatibility;
 use crate::core::Core;
 use crate::error::MembershipError;
 use crate::member::{ClusterIdentity, Member, NodeId, Residency};
@@ -50,7 +50,7 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl HandshakeMessage {
     /// Builds the handshake of a node with these settings.
-    pub fn new(settings: &Settings, agreement: &Agreement, initialised: bool) -> Self {
+    pub fn new(settings: &Settings, agreement: &PeerCompatibility, initialised: bool) -> Self {
         let Settings { node, cluster_identity, store_id, residency, supported_level, .. } =
             settings;
         Self {
@@ -83,7 +83,7 @@ impl HandshakeMessage {
         cluster_identity: &ClusterIdentity,
         residence: &Residency,
         current_level: FeatureLevel,
-        agreement: &Agreement,
+        agreement: &PeerCompatibility,
     ) -> Result<(), MembershipError> {
         let id = member.id;
         if self.cluster[..] != cluster_identity.cluster.to_be_bytes() {
@@ -97,7 +97,7 @@ impl HandshakeMessage {
         }
         let found = self.jurisdiction.parse();
         if !found.is_ok_and(|found| residence.allowed.contains(&found)) {
-            let (found, allowed) = (self.jurisdiction.clone(), residence.allowed_text());
+            let (found, allowed) = (self.jurisdiction.clone(), residence.format_allowed());
             return Err(MembershipError::OutsideJurisdiction { id, found, allowed });
         }
         let supported = self.level();
@@ -200,9 +200,10 @@ mod tests {
             // The handshake also has key version 2, which this node lacks. That happens during key
             // rotation and must be accepted.
             settings.identity_keys = [(1, u64::from(level == 3)), (2, 7)].into();
-            let handshake = HandshakeMessage::new(&settings, &Agreement::new(&settings), false);
+            let handshake =
+                HandshakeMessage::new(&settings, &PeerCompatibility::new(&settings), false);
             let handshake = HandshakeMessage { level, ..handshake };
-            let own = Agreement::new(&Settings::new(NodeId(1), cluster_identity, 1, 5));
+            let own = PeerCompatibility::new(&Settings::new(NodeId(1), cluster_identity, 1, 5));
             own.set_identity_keys([(1, 0)].into());
             let text = handshake
                 .check(&member, &cluster_identity, &Residency::default(), FeatureLevel(2), &own)

@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 
 /// How long a drained leader waits for another node to take over, as a multiple of the leader lease
 /// duration. It allows for two leadership transfers.
-const HANDOVER_TIMEOUT_LEASES: u32 = 12;
+const HANDOVER_TIMEOUT_IN_LEASES: u32 = 12;
 
 impl MembershipManager {
     /// Drains a member. If it is this leader, waits until another node leads, if one can.
@@ -21,7 +21,7 @@ impl MembershipManager {
         let mut metrics = self.core.metrics.clone();
         let succeeded =
             metrics.wait_for(|metrics| metrics.current_leader.is_some_and(|leader| leader != id.0));
-        let timeout = self.gossip.leadership_transfer.lease * HANDOVER_TIMEOUT_LEASES;
+        let timeout = self.gossip.leadership_transfer.lease * HANDOVER_TIMEOUT_IN_LEASES;
         match tokio::time::timeout(timeout, succeeded).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) => Err(MembershipError::Stopping),
@@ -86,7 +86,7 @@ impl MembershipManager {
                 return Err(MembershipError::Drained { id });
             }
         }
-        let down = self.find_down(&voters).await?;
+        let down = self.find_down_nodes(&voters).await?;
         check_quorum(&voters, |voter| down.contains(&voter))?;
         let mut successors = self.gossip.preferred_successors();
         successors.retain(|id| !down.contains(id) && requested.is_none_or(|wanted| wanted == *id));

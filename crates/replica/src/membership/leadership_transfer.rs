@@ -47,7 +47,7 @@ const LEASE_EXPIRY_MARGIN: Duration = Duration::from_millis(10);
 const ELECTION_ATTEMPTS_MAX: u32 = 8;
 /// How long a node that is drained or has a nearly full disk waits for others to campaign first,
 /// measured in leader leases since the leader's last message. It is long enough for two elections.
-const CAMPAIGN_DELAY_LEASES: u32 = 4;
+const CAMPAIGN_DELAY_IN_LEASES: u32 = 4;
 
 impl LeadershipTransfer {
     /// Transfers leadership, to a drained voter only as a last resort. Returns false if this node
@@ -133,7 +133,7 @@ impl LeadershipTransfer {
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
-        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * CAMPAIGN_DELAY_LEASES)
+        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * CAMPAIGN_DELAY_IN_LEASES)
     }
 
     /// Starts an election as soon as the outgoing leader's lease expires.

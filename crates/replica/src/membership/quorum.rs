@@ -17,7 +17,7 @@ impl MembershipManager {
     /// Checks that a voter can be drained.
     pub(super) async fn check_drain(&self, id: NodeId) -> Result<(), MembershipError> {
         let voters = self.voters();
-        let down = self.find_down(&voters).await?;
+        let down = self.find_down_nodes(&voters).await?;
         check_quorum(&voters, |voter| {
             voter == id || down.contains(&voter) || self.is_drained(voter)
         })
@@ -29,14 +29,14 @@ impl MembershipManager {
         if !voters.contains(&id) {
             voters.push(id);
         }
-        let down = self.find_down(&voters).await?;
+        let down = self.find_down_nodes(&voters).await?;
         check_quorum(&voters, |voter| down.contains(&voter) || self.is_drained(voter))
     }
 
     /// Checks that a voter can be removed.
     pub(super) async fn check_removal(&self, id: NodeId) -> Result<(), MembershipError> {
         let mut voters = self.voters();
-        let down = self.find_down(&voters).await?;
+        let down = self.find_down_nodes(&voters).await?;
         voters.retain(|voter| *voter != id);
         // Removing a voter that is already down cannot reduce availability, so in that case drained
         // voters count towards the quorum.
@@ -51,7 +51,10 @@ impl MembershipManager {
     ///
     /// # Errors
     /// Fails if this node no longer leads, and so does not know how far behind the others are.
-    pub(super) async fn find_down(&self, nodes: &[NodeId]) -> Result<Vec<NodeId>, MembershipError> {
+    pub(super) async fn find_down_nodes(
+        &self,
+        nodes: &[NodeId],
+    ) -> Result<Vec<NodeId>, MembershipError> {
         let probes = nodes.iter().map(|id| async { (!self.is_up(*id).await).then_some(*id) });
         let down = join_all(probes).await.into_iter().flatten().collect();
         if !self.core.is_leader() {

@@ -9,19 +9,19 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 /// The latest clock samples received from the members.
-pub(crate) struct Clocks {
+pub(crate) struct MemberClocks {
     node: NodeId,
     clock: Arc<dyn Clock>,
-    samples: Mutex<BTreeMap<NodeId, Sample>>,
+    samples: Mutex<BTreeMap<NodeId, ClockSample>>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Sample {
+struct ClockSample {
     moment: Moment,
     received_at: Duration,
 }
 
-impl Clocks {
+impl MemberClocks {
     pub fn new(node: NodeId, clock: Arc<dyn Clock>) -> Self {
         Self { node, clock, samples: Mutex::default() }
     }
@@ -50,7 +50,7 @@ impl Clocks {
             age > CLOCK_SAMPLE_WINDOW || add_duration(best.moment, age) <= moment
         });
         if is_best {
-            samples.insert(node, Sample { moment, received_at: now });
+            samples.insert(node, ClockSample { moment, received_at: now });
         }
     }
 
@@ -166,7 +166,7 @@ mod tests {
         ];
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
         for (local, others, quorum_time, skew) in rows {
-            let clocks = Clocks::new(NodeId(1), ManualClock::at(local));
+            let clocks = MemberClocks::new(NodeId(1), ManualClock::at(local));
             for (node, other) in (2..).zip(others) {
                 clocks.record_sample(NodeId(node), Moment::from_seconds(*other));
             }
@@ -179,7 +179,7 @@ mod tests {
     #[test]
     fn samples_advance_and_expire() {
         let clock = ManualClock::at(1_000);
-        let clocks = Clocks::new(NodeId(1), clock.clone());
+        let clocks = MemberClocks::new(NodeId(1), clock.clone());
         clocks.record_sample(NodeId(2), Moment::from_seconds(1_000));
         clock.advance(Duration::from_secs(5));
         let voters = [NodeId(1), NodeId(2)];
@@ -191,7 +191,7 @@ mod tests {
     #[test]
     fn delayed_sample_is_ignored_but_clock_reset_is_accepted() {
         let clock = ManualClock::at(1_000);
-        let clocks = Clocks::new(NodeId(1), clock.clone());
+        let clocks = MemberClocks::new(NodeId(1), clock.clone());
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
         clocks.record_sample(NodeId(2), Moment::from_seconds(1_000));
         clocks.record_sample(NodeId(3), Moment::from_seconds(1_000));

@@ -12,8 +12,8 @@ pub(crate) mod timestamper;
 use crate::codec;
 use crate::core::Core;
 use crate::limits::{
-    FORWARDS_IN_FLIGHT_MAX, GATHER_YIELDS_MAX, GROUPS_IN_FLIGHT_MAX, PIPELINED_GROUP_COMMANDS_MIN,
-    RETRY_DELAY, TICK_INTERVAL_MIN,
+    BATCHING_YIELDS_MAX, FORWARDS_IN_FLIGHT_MAX, GROUPS_IN_FLIGHT_MAX,
+    PIPELINED_GROUP_COMMANDS_MIN, RETRY_DELAY, TICK_INTERVAL_MIN,
 };
 use crate::member::{Member, NodeId};
 use crate::propose::forward::ForwardResult;
@@ -133,7 +133,7 @@ impl Proposer {
     /// as small.
     async fn yield_for_batching(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
-        for _ in 0..GATHER_YIELDS_MAX {
+        for _ in 0..BATCHING_YIELDS_MAX {
             if !state.groups_in_flight.is_empty() || state.queue.len() == waiting {
                 break;
             }

@@ -3,7 +3,7 @@
 
 use crate::limits::CLOCK_AHEAD_MAX;
 use crate::member::NodeId;
-use crate::peers::clocks::{Clocks, add_duration};
+use crate::peers::clocks::{MemberClocks, add_duration};
 use ledger::model::Moment;
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ pub(crate) struct Timestamper {
 impl Timestamper {
     /// Starts timestamping after the log's last timestamp. Returns `None` until enough clocks are
     /// known to confirm the time.
-    pub fn begin(last: Moment, clocks: &Clocks, voters: &[NodeId]) -> Option<Self> {
+    pub fn begin(last: Moment, clocks: &MemberClocks, voters: &[NodeId]) -> Option<Self> {
         let quorum = clocks.quorum_time(voters)?;
         let term_start = last.max(clocks.local_time().min(quorum));
         Some(Self { last, term_start, term_start_monotonic: clocks.monotonic() })
@@ -30,7 +30,7 @@ impl Timestamper {
     /// Returns the next timestamp: the local time, but not before the last timestamp, and at most
     /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `term_start` plus the monotonic time
     /// elapsed since.
-    pub fn next_timestamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
+    pub fn next_timestamp(&mut self, clocks: &MemberClocks, voters: &[NodeId]) -> Moment {
         let elapsed = clocks.monotonic().saturating_sub(self.term_start_monotonic);
         let by_elapsed = add_duration(add_duration(self.term_start, elapsed), CLOCK_AHEAD_MAX);
         let by_quorum =
@@ -50,9 +50,9 @@ mod tests {
 
     const VOTERS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-    fn begin(last: u64, own: u64, others: u64) -> (Arc<ManualClock>, Clocks, Timestamper) {
+    fn begin(last: u64, own: u64, others: u64) -> (Arc<ManualClock>, MemberClocks, Timestamper) {
         let clock = ManualClock::at(own);
-        let clocks = Clocks::new(NodeId(1), clock.clone());
+        let clocks = MemberClocks::new(NodeId(1), clock.clone());
         clocks.record_sample(NodeId(2), Moment::from_seconds(others));
         clocks.record_sample(NodeId(3), Moment::from_seconds(others));
         let timestamper = Timestamper::begin(Moment::from_seconds(last), &clocks, &VOTERS).unwrap();
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn timestamping_waits_for_a_quorum_of_clocks() {
-        let clocks = Clocks::new(NodeId(1), ManualClock::at(1_000));
+        let clocks = MemberClocks::new(NodeId(1), ManualClock::at(1_000));
         assert!(Timestamper::begin(Moment::ZERO, &clocks, &VOTERS).is_none());
     }
 }

@@ -1,7 +1,7 @@
 //! The single checkpoint worker: writes checkpoints, installs those from peers, and restores
 //! ledgers from them.
 
-use crate::checkpoint::{self, Restoration, RestorationError};
+use crate::checkpoint::{self, CheckpointRestorer, RestorationError};
 use crate::raft::messages::LogPositionMessage;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::runtime::background::{Completions, Worker};
@@ -174,7 +174,7 @@ pub(crate) fn restore(
     metadata: &CheckpointMetaMessage,
     chunks: &[Chunk],
 ) -> Result<Ledger, LoadError> {
-    let mut restoration = Restoration::begin(&metadata.ledger)?;
+    let mut restoration = CheckpointRestorer::begin(&metadata.ledger)?;
     for chunk in chunks {
         restoration.add_chunk(&reader.chunk(&chunk.hash)?)?;
     }

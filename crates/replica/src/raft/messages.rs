@@ -76,13 +76,13 @@ pub(crate) struct MembershipMessage {
 pub(crate) struct EntryMessage {
     #[prost(message, optional, tag = "1")]
     pub log_id: Option<LogIdMessage>,
-    #[prost(oneof = "ContentMessage", tags = "2, 3")]
-    pub content: Option<ContentMessage>,
+    #[prost(oneof = "EntryPayloadMessage", tags = "2, 3")]
+    pub content: Option<EntryPayloadMessage>,
 }
 
 /// An entry's payload. Absent in the blank entry that starts a leader's term.
 #[derive(Clone, PartialEq, Oneof)]
-pub(crate) enum ContentMessage {
+pub(crate) enum EntryPayloadMessage {
     #[prost(bytes = "bytes", tag = "2")]
     Commands(Bytes),
     #[prost(message, tag = "3")]
@@ -231,9 +231,11 @@ impl From<&Entry> for EntryMessage {
         let content = match &entry.payload {
             EntryPayload::Blank => None,
             EntryPayload::Normal(proposal) => {
-                Some(ContentMessage::Commands(proposal.entry.clone()))
+                Some(EntryPayloadMessage::Commands(proposal.entry.clone()))
             }
-            EntryPayload::Membership(members) => Some(ContentMessage::Membership(members.into())),
+            EntryPayload::Membership(members) => {
+                Some(EntryPayloadMessage::Membership(members.into()))
+            }
         };
         Self { log_id: Some(entry.log_id.into()), content }
     }
@@ -244,10 +246,12 @@ impl EntryMessage {
     pub fn into_entry(self) -> Option<Entry> {
         let payload = match self.content {
             None => EntryPayload::Blank,
-            Some(ContentMessage::Commands(entry)) => {
+            Some(EntryPayloadMessage::Commands(entry)) => {
                 EntryPayload::Normal(Proposal { entry, ticket: 0, term: 0 })
             }
-            Some(ContentMessage::Membership(members)) => EntryPayload::Membership(members.into()),
+            Some(EntryPayloadMessage::Membership(members)) => {
+                EntryPayload::Membership(members.into())
+            }
         };
         Some(Entry { log_id: self.log_id?.into(), payload })
     }

@@ -2,7 +2,7 @@
 
 use crate::member::{Member, NodeId};
 use crate::peers::Peers;
-use crate::peers::clocks::Clocks;
+use crate::peers::clocks::MemberClocks;
 use crate::raft::appends::AppendStream;
 use crate::raft::config::{Metrics, Node, RaftTypes, Vote};
 use crate::raft::early_send::EarlyAppendStreams;
@@ -34,7 +34,7 @@ use tokio::sync::{Mutex, watch};
 /// Creates openraft's client for each peer.
 pub(crate) struct NetworkFactory {
     pub peers: Peers,
-    pub clocks: Arc<Clocks>,
+    pub clocks: Arc<MemberClocks>,
     pub checkpoints: CheckpointReader,
     pub heartbeat: Duration,
     /// The registry of the streams on which entries are sent before the leader's own disk has
@@ -58,7 +58,7 @@ pub(crate) struct RaftClient {
 
 /// A request that offers a checkpoint, or asks for it to be installed.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct OfferMessage {
+pub(crate) struct CheckpointOfferMessage {
     /// The leader's vote.
     #[prost(message, optional, tag = "1")]
     pub vote: Option<VoteMessage>,
@@ -245,7 +245,7 @@ impl RaftClient {
         meta: &Meta,
         checkpoint: &Checkpoint,
     ) -> Result<SnapshotResponse<u64>, Unreachable> {
-        let offer = OfferMessage {
+        let offer = CheckpointOfferMessage {
             vote: Some(vote.into()),
             position: Some(meta.into()),
             manifest: Bytes::from_owner(checkpoint.manifest.clone()),

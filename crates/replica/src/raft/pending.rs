@@ -91,7 +91,7 @@ impl PendingProposals {
         let tickets = positions.into_values().map(|(_, ticket)| ticket);
         let groups: Vec<_> = tickets.filter_map(|ticket| state.groups.remove(&ticket)).collect();
         drop(state);
-        self.mark_unknown(groups.into_iter().flatten().collect());
+        self.handle_unknown_outcome(groups.into_iter().flatten().collect());
     }
 
     /// Handles the install of a checkpoint that replaced all entries up to `index`. The groups of
@@ -108,12 +108,12 @@ impl PendingProposals {
             groups.extend(state.groups.remove(&ticket).into_iter().flatten());
         }
         drop(state);
-        self.mark_unknown(groups);
+        self.handle_unknown_outcome(groups);
     }
 
     /// Handles groups with an unknown outcome. Submissions with request IDs are proposed again,
     /// because the ledger deduplicates them.
-    fn mark_unknown(&self, mut groups: Vec<Submission>) {
+    fn handle_unknown_outcome(&self, mut groups: Vec<Submission>) {
         for submission in &mut groups {
             submission.mark_uncertain();
         }
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn group_is_resolved_by_position_or_requeued() {
+    async fn proposal_is_matched_by_log_id_or_requeued() {
         let (pending, mut requeued) = PendingProposals::new();
         let ticket = pending.register(group());
         pending.set_position(ticket, &log_id(1, 5));

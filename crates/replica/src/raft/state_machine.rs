@@ -118,7 +118,7 @@ impl StateMachine {
     /// to append to the journal.
     fn record_events(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
         let (last, moment) = (ledger.revision(), ledger.moment());
-        let chained = journal::chain_events(ledger, commands, events);
+        let chained = journal::split_and_chain_events(ledger, commands, events);
         let pages = chained.into_iter().map(|(page, events)| {
             let last_revision = Revision(page.last);
             let batch = EventBatch { last_revision, moment, events: events.into() };

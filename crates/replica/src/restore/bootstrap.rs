@@ -40,11 +40,11 @@ impl Recovery {
     #[must_use]
     pub fn first_number(&self, incarnation: u64, now: Moment) -> u64 {
         let first_after = |ledger| numbers::first_number(ledger, incarnation, now);
-        first_after(&self.ledger).max(first_after(self.latest()))
+        first_after(&self.ledger).max(first_after(self.latest_ledger()))
     }
 
     /// Returns the state at the end of the recovered journal.
-    fn latest(&self) -> &Ledger {
+    fn latest_ledger(&self) -> &Ledger {
         self.rollback.as_ref().map_or(&self.ledger, |rollback| &rollback.latest)
     }
 
@@ -62,11 +62,12 @@ impl Recovery {
         bootstrap: &Bootstrap,
     ) -> Result<Restoration, StoreError> {
         let mut journal = Journal::open(disk.clone(), "journal", &JournalOptions::default())?;
-        self.write_history(&mut journal)?;
+        self.write_journal(&mut journal)?;
         for page in &self.pages {
             journal.append(page.first, page.last, &page.payload)?;
         }
-        let (last, events) = (self.latest().revision().0, self.latest().journal().events);
+        let (last, events) =
+            (self.latest_ledger().revision().0, self.latest_ledger().journal().events);
         let Bootstrap { incarnation, now, .. } = *bootstrap;
         let first = self.first_number(incarnation, now);
         numbers::begin_incarnation(&mut self.ledger, incarnation, first, now);
@@ -88,7 +89,7 @@ impl Recovery {
     }
 
     /// Copies the journal up to the initial checkpoint, or starts a new one there.
-    fn write_history(&self, journal: &mut Journal) -> Result<(), StoreError> {
+    fn write_journal(&self, journal: &mut Journal) -> Result<(), StoreError> {
         if let Some(history) = &self.history {
             match copy_journal(history, self.journal_base.revision, journal) {
                 Err(error @ StoreError::Corrupt { .. }) => {

@@ -12,7 +12,7 @@ use ledger::{EventKind, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, next_chain_head};
 
 /// Returns the revision and hash chain head at which a ledger's journal ends.
-pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
+pub(super) fn journal_end_of(ledger: &Ledger) -> JournalEnd {
     JournalEnd { revision: ledger.revision().0, head: ledger.journal().head }
 }
 
@@ -32,7 +32,7 @@ fn is_batch_after(batch: &Batch, moment: Moment) -> bool {
 impl Recovery {
     /// Selects, among the recovery sources, the journal that reaches furthest back before the
     /// checkpoint.
-    pub(super) fn select_history(&mut self, opened: &[OpenedSource]) {
+    pub(super) fn select_longest_journal(&mut self, opened: &[OpenedSource]) {
         let journals = opened.iter().filter_map(|source| source.journal.as_ref());
         let histories = journals.filter(|journal| chain_includes(journal, self.journal_base));
         self.history = histories.min_by_key(|journal| journal.beginning().base.revision).cloned();
@@ -48,7 +48,7 @@ impl Recovery {
     ) -> Result<(), RecoveryError> {
         let journals =
             opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
-        let position = end_of(&self.ledger);
+        let position = journal_end_of(&self.ledger);
         let further = journals.filter(|(_, journal)| journal.end().revision > position.revision);
         let further = further.filter(|(_, journal)| chain_includes(journal, position));
         let Some((name, journal)) = further.max_by_key(|(_, journal)| journal.end().revision)

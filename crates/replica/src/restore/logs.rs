@@ -2,7 +2,7 @@
 
 use super::{OpenedSource, Recovery, RecoveryError, decode_error};
 use crate::codec;
-use crate::journal::chain_events;
+use crate::journal::split_and_chain_events;
 use crate::raft::config::LogId;
 use crate::raft::log::{EntryReader, decode_log_id};
 use ledger::model::Moment;
@@ -24,7 +24,7 @@ pub(super) fn is_complete(log: &LogReader) -> bool {
 
 /// Returns the ID of the log's last entry if the log continues past `from`, or `None` if it does
 /// not.
-fn last_id_if_extends(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
+fn last_log_id_beyond(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let state = log.state();
     let id_at = |index| {
         let entries = EntryReader::new(log.clone()).read(index, index + 1, u64::MAX).ok()?;
@@ -54,7 +54,7 @@ impl Recovery {
             opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());
         let logs = same_incarnation.filter_map(|source| {
             let log = source.log.as_ref()?;
-            Some((last_id_if_extends(log, self.last_log_id)?, source, log))
+            Some((last_log_id_beyond(log, self.last_log_id)?, source, log))
         });
         let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else {
             return Ok(ControlFlow::Continue(()));
@@ -105,7 +105,7 @@ impl Recovery {
         let Some(events) = catch_panic(|| apply_commands(&mut ledger, moment, commands)) else {
             return false;
         };
-        let pages = chain_events(&mut ledger, commands.len(), events);
+        let pages = split_and_chain_events(&mut ledger, commands.len(), events);
         self.pages.extend(pages.into_iter().map(|(page, _)| page));
         self.ledger = ledger;
         true

@@ -363,7 +363,7 @@ impl Recovery {
         problems: Vec<String>,
     ) -> Self {
         let (source, source_revision) = (source.to_owned(), ledger.revision());
-        let journal_base = journals::end_of(&ledger);
+        let journal_base = journals::journal_end_of(&ledger);
         let journal_note = if note.is_empty() {
             empty_tree_summary(journal_base, ledger.journal().events, ledger.moment())
         } else {
@@ -386,7 +386,7 @@ impl Recovery {
     /// Replays the log entries and journal batches that follow the checkpoint, up to the time
     /// `until`.
     fn replay(mut self, opened: &[OpenedSource], until: Moment) -> Result<Self, RecoveryError> {
-        self.select_history(opened);
+        self.select_longest_journal(opened);
         if self.replay_log(opened, until)?.is_continue() {
             self.replay_journal(opened, until)?;
         }

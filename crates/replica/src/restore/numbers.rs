@@ -8,7 +8,7 @@
 
 use crate::limits::{RESTORE_ID_EPOCH_SECONDS, RESTORED_CLOCK_MARGIN_SECONDS};
 use ledger::Ledger;
-use ledger::limits::RESTORED_AGENDAS_SKIPPED;
+use ledger::limits::AGENDA_ID_RESTORE_GAP;
 use ledger::model::Moment;
 
 /// The number of consecutive incarnations that get separate ranges of agenda IDs when restored from
@@ -44,7 +44,7 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
 /// its own range. The clock picks an offset in the first half of that range, which separates two
 /// restores that use the same incarnation number.
 fn agenda_ids_to_skip(incarnations: u64, now: Moment) -> u32 {
-    let range = u64::from(RESTORED_AGENDAS_SKIPPED);
+    let range = u64::from(AGENDA_ID_RESTORE_GAP);
     let earlier = incarnations.saturating_sub(1) % AGENDA_ID_RANGES;
     let skipped = earlier * range + now.micros() / 1_000 % (range / 2);
     u32::try_from(skipped).expect("16 ranges fit in 32 bits")
@@ -77,7 +77,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn later_restore_starts_above_an_earlier_one(
+        fn later_restore_issues_higher_ids_than_an_earlier_one(
             sources in [0..2_usize, 0..2_usize],
             wait_seconds in 0..1_000_000_u64,
             apart_micros in prop_oneof![1..1_000_000_u64, 1..1_000_000_000_000_u64],
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn second_restore_continues_numbers_regardless_of_clock() {
+    fn second_restore_keeps_ids_increasing_regardless_of_clock() {
         let [mut ledger, _] = backups();
         let future = ledger.moment().plus_seconds(100 * 365 * 86_400);
         let first = first_number(&ledger, 2, future);
@@ -117,9 +117,9 @@ mod tests {
         let at = |incarnation, seconds| {
             restore(&backup, incarnation, backup.moment().plus_seconds(seconds)).1
         };
-        assert!(at(2, 0) >= RESTORED_AGENDAS_SKIPPED);
+        assert!(at(2, 0) >= AGENDA_ID_RESTORE_GAP);
         for seconds in [0, 1, 5_000, 8_000, 86_400] {
-            assert!(at(3, seconds) - at(2, 0) > RESTORED_AGENDAS_SKIPPED / 2);
+            assert!(at(3, seconds) - at(2, 0) > AGENDA_ID_RESTORE_GAP / 2);
         }
         assert!(at(2, 10).abs_diff(at(2, 0)) >= 10_000);
         assert!(at(20_270_101, 0) < u32::MAX / 8);

@@ -7,7 +7,7 @@
 use super::logs::catch_panic;
 use super::{Recovery, RecoveryError, decode_error, journals};
 use crate::codec;
-use crate::journal::{Page, chain_events};
+use crate::journal::{Page, split_and_chain_events};
 use ledger::{Event, Ledger, Withdrawal};
 use std::collections::BTreeMap;
 use store::journal::next_chain_head;
@@ -59,7 +59,7 @@ impl Recovery {
     /// Returns the withdrawals (such as revoked consents) made between `earlier` and this state.
     /// Fails unless the journal's hash chain connects the two states.
     fn withdrawals_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
-        let mut position = journals::end_of(earlier);
+        let mut position = journals::journal_end_of(earlier);
         let (first, base) = (position.revision + 1, self.journal_base.revision);
         let stored = self.history.iter().flat_map(|history| history.read_from(first));
         let stored = stored.map_while(Result::ok).take_while(|batch| batch.last <= base);
@@ -74,7 +74,7 @@ impl Recovery {
             events.retain(|event| Withdrawal::from_event(&event.kind).is_some());
             withdrawals.extend(events);
         }
-        let is_complete = position == journals::end_of(&self.ledger);
+        let is_complete = position == journals::journal_end_of(&self.ledger);
         is_complete.then_some(withdrawals).ok_or(RecoveryError::WithdrawalsUnknown)
     }
 }
@@ -88,7 +88,9 @@ impl Rollback {
             let events = ledger.reapply_withdrawal(event, &self.latest);
             if let Some(kind) = Withdrawal::from_event(&event.kind).filter(|_| !events.is_empty()) {
                 *counts.entry(kind).or_default() += 1;
-                pages.extend(chain_events(ledger, 1, events).into_iter().map(|(page, _)| page));
+                pages.extend(
+                    split_and_chain_events(ledger, 1, events).into_iter().map(|(page, _)| page),
+                );
             }
         }
         (counts, pages)

@@ -2,7 +2,7 @@
 //! recent events.
 
 use crate::runtime::Instant;
-use crate::settings::RingLimits;
+use crate::settings::EventRingLimits;
 use crate::views::ring::EventRing;
 use ledger::model::{FeatureLevel, Moment, Revision};
 use ledger::{Ledger, View};
@@ -21,7 +21,7 @@ pub(crate) struct LastApplied {
 
 /// The position of the applied state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Position {
+pub(crate) struct AppliedPosition {
     /// The last applied entry's index.
     pub index: u64,
     /// The term of the last applied entry.
@@ -36,14 +36,14 @@ pub(crate) struct Position {
     pub level: FeatureLevel,
 }
 
-impl Position {
+impl AppliedPosition {
     fn new(ledger: &Ledger, LastApplied { index, term }: LastApplied) -> Self {
         Self {
             index,
             term,
             revision: ledger.revision(),
             moment: ledger.moment(),
-            next_timer_due: ledger.next_due(),
+            next_timer_due: ledger.next_timer_deadline(),
             level: ledger.level(),
         }
     }
@@ -52,7 +52,7 @@ impl Position {
 /// The state that readers see.
 pub(crate) struct PublishedState {
     state: Mutex<LedgerWithCachedView>,
-    position: watch::Sender<Position>,
+    position: watch::Sender<AppliedPosition>,
     /// The buffer of recent events.
     pub recent_events: EventRing,
     freshness: Mutex<Freshness>,
@@ -82,10 +82,10 @@ struct Freshness {
 
 impl PublishedState {
     /// Publishes a node's initial state.
-    pub fn new(ledger: Ledger, last: LastApplied, bounds: RingLimits) -> Self {
+    pub fn new(ledger: Ledger, last: LastApplied, bounds: EventRingLimits) -> Self {
         let recent_events = EventRing::new(bounds, ledger.revision());
         Self {
-            position: watch::Sender::new(Position::new(&ledger, last)),
+            position: watch::Sender::new(AppliedPosition::new(&ledger, last)),
             state: Mutex::new(LedgerWithCachedView { ledger, view: None }),
             recent_events,
             freshness: Mutex::default(),
@@ -115,18 +115,18 @@ impl PublishedState {
     }
 
     /// Returns the current position.
-    pub fn position(&self) -> Position {
+    pub fn position(&self) -> AppliedPosition {
         *self.position.borrow()
     }
 
     /// Subscribes to changes of the position.
-    pub fn subscribe(&self) -> watch::Receiver<Position> {
+    pub fn subscribe(&self) -> watch::Receiver<AppliedPosition> {
         self.position.subscribe()
     }
 
     /// Notifies waiters that all entries up to `last` have been applied.
     pub fn notify_applied(&self, last: LastApplied) {
-        let position = Position::new(&self.lock().ledger, last);
+        let position = AppliedPosition::new(&self.lock().ledger, last);
         self.position.send_replace(position);
         let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
         freshness.resolve_pending(position.index);
@@ -179,7 +179,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn staleness_counts_from_last_applied_leader_confirmation() {
-        let bounds = RingLimits::default();
+        let bounds = EventRingLimits::default();
         let published = PublishedState::new(Ledger::new(1), LastApplied::default(), bounds);
         let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);

@@ -1,6 +1,6 @@
 //! An in-memory buffer of recent events, for watchers.
 
-use crate::settings::RingLimits;
+use crate::settings::EventRingLimits;
 use ledger::Event;
 use ledger::model::{Moment, Revision};
 use std::collections::VecDeque;
@@ -19,7 +19,7 @@ pub struct EventBatch {
 
 /// A ring buffer of recent events, limited by count and by bytes.
 pub(crate) struct EventRing {
-    limits: RingLimits,
+    limits: EventRingLimits,
     state: Mutex<RingState>,
 }
 
@@ -45,7 +45,7 @@ pub(crate) enum RingLookup {
 
 impl EventRing {
     /// Creates an empty ring for a state at `revision`.
-    pub fn new(limits: RingLimits, revision: Revision) -> Self {
+    pub fn new(limits: EventRingLimits, revision: Revision) -> Self {
         let state = RingState {
             batches: VecDeque::new(),
             events: 0,
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn lookup_returns_next_entry_or_reports_eviction() {
-        let ring = EventRing::new(RingLimits { events: 2, bytes: 100 }, Revision(10));
+        let ring = EventRing::new(EventRingLimits { events: 2, bytes: 100 }, Revision(10));
         let text = |revision| match ring.batch_after(Revision(revision)) {
             RingLookup::Next(next) => format!("next {}", next.last_revision),
             RingLookup::UpToDate => String::from("nothing"),

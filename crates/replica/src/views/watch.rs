@@ -26,7 +26,7 @@ pub(crate) struct WatchRegistry {
 /// A gap-free stream of the events after a revision, entry by entry.
 pub struct Watch {
     registry: WatchRegistry,
-    positions: watch::Receiver<crate::views::published::Position>,
+    positions: watch::Receiver<crate::views::published::AppliedPosition>,
     after: Revision,
     /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
     catch_up: CatchUpState,

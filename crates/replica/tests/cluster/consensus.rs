@@ -1,6 +1,6 @@
 //! Proposals are accepted at any node and applied once and in order, across leader failures.
 
-use crate::world::{World, command, in_seconds, pause, propose};
+use crate::world::{World, command, deadline_in, pause, propose};
 use ledger::model::{RequestId, Revision};
 use ledger::{Done, Outcome};
 use replica::{ProposeError, Role};
@@ -77,7 +77,7 @@ async fn writes_fail_without_quorum_and_resume_with_it() {
     pause(3_000).await;
     for id in world.nodes() {
         let command = world.command();
-        let error = world.node(id).propose(vec![command], in_seconds(2)).await.unwrap_err();
+        let error = world.node(id).propose(vec![command], deadline_in(2)).await.unwrap_err();
         let expected =
             matches!(error, ProposeError::NoQuorum { .. } | ProposeError::OutcomeUnknown);
         assert!(expected, "node {id}: {error}");

@@ -1,6 +1,6 @@
 //! Restarts, power cuts, checkpoints and lagging nodes.
 
-use crate::world::{World, in_seconds, pause, propose};
+use crate::world::{World, deadline_in, pause, propose};
 use ledger::model::Revision;
 use replica::{Consistency, Fatal, PeerCall, ProposeError};
 
@@ -22,7 +22,7 @@ async fn acknowledged_writes_survive_a_cluster_wide_power_cut() {
             world.start(id).await;
         }
         world.leader().await;
-        let view = world.node(2).read(Consistency::Linearizable, in_seconds(10)).await.unwrap();
+        let view = world.node(2).read(Consistency::Linearizable, deadline_in(10)).await.unwrap();
         assert!(view.revision() >= acknowledged, "round {round}");
         world.converge().await;
     }
@@ -44,7 +44,7 @@ async fn restart_loads_the_checkpoint_and_continues_the_journal() {
     world.crash(1).await;
     world.start(1).await;
     world.leader().await;
-    let view = world.node(1).read(Consistency::Linearizable, in_seconds(5)).await.unwrap();
+    let view = world.node(1).read(Consistency::Linearizable, deadline_in(5)).await.unwrap();
     assert_eq!(view.digest(), before.digest);
     assert_eq!(view.revision(), Revision(60));
     // The journal covers all revisions without a gap.
@@ -113,7 +113,7 @@ async fn failed_sync_is_fatal() {
     world.put(1).await;
     world.disks[&1].fail_sync_after(0);
     let command = world.command();
-    let error = world.node(1).propose(vec![command], in_seconds(1)).await.unwrap_err();
+    let error = world.node(1).propose(vec![command], deadline_in(1)).await.unwrap_err();
     assert_eq!(error, ProposeError::OutcomeUnknown);
     let fatal = world.fatal.lock().unwrap().clone();
     assert!(matches!(fatal[0], (1, Fatal::DiskFailed { .. })), "{fatal:?}");

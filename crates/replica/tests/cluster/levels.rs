@@ -1,6 +1,6 @@
 //! Mixed-version clusters, and raising the feature level once all members support it.
 
-use crate::world::{World, in_seconds, member, pause};
+use crate::world::{World, deadline_in, member, pause};
 use ledger::model::{Author, FeatureLevel, Role};
 use replica::{MembershipError, NodeId, RaiseLevelError, Replica, StartError};
 use std::collections::BTreeMap;
@@ -26,7 +26,7 @@ async fn restart_at_level(world: &mut World, id: u64, level: FeatureLevel) {
 }
 
 async fn raise(replica: &Replica) -> Result<FeatureLevel, RaiseLevelError> {
-    replica.raise_level(OPERATOR_AUTHOR, in_seconds(10)).await
+    replica.raise_level(OPERATOR_AUTHOR, deadline_in(10)).await
 }
 
 /// Returns the contents of every file.

@@ -1,6 +1,6 @@
 //! Leadership transfer, draining, read replicas, and the checks that protect the quorum.
 
-use crate::world::{World, in_seconds, member, pause, propose};
+use crate::world::{World, deadline_in, member, pause, propose};
 use ledger::model::{self, Author, FeatureLevel};
 use replica::{Consistency, Member, MembershipError, NodeId, Role};
 use std::time::Duration;
@@ -9,7 +9,7 @@ use std::time::Duration;
 async fn cluster(voters: u64) -> World {
     let world = World::new(voters).await;
     let operator = Author { principal: 1, role: model::Role::Operator };
-    world.node(1).raise_level(Some(operator), in_seconds(10)).await.unwrap();
+    world.node(1).raise_level(Some(operator), deadline_in(10)).await.unwrap();
     pause(1_000).await;
     world.node(1).transfer_leadership(Some(NodeId(1))).await.unwrap();
     pause(500).await;
@@ -192,18 +192,18 @@ async fn dead_voter_can_be_removed_while_another_is_drained() {
 async fn read_replica_serves_but_is_not_part_of_a_quorum() {
     let mut world = cluster_with_replica().await;
     let applied = world.put(4).await;
-    let view = world.node(4).read(Consistency::Linearizable, in_seconds(5)).await.unwrap();
+    let view = world.node(4).read(Consistency::Linearizable, deadline_in(5)).await.unwrap();
     assert!(view.revision() >= applied.revision);
     world.crash(2).await;
     world.crash(3).await;
     let command = world.command();
     assert!(propose(&world.node(4), vec![command]).await.is_err());
-    assert!(world.node(4).read(Consistency::Linearizable, in_seconds(5)).await.is_err());
+    assert!(world.node(4).read(Consistency::Linearizable, deadline_in(5)).await.is_err());
     assert_eq!(world.node(4).status().role, Role::Learner);
 }
 
 #[tokio::test(start_paused = true)]
-async fn read_replica_stays_one_until_it_is_promoted() {
+async fn read_replica_does_not_vote_until_promoted() {
     let mut world = cluster_with_replica().await;
     let node = world.node(1);
     world.crash(4).await;

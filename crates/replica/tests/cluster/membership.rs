@@ -1,6 +1,6 @@
 //! Membership: joining, replacing, and rejected nodes.
 
-use crate::world::{CLUSTER_IDENTITY, World, in_seconds, member, pause, propose};
+use crate::world::{CLUSTER_IDENTITY, World, deadline_in, member, pause, propose};
 use ledger::model::Revision;
 use replica::{
     ClusterIdentity, Fatal, Member, MembershipError, NodeId, ProposeError, Role, Settings,
@@ -288,5 +288,5 @@ async fn uninitialized_node_rejects_proposals() {
     let command = world.command();
     let error = propose(&alone, vec![command.clone()]).await.unwrap_err();
     assert_eq!(error, ProposeError::NotReady);
-    world.node(1).propose(vec![command], in_seconds(5)).await.unwrap();
+    world.node(1).propose(vec![command], deadline_in(5)).await.unwrap();
 }

@@ -1,6 +1,6 @@
 //! Reading and watching.
 
-use crate::world::{World, in_seconds, pause, propose};
+use crate::world::{World, deadline_in, pause, propose};
 use ledger::model::Revision;
 use replica::limits::CATCH_UP_ENTRIES_MAX;
 use replica::{Consistency, ReadError, WatchError};
@@ -13,7 +13,7 @@ async fn linearizable_read_sees_all_writes_on_any_node() {
     for round in 0..20 {
         let written = world.put(1 + round % 3).await.revision;
         for id in 1..=3 {
-            let view = world.node(id).read(Consistency::Linearizable, in_seconds(5)).await;
+            let view = world.node(id).read(Consistency::Linearizable, deadline_in(5)).await;
             assert!(view.unwrap().revision() >= written, "node {id} in round {round}");
         }
     }
@@ -25,11 +25,11 @@ async fn read_your_writes_holds_on_any_node() {
     let written = world.put(1).await.revision;
     for id in 1..=3 {
         let consistency = Consistency::AtLeast(written);
-        let view = world.node(id).read(consistency, in_seconds(5)).await.unwrap();
+        let view = world.node(id).read(consistency, deadline_in(5)).await.unwrap();
         assert!(view.revision() >= written);
     }
     let consistency = Consistency::AtLeast(Revision(written.0 + 1));
-    let error = world.node(2).read(consistency, in_seconds(1)).await.unwrap_err();
+    let error = world.node(2).read(consistency, deadline_in(1)).await.unwrap_err();
     assert!(matches!(error, ReadError::RevisionNotReached { .. }), "{error}");
 }
 
@@ -41,16 +41,16 @@ async fn partitioned_node_serves_only_stale_reads_within_max_age() {
     let stale = |seconds| Consistency::Stale { age_max: Duration::from_secs(seconds) };
     pause(500).await;
     for id in 1..=3 {
-        world.node(id).read(stale(1), in_seconds(1)).await.unwrap();
+        world.node(id).read(stale(1), deadline_in(1)).await.unwrap();
     }
     world.mesh.set_isolated(leader, true);
     pause(5_000).await;
     let node = world.node(leader);
-    let error = node.read(Consistency::Linearizable, in_seconds(1)).await.unwrap_err();
+    let error = node.read(Consistency::Linearizable, deadline_in(1)).await.unwrap_err();
     assert!(matches!(error, ReadError::NoQuorum { .. }), "{error}");
-    let error = node.read(stale(1), in_seconds(1)).await.unwrap_err();
+    let error = node.read(stale(1), deadline_in(1)).await.unwrap_err();
     assert!(matches!(error, ReadError::TooStale { .. }), "{error}");
-    node.read(stale(60), in_seconds(1)).await.unwrap();
+    node.read(stale(60), deadline_in(1)).await.unwrap();
 }
 
 /// An isolated leader must report quickly that it knows no leader, so that readiness checks send

@@ -1,6 +1,6 @@
 //! Disaster recovery: restoring a cluster from the surviving disks and backups.
 
-use crate::world::{CLUSTER_IDENTITY, World, in_seconds, member, pause};
+use crate::world::{CLUSTER_IDENTITY, World, deadline_in, member, pause};
 use ledger::model::{FeatureLevel, Moment, Revision};
 use replica::restore::{Bootstrap, Recovery, RecoveryError, RecoverySource, SourceKind, recover};
 use replica::{ClusterIdentity, Consistency, NodeId, ReadError, Replica, WatchError};
@@ -96,9 +96,9 @@ async fn assert_cluster_resumes(mut world: World, recovery: Recovery, seen: Revi
         assert_eq!(node.view().level(), FeatureLevel::NEWEST);
         assert!(node.check_integrity().is_intact());
         let lost_read =
-            node.read(Consistency::AtLeast(summary.revision.next()), in_seconds(1)).await;
+            node.read(Consistency::AtLeast(summary.revision.next()), deadline_in(1)).await;
         assert!(matches!(lost_read, Err(ReadError::RevisionLost { .. })), "{:?}", lost_read.err());
-        assert!(node.read(Consistency::AtLeast(summary.revision), in_seconds(1)).await.is_ok());
+        assert!(node.read(Consistency::AtLeast(summary.revision), deadline_in(1)).await.is_ok());
         let watched = node.watch(seen).err();
         assert_eq!(watched, Some(WatchError::Compacted { first: Revision(restoration.first) }));
         assert!(node.watch(Revision(restoration.first - 1)).is_ok());

@@ -1,7 +1,7 @@
 //! Tests that the journal is retained for as long as the policy specifies, measured by the
 //! timestamps of log entries, and is then pruned.
 
-use crate::world::{World, in_seconds, member, pause, propose};
+use crate::world::{World, deadline_in, member, pause, propose};
 use ledger::model::{
     AddedField, Author, Disposition, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes,
     Revision, Role, Roles, Routing, Text, Triage,
@@ -18,7 +18,7 @@ use store::journal::{Journal, JournalEnd, JournalOptions, JournalStart};
 const SEGMENT_BYTES: u64 = 3_000;
 const DAY_MILLIS: i64 = 86_400_000;
 
-fn small_segments(settings: &mut Settings) {
+fn use_small_segments(settings: &mut Settings) {
     settings.segment_bytes = SEGMENT_BYTES;
 }
 
@@ -81,7 +81,7 @@ async fn fill_journal(world: &mut World, puts: usize) {
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
     }
     for id in world.nodes() {
-        world.node(id).read(Consistency::Linearizable, in_seconds(10)).await.unwrap();
+        world.node(id).read(Consistency::Linearizable, deadline_in(10)).await.unwrap();
         world.node(id).checkpoint_now().await.unwrap();
     }
 }
@@ -101,7 +101,7 @@ fn segments(world: &World, id: u64) -> Vec<String> {
 
 #[tokio::test(start_paused = true)]
 async fn expired_journal_is_pruned_on_every_node() {
-    let mut world = World::with_settings(3, small_segments).await;
+    let mut world = World::with_settings(3, use_small_segments).await;
     let offline = world.follower().await;
     world.put(offline).await;
     world.crash(offline).await;

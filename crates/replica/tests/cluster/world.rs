@@ -285,7 +285,7 @@ impl World {
         let expected = self.node(leader).status();
         for id in self.nodes() {
             let read = replica::Consistency::AtLeast(expected.revision);
-            self.node(id).read(read, in_seconds(20)).await.unwrap();
+            self.node(id).read(read, deadline_in(20)).await.unwrap();
         }
         let statuses: Vec<_> = self.nodes().iter().map(|id| self.node(*id).status()).collect();
         for status in &statuses {
@@ -317,10 +317,10 @@ pub async fn propose(
     replica: &Replica,
     commands: Vec<Command>,
 ) -> Result<Vec<Applied>, ProposeError> {
-    replica.propose(commands, in_seconds(10)).await
+    replica.propose(commands, deadline_in(10)).await
 }
 
-pub fn in_seconds(seconds: u64) -> Instant {
+pub fn deadline_in(seconds: u64) -> Instant {
     Instant::now() + Duration::from_secs(seconds)
 }
 

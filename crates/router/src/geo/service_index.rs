@@ -24,17 +24,17 @@ pub struct ServiceIndex {
     measured_times: Arc<MeasuredTravelTimes>,
     /// The positions of facilities, to find the municipality where a journey begins; empty without
     /// measured travel times.
-    towns: KdTree<Town>,
+    towns: KdTree<FacilityLocation>,
 }
 
 /// A facility's position and municipality.
 #[derive(Clone, Copy, Debug)]
-struct Town {
+struct FacilityLocation {
     at: Point,
     municipality: u16,
 }
 
-impl Positioned for Town {
+impl Positioned for FacilityLocation {
     fn point(&self) -> &Point {
         &self.at
     }
@@ -116,8 +116,10 @@ impl ServiceIndex {
             return self;
         }
         let indexed = self.services.iter().flatten();
-        let towns: BTreeMap<FacilityId, Town> = indexed
-            .map(|spot| (spot.facility, Town { at: spot.at, municipality: spot.municipality }))
+        let towns: BTreeMap<FacilityId, FacilityLocation> = indexed
+            .map(|spot| {
+                (spot.facility, FacilityLocation { at: spot.at, municipality: spot.municipality })
+            })
             .collect();
         Self { measured_times, towns: KdTree::from(Vec::from_iter(towns.into_values())), ..self }
     }
@@ -156,18 +158,18 @@ impl ServiceIndex {
     }
 
     /// Whether any open service is of the kind that a need requires, regardless of availability.
-    pub(crate) fn has_suitable(&self, need: &Need) -> bool {
-        self.open_count(need.kind.class()) > 0
+    pub(crate) fn has_suitable_service(&self, need: &Need) -> bool {
+        self.open_service_count(need.kind.class()) > 0
             && self.services.iter().flatten().any(|spot| need.suits_kind(spot.kind))
     }
 
     /// Returns the number of open services of a class.
-    pub(crate) fn open_count(&self, class: ServiceClass) -> usize {
+    pub(crate) fn open_service_count(&self, class: ServiceClass) -> usize {
         self.classes.get(&class).map_or(0, KdTree::len)
     }
 
     /// Returns the number of closed services of a class.
-    pub(crate) fn closed_count(&self, class: ServiceClass) -> u32 {
+    pub(crate) fn closed_service_count(&self, class: ServiceClass) -> u32 {
         self.closed_count.get(&class).copied().unwrap_or_default()
     }
 

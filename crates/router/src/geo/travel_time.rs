@@ -86,7 +86,7 @@ impl<'a> TravelEstimator<'a> {
     /// Returns a lower bound on the travel time for this distance, in any direction. The bound
     /// never decreases as the distance grows, so an outward search can stop as soon as it is too
     /// high.
-    pub fn min_seconds(&self, metres: u32) -> u32 {
+    pub fn min_travel_seconds(&self, metres: u32) -> u32 {
         let by_day = if self.measured.is_some() {
             self.straight_line_seconds(metres)
         } else {
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn estimate_uses_three_speeds() {
+    fn estimate_uses_town_rural_and_highway_speeds() {
         #[track_caller]
         fn assert_travel_seconds(metres: u32, municipality: u16, hour: u64, expected: u32) {
             let routing = Routing::standard();
@@ -196,9 +196,9 @@ mod tests {
             for measured in [None, Some((&times, 9_001))] {
                 let roads =
                     TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at_utc_hour(hour));
-                let least = roads.min_seconds(metres);
+                let least = roads.min_travel_seconds(metres);
                 prop_assert!(least <= roads.travel_seconds(metres, municipality));
-                prop_assert!(least <= roads.min_seconds(metres + more));
+                prop_assert!(least <= roads.min_travel_seconds(metres + more));
             }
         }
     }

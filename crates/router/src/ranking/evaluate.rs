@@ -64,7 +64,7 @@ impl Prefilter<'_> {
             _ if self.query.skipped_services.binary_search(&indexed.service).is_ok() => {
                 Err(Exclusion::Passed)
             }
-            availability => Ok(availability.least_load_permille()),
+            availability => Ok(availability.min_load_permille()),
         }
     }
 }
@@ -121,7 +121,7 @@ impl<'a> Evaluator<'a> {
     pub fn min_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
         let travel_metres = metres.filter(|_| !self.query.is_teleconsultation());
         let travel_seconds =
-            travel_metres.map_or(0, |travel_metres| self.travel.min_seconds(travel_metres));
+            travel_metres.map_or(0, |travel_metres| self.travel.min_travel_seconds(travel_metres));
         let wait_seconds = saturating_u32(opens.seconds_since(self.now));
         let cost_inputs =
             CostInputs { travel_seconds, wait_seconds, load_permille, ..CostInputs::default() };
@@ -161,7 +161,10 @@ impl<'a> Evaluator<'a> {
                 let next = Moment::from_micros(self.now.micros().saturating_add(1));
                 let window = [earliest.max(next), latest];
                 let (slot, start) = if self.query.extra_visits.is_empty() {
-                    self.first_slot(service, &self.query.intervals(self.view, service, window))?
+                    self.first_free_slot(
+                        service,
+                        &self.query.intervals(self.view, service, window),
+                    )?
                 } else {
                     self.find_same_day_visits(service, window)?[0]
                 };
@@ -180,7 +183,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Returns the first available slot that starts within these intervals.
-    pub fn first_slot(
+    pub fn first_free_slot(
         &self,
         service: &Service,
         intervals: &[(Moment, Moment)],
@@ -192,7 +195,7 @@ impl<'a> Evaluator<'a> {
         let (mut first, mut scanned) = (None::<(SlotId, Moment)>, 0);
         for (id, agenda) in all() {
             let best = first.map_or(Moment::MAX, |(_, start)| start);
-            if scanned + agenda.shape.count_between(opens, best) > SLOTS_SCANNED_MAX {
+            if scanned + agenda.shape.slot_count_between(opens, best) > SLOTS_SCANNED_MAX {
                 break;
             }
             let mut intervals_with_slots =
@@ -205,7 +208,7 @@ impl<'a> Evaluator<'a> {
                     .map(|(index, start, _)| (SlotId { agenda: id, index }, start))
                     .find(|(slot, _)| !self.is_reserved_for_invitations(Place::Slot(*slot)));
                 scanned +=
-                    agenda.shape.count_between(from, found.map_or(until, |(_, start)| start));
+                    agenda.shape.slot_count_between(from, found.map_or(until, |(_, start)| start));
                 found
             });
             first = found.or(first);
@@ -337,7 +340,7 @@ fn count_discrepancies(ward: &Ward) -> u32 {
     let Registered::Confirmed(beds) = ward.registered else { return 0 };
     let claimed = ward.claim.map_or(0, |claim| claim.beds.saturating_sub(beds));
     let contradicted = ward.contradicted.0.unwrap_or(0);
-    claimed.saturating_add(ward.overcommitted()).saturating_add(contradicted)
+    claimed.saturating_add(ward.overcommitted_beds()).saturating_add(contradicted)
 }
 
 fn saturating_u32(seconds: u64) -> u32 {

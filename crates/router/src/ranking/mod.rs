@@ -74,7 +74,7 @@ pub(crate) fn search(
         excluded: ExclusionCounts::default(),
         first_slot_lower_bound: Moment::ZERO,
     };
-    search.excluded.add(Exclusion::Closed, index.closed_count(query.need.kind.class()));
+    search.excluded.add(Exclusion::Closed, index.closed_service_count(query.need.kind.class()));
     search.run(index);
     let mut candidates = search.best;
     for candidate in candidates.iter_mut().filter(|_| query.count_free_slots) {
@@ -137,16 +137,16 @@ impl<'a> Search<'a> {
         let class = query.need.kind.class();
         let Some(near) = query.need.near.filter(|_| !query.is_teleconsultation()) else {
             // Distance is irrelevant, so scan every service that may have free capacity.
-            self.scan_available(index);
+            self.scan_available_services(index);
             return;
         };
         // Estimate how many services an outward search visits before it finds enough with free
         // capacity. If fewer services than that have free capacity, scan those directly.
         let available_count = self.evaluator.view.available_service_count(class);
         let estimated_visits =
-            index.open_count(class).saturating_mul(self.limit) / available_count.max(1);
+            index.open_service_count(class).saturating_mul(self.limit) / available_count.max(1);
         if available_count < estimated_visits && !query.include_full {
-            self.scan_available(index);
+            self.scan_available_services(index);
             self.count_unavailable(index, near);
             return;
         }
@@ -164,7 +164,7 @@ impl<'a> Search<'a> {
                 None
             }
         });
-        let (first, remaining) = self.prefetch_first(remaining);
+        let (first, remaining) = self.prefetch_first_services(remaining);
         let (mut by_time, from) =
             (prefilter.view.services_by_opening(class).peekable(), sphere::point(near));
         // `by_time` lists services by their earliest free slot, but ignores walk-in slots, which a
@@ -203,7 +203,7 @@ impl<'a> Search<'a> {
                 break;
             }
             if let Some((entry, load)) = found {
-                self.consider(entry, Some(metres), load);
+                self.consider_service(entry, Some(metres), load);
             }
         }
         self.count_skipped(&skipped, |search, metres| search.can_stop_at(metres));
@@ -213,12 +213,12 @@ impl<'a> Search<'a> {
     /// prefetches their records into the CPU cache together, since the search will read them all.
     /// Returns those services and the rest of the iterator. Takes none if the query limits distance
     /// or travel time.
-    fn prefetch_first<'b, I>(&self, mut remaining: I) -> (Vec<I::Item>, I)
+    fn prefetch_first_services<'b, I>(&self, mut remaining: I) -> (Vec<I::Item>, I)
     where
         I: Iterator<Item = (f64, Option<(&'b IndexedService, u16)>)>,
     {
         let mut first = Vec::with_capacity(self.limit);
-        if !self.evaluator.query.is_bounded() {
+        if !self.evaluator.query.has_travel_limit() {
             let found = remaining.by_ref().filter(|(_, found)| found.is_some());
             first.extend(found.take(self.limit));
         }
@@ -255,7 +255,12 @@ impl<'a> Search<'a> {
 
     /// Evaluates a service and adds it to the best candidates if it ranks among them. Skips reading
     /// the service's record if a lower bound of its cost already rules it out.
-    fn consider(&mut self, entry: &IndexedService, metres: Option<u32>, load_permille: u16) {
+    fn consider_service(
+        &mut self,
+        entry: &IndexedService,
+        metres: Option<u32>,
+        load_permille: u16,
+    ) {
         let first_slot = match self.evaluator.query.need.kind {
             NeedKind::Bed { .. } => Moment::ZERO,
             NeedKind::Slot { earliest, .. } => {
@@ -288,7 +293,7 @@ impl<'a> Search<'a> {
     /// Returns whether the search can stop early: it has a distance limit, or has found enough
     /// candidates.
     fn can_stop_early(&self) -> bool {
-        self.evaluator.query.is_bounded() || self.best.len() >= self.limit
+        self.evaluator.query.has_travel_limit() || self.best.len() >= self.limit
     }
 
     /// Returns whether the search can stop at this distance.
@@ -304,7 +309,7 @@ impl<'a> Search<'a> {
         // A teleconsultation involves no travel.
         let travels = max_travel_seconds > 0 && !query.is_teleconsultation();
         (radius_metres > 0 && metres > radius_metres)
-            || (travels && self.evaluator.travel.min_seconds(metres) > max_travel_seconds)
+            || (travels && self.evaluator.travel.min_travel_seconds(metres) > max_travel_seconds)
     }
 
     /// Returns whether no service at this distance could still rank among the best.
@@ -314,7 +319,7 @@ impl<'a> Search<'a> {
         })
     }
 
-    fn scan_available(&mut self, index: &ServiceIndex) {
+    fn scan_available_services(&mut self, index: &ServiceIndex) {
         let (view, query, prefilter) =
             (self.evaluator.view, self.evaluator.query, self.prefilter());
         let from = query.need.near.map(sphere::point);
@@ -327,7 +332,7 @@ impl<'a> Search<'a> {
                 continue;
             }
             match prefilter.check(entry) {
-                Ok(load) => self.consider(entry, metres, load),
+                Ok(load) => self.consider_service(entry, metres, load),
                 Err(reason) => self.excluded.add(reason, 1),
             }
         }
@@ -380,7 +385,7 @@ fn count_free_places(view: &View, query: &Query, candidate: &Candidate, now: Mom
     });
     let mut visited = 0;
     let near = all.take_while(|(agenda, from, until)| {
-        visited += agenda.shape.count_between(*from, *until);
+        visited += agenda.shape.slot_count_between(*from, *until);
         visited <= SLOTS_SCANNED_MAX
     });
     let slots = near.flat_map(|(agenda, from, until)| agenda.available_slots(from, until));

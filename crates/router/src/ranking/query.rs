@@ -90,7 +90,7 @@ impl Query {
 
 impl Query {
     /// Returns whether the query limits distance or travel time.
-    pub(crate) const fn is_bounded(&self) -> bool {
+    pub(crate) const fn has_travel_limit(&self) -> bool {
         self.radius_metres > 0 || self.max_travel_seconds > 0
     }
 

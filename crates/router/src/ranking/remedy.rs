@@ -97,7 +97,7 @@ pub fn find_alternatives(
         without_isolation,
         without_ventilator,
         without_both: without_both.flatten(),
-        not_offered_anywhere: best.is_none() && !index.has_suitable(&best_only.need),
+        not_offered_anywhere: best.is_none() && !index.has_suitable_service(&best_only.need),
         waiting_list: best
             .is_none()
             .then(|| waiting_list_service(index, view, query, now))

@@ -68,7 +68,8 @@ impl Evaluator<'_> {
         services: &[&Service],
         intervals: &[(Moment, Moment)],
     ) -> Option<Visit> {
-        let visits = services.iter().filter_map(|service| self.first_slot(service, intervals).ok());
+        let visits =
+            services.iter().filter_map(|service| self.first_free_slot(service, intervals).ok());
         visits.min_by_key(|(_, start)| *start)
     }
 

@@ -48,8 +48,9 @@ impl FreedPlaceScanner {
         }
         let (mut next, mut checked) = (BTreeSet::new(), 0);
         for (service, places) in free {
-            let waiting =
-                view.queue_for(service, QUEUE_SCAN_MAX).take(REFERRALS_CHECKED_MAX - checked);
+            let waiting = view
+                .referral_queue_for(service, QUEUE_SCAN_MAX)
+                .take(REFERRALS_CHECKED_MAX - checked);
             let others = waiting.inspect(|_| checked += 1);
             let others = others.filter(|(id, _)| !next.contains(id) && !served.contains(id));
             let eligible = others

@@ -28,7 +28,8 @@ pub fn plan_nearer_bed(
         changed.urgency().filter(|triage| view.is_emergency(*triage))?;
         let referral = Referral { stage: Stage::Searching, ..changed };
         let offering = search(index, view, &referral, now)?;
-        let offering = retain_nearer(index, view, request.referral, &referral, offering, now)?;
+        let offering =
+            retain_nearer_candidates(index, view, request.referral, &referral, offering, now)?;
         let first = offering.decision.rows.first().filter(|_| !offering.candidates.is_empty())?;
         let has_priority = !has_competing_referral(index, view, &referral, first.service, now);
         has_priority.then_some(offering)
@@ -37,7 +38,7 @@ pub fn plan_nearer_bed(
 
 /// For an emergency that needs a bed, drops the candidates that are no nearer than a bed the
 /// patient already has. Returns `None` if that drops all of them.
-pub(crate) fn retain_nearer(
+pub(crate) fn retain_nearer_candidates(
     index: &ServiceIndex,
     view: &View,
     id: ReferralId,

@@ -2,7 +2,7 @@
 
 use crate::geo::service_index::ServiceIndex;
 use crate::geo::travel_time;
-use crate::limits::{EMPTY_RESULT_INTERVAL_SECONDS, PLACES_RANKED};
+use crate::limits::{EMPTY_RESULT_INTERVAL_SECONDS, REFERRAL_CANDIDATES_MAX};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::CostInputs;
 use crate::ranking::exclusion::Exclusion;
@@ -83,7 +83,7 @@ pub(crate) fn search(
     let offer_mode = offer_mode(triage, emergency);
     let max_candidates = match offer_mode {
         OfferMode::Invited => usize::from(referral_times.invitations),
-        OfferMode::Held | OfferMode::Notified => PLACES_RANKED,
+        OfferMode::Held | OfferMode::Notified => REFERRAL_CANDIDATES_MAX,
     };
     let chosen = ranking.candidates.iter().take(max_candidates.max(1));
     // In `Invited` mode every chosen candidate gets an offer. In the other modes only the first
@@ -148,7 +148,7 @@ fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool
     };
     let invited =
         referral_times(view).map_or(0, |referral_times| usize::from(referral_times.invitations));
-    let considered = PLACES_RANKED.max(invited).min(DECISION_CANDIDATES_MAX);
+    let considered = REFERRAL_CANDIDATES_MAX.max(invited).min(DECISION_CANDIDATES_MAX);
     Query {
         // Do not request consent in an emergency, because the patient cannot wait for the answer.
         requester: Requester {

@@ -89,16 +89,16 @@ impl Manifest {
         if cursor.read_u32()? != FORMAT {
             return Err("the manifest's format is not supported by this version");
         }
-        let meta_length = cursor.read_limited(META_BYTES_MAX)?;
+        let meta_length = cursor.read_length(META_BYTES_MAX)?;
         let meta = cursor.take(meta_length)?.to_vec();
-        let count = cursor.read_limited(CHUNKS_MAX)?;
+        let count = cursor.read_length(CHUNKS_MAX)?;
         let mut chunks = Vec::with_capacity(count.min(cursor.rest.len() / 40));
         for _ in 0..count {
-            let name_length = cursor.read_limited(CHUNK_NAME_BYTES_MAX)?;
+            let name_length = cursor.read_length(CHUNK_NAME_BYTES_MAX)?;
             let name = String::from_utf8(cursor.take(name_length)?.to_vec());
             let name = name.map_err(|_| "a chunk's name is not valid UTF-8")?;
             let hash = array_at(cursor.take(32)?, 0);
-            let length = cursor.read_limited(CHUNK_BYTES_MAX)? as u32;
+            let length = cursor.read_length(CHUNK_BYTES_MAX)? as u32;
             chunks.push(Chunk { name, hash, length });
         }
         if !cursor.rest.is_empty() {
@@ -132,7 +132,7 @@ impl<'a> Cursor<'a> {
         Ok(u32::from_le_bytes(array_at(self.take(4)?, 0)))
     }
 
-    fn read_limited(&mut self, limit: u64) -> Result<usize, &'static str> {
+    fn read_length(&mut self, limit: u64) -> Result<usize, &'static str> {
         let number = self.read_u32()?;
         if u64::from(number) > limit {
             return Err("a length or count in the manifest exceeds its limit");

@@ -22,7 +22,7 @@ impl OverlayDisk {
         Self { lower, upper: MemoryDisk::new(0), hidden: Mutex::default() }
     }
 
-    fn hidden(&self) -> MutexGuard<'_, BTreeSet<String>> {
+    fn lock_hidden_files(&self) -> MutexGuard<'_, BTreeSet<String>> {
         self.hidden.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -35,7 +35,7 @@ impl OverlayDisk {
     fn layer_of(&self, file: &str) -> Result<&dyn Disk, StoreError> {
         if self.is_in_upper(file) {
             Ok(&self.upper)
-        } else if self.hidden().contains(file) {
+        } else if self.lock_hidden_files().contains(file) {
             Err(StoreError::FileNotFound { file: file.to_owned() })
         } else {
             Ok(&*self.lower)
@@ -59,7 +59,7 @@ impl OverlayDisk {
             copy.append(&block[..read])?;
             offset += read as u64;
         }
-        self.hidden().insert(file.to_owned());
+        self.lock_hidden_files().insert(file.to_owned());
         Ok(())
     }
 
@@ -81,7 +81,7 @@ impl Disk for OverlayDisk {
             (Err(StoreError::FileNotFound { .. }), upper) => (Vec::new(), upper?),
             (lower, upper) => (lower?, upper.unwrap_or_default()),
         };
-        let hidden = self.hidden();
+        let hidden = self.lock_hidden_files();
         let visible = lower.into_iter().filter(|name| !hidden.contains(&join(directory, name)));
         let names: BTreeSet<String> = visible.chain(upper).collect();
         Ok(names.into_iter().collect())
@@ -89,7 +89,7 @@ impl Disk for OverlayDisk {
 
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
         let created = self.create_in_upper(file)?;
-        self.hidden().insert(file.to_owned());
+        self.lock_hidden_files().insert(file.to_owned());
         Ok(created)
     }
 
@@ -109,7 +109,7 @@ impl Disk for OverlayDisk {
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError> {
         self.copy_up(from)?;
         self.upper.rename(from, to)?;
-        self.hidden().insert(to.to_owned());
+        self.lock_hidden_files().insert(to.to_owned());
         Ok(())
     }
 
@@ -118,7 +118,7 @@ impl Disk for OverlayDisk {
         if self.is_in_upper(file) {
             self.upper.remove(file)?;
         }
-        self.hidden().insert(file.to_owned());
+        self.lock_hidden_files().insert(file.to_owned());
         Ok(())
     }
 

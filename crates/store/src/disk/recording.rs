@@ -43,7 +43,7 @@ impl RecordingDisk {
 
     /// Wraps a memory disk that may already hold files, durable or not. Tests use it on a disk as a
     /// crash left it, to simulate another power cut during recovery.
-    pub fn on_top_of(memory: &MemoryDisk) -> Self {
+    pub fn from_memory_disk(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
         Self { inner, base: memory.fork(0), recording: Arc::default() }
     }

@@ -14,7 +14,7 @@ fn mark(revision: u64) -> IndexedPosition {
     IndexedPosition { revision, head: [revision as u8; 32] }
 }
 
-fn accept_any_mark(_: &IndexedPosition) -> bool {
+fn accept_any_position(_: &IndexedPosition) -> bool {
     true
 }
 
@@ -23,7 +23,7 @@ fn for_each_index(check: impl Fn(&dyn Index)) {
     check(&MemoryIndex::new());
     let directory = tempfile::tempdir().expect("a temporary directory");
     check(
-        &SledIndex::open(&directory.path().join("index"), &accept_any_mark)
+        &SledIndex::open(&directory.path().join("index"), &accept_any_position)
             .expect("the index is created"),
     );
 }
@@ -90,13 +90,13 @@ fn error_text(opened: Result<SledIndex, IndexError>) -> String {
 }
 
 fn create_filled(path: &Path) {
-    let index = SledIndex::open(path, &accept_any_mark).expect("the index is created");
+    let index = SledIndex::open(path, &accept_any_position).expect("the index is created");
     index.apply_batch(&[put(b"a", &[9; 60_000])], mark(3)).expect("the batch is in order");
     index.flush().expect("the flush succeeds");
 }
 
 #[test]
-fn index_reopens_only_if_its_mark_matches_the_journal() {
+fn index_reopens_only_if_its_position_matches_the_journal() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     create_filled(&path);
@@ -116,12 +116,12 @@ fn open_waits_for_a_closing_database() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     create_filled(&path);
-    let closing = SledIndex::open(&path, &accept_any_mark).expect("the path exists");
+    let closing = SledIndex::open(&path, &accept_any_position).expect("the path exists");
     let closer = std::thread::spawn(move || {
         std::thread::sleep(std::time::Duration::from_millis(200));
         drop(closing);
     });
-    SledIndex::open(&path, &accept_any_mark).expect("the lock is released in time");
+    SledIndex::open(&path, &accept_any_position).expect("the lock is released in time");
     closer.join().expect("the thread does not panic");
 }
 
@@ -159,7 +159,7 @@ fn corrupt_index_is_unusable_and_can_be_reset() {
         let path = directory.path().join("index");
         create_filled(&path);
         corrupt(&path);
-        let opened = SledIndex::open(&path, &accept_any_mark);
+        let opened = SledIndex::open(&path, &accept_any_position);
         assert!(
             matches!(opened, Err(IndexError::Unusable { .. })),
             "{name}: {}",
@@ -180,7 +180,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(12))]
 
     #[test]
-    fn sled_equals_memory(
+    fn sled_index_matches_memory_index(
         batches in prop::collection::vec(
             prop::collection::vec(keyed_change(), 0..9),
             1..8,
@@ -189,7 +189,7 @@ proptest! {
     ) {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let sled =
-            SledIndex::open(&directory.path().join("index"), &accept_any_mark).expect("created");
+            SledIndex::open(&directory.path().join("index"), &accept_any_position).expect("created");
         let memory = MemoryIndex::new();
         for (revision, batch) in (1..).zip(&batches) {
             let changes: Vec<Change> = batch

@@ -76,7 +76,7 @@ impl SharedJournal {
     }
 
     /// Returns the offset in a segment from which to scan for the batch that contains `revision`.
-    fn scan_offset(&self, segment: u64, revision: u64) -> u64 {
+    fn scan_start_offset(&self, segment: u64, revision: u64) -> u64 {
         let read_positions = self.read_positions();
         let before =
             read_positions.iter().filter(|m| m.segment == segment && m.revision < revision);
@@ -222,7 +222,7 @@ impl Batches {
                 let end =
                     if is_active { self.view.active_end } else { self.shared.disk.size(&file)? };
                 let disk = self.shared.disk.clone();
-                let start = self.shared.scan_offset(segment.number, self.from).min(end);
+                let start = self.shared.scan_start_offset(segment.number, self.from).min(end);
                 let scanner = Scanner::new(disk, file.clone(), segment.number, start, end);
                 self.scanner = Some((scanner, file));
                 continue;

@@ -8,7 +8,7 @@ pub(super) const INDEX_BYTES: u64 = 8;
 /// The kind of a log record. The values are stored on disk and must never change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
-pub(super) enum Kind {
+pub(super) enum RecordKind {
     /// A log entry. The payload is its index, then its bytes.
     Entry = 1,
     /// A truncation. The payload is the first index to remove.
@@ -23,7 +23,7 @@ pub(super) enum Kind {
     Committed = 5,
 }
 
-impl Kind {
+impl RecordKind {
     pub(super) fn decode(kind: u8) -> Option<Self> {
         let kinds = [Self::Entry, Self::Truncate, Self::Purge, Self::Vote, Self::Committed];
         kinds.into_iter().find(|candidate| *candidate as u8 == kind)
@@ -41,21 +41,21 @@ pub(super) fn split_index(payload: &[u8]) -> Option<(u64, &[u8])> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Kind, split_index};
+    use super::{RecordKind, split_index};
 
     #[test]
     fn record_kind_numbers_are_stable() {
         let rows = [
-            (1, Some(Kind::Entry)),
-            (2, Some(Kind::Truncate)),
-            (3, Some(Kind::Purge)),
-            (4, Some(Kind::Vote)),
-            (5, Some(Kind::Committed)),
+            (1, Some(RecordKind::Entry)),
+            (2, Some(RecordKind::Truncate)),
+            (3, Some(RecordKind::Purge)),
+            (4, Some(RecordKind::Vote)),
+            (5, Some(RecordKind::Committed)),
             (0, None),
             (6, None),
         ];
         for (number, expected) in rows {
-            assert_eq!(Kind::decode(number), expected);
+            assert_eq!(RecordKind::decode(number), expected);
         }
     }
 

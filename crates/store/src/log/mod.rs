@@ -20,7 +20,7 @@ use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::limits::{LOG_CACHE_BYTES, LOG_ENTRIES_MAX, RECORD_BYTES_MAX, SEGMENT_BYTES};
 use crate::segments::Segments;
-use format::{INDEX_BYTES, Kind};
+use format::{INDEX_BYTES, RecordKind};
 use state::SharedLog;
 use std::sync::Arc;
 
@@ -79,7 +79,7 @@ impl Log {
         let mut positioned = Vec::with_capacity(entries.len());
         for (index, entry) in (first_index..).zip(entries) {
             let parts = [&index.to_le_bytes()[..], entry];
-            positioned.push((self.segments.push(Kind::Entry as u8, &parts), entry.clone()));
+            positioned.push((self.segments.push(RecordKind::Entry as u8, &parts), entry.clone()));
         }
         let mut state = self.shared.write();
         for (index, (position, entry)) in (first_index..).zip(positioned) {
@@ -124,7 +124,7 @@ impl Log {
             }
         }
         self.reserve(INDEX_BYTES)?;
-        self.segments.push(Kind::Truncate as u8, &[&index.to_le_bytes()]);
+        self.segments.push(RecordKind::Truncate as u8, &[&index.to_le_bytes()]);
         let mut state = self.shared.write();
         state.truncate_from(index);
         assert!(state.last().is_none_or(|last| last < index));
@@ -142,7 +142,7 @@ impl Log {
             return Ok(());
         }
         self.reserve(mark.len() as u64 + INDEX_BYTES)?;
-        self.segments.push(Kind::Purge as u8, &[&index.to_le_bytes(), mark]);
+        self.segments.push(RecordKind::Purge as u8, &[&index.to_le_bytes(), mark]);
         let mut state = self.shared.write();
         state.purge_to(index, Payload::from(mark));
         assert!(state.first().is_none_or(|first| first == index + 1));
@@ -153,7 +153,7 @@ impl Log {
     pub fn save_vote(&mut self, vote: &[u8]) -> Result<(), StoreError> {
         StoreError::check_limit("a vote", vote.len() as u64, RECORD_BYTES_MAX / 2)?;
         self.reserve(vote.len() as u64)?;
-        self.segments.push(Kind::Vote as u8, &[vote]);
+        self.segments.push(RecordKind::Vote as u8, &[vote]);
         self.shared.write().vote = Some(Payload::from(vote));
         Ok(())
     }
@@ -164,7 +164,7 @@ impl Log {
         let bytes = committed.len() as u64;
         StoreError::check_limit("a committed mark", bytes, RECORD_BYTES_MAX / 2)?;
         self.reserve(bytes)?;
-        self.segments.push(Kind::Committed as u8, &[committed]);
+        self.segments.push(RecordKind::Committed as u8, &[committed]);
         self.shared.write().committed = Some(Payload::from(committed));
         Ok(())
     }
@@ -229,9 +229,9 @@ impl Log {
         let committed = committed.as_deref().map(|committed| [committed]);
         let purge = purge.as_ref().map(|(_, mark)| [&index[..], mark]);
         let mut opening: Vec<(u8, &[&[u8]])> = Vec::with_capacity(3);
-        opening.extend(vote.iter().map(|parts| (Kind::Vote as u8, &parts[..])));
-        opening.extend(committed.iter().map(|parts| (Kind::Committed as u8, &parts[..])));
-        opening.extend(purge.iter().map(|parts| (Kind::Purge as u8, &parts[..])));
+        opening.extend(vote.iter().map(|parts| (RecordKind::Vote as u8, &parts[..])));
+        opening.extend(committed.iter().map(|parts| (RecordKind::Committed as u8, &parts[..])));
+        opening.extend(purge.iter().map(|parts| (RecordKind::Purge as u8, &parts[..])));
         self.segments.roll(base, [0; 64], &opening)
     }
 
@@ -245,7 +245,8 @@ impl Log {
             }
         } else {
             debug_assert!(!matches!(result, Err(StoreError::SyncFailed { .. })));
-            state.set_written(self.segments.active().number, self.segments.written_bytes());
+            state
+                .set_written_position(self.segments.active().number, self.segments.written_bytes());
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Reads a log concurrently with its writer.
 
 use super::Payload;
-use super::format::{Kind, split_index};
+use super::format::{RecordKind, split_index};
 use super::state::{LogIndex, SharedLog};
 use crate::error::StoreError;
 use crate::segments::{Position, ScanOutcome, Scanner};
@@ -149,7 +149,7 @@ fn read_entry(
     let offset = u64::from(position.offset);
     let corrupt = |reason| Err(StoreError::corrupt(file, offset, reason));
     match scanner.advance()? {
-        ScanOutcome::Record(record) if record.kind == Kind::Entry as u8 => {
+        ScanOutcome::Record(record) if record.kind == RecordKind::Entry as u8 => {
             match split_index(record.payload) {
                 Some((stored_index, payload)) if stored_index == index => {
                     Ok(Payload::from(payload))

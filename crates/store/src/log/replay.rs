@@ -4,7 +4,7 @@
 //! later purge record covers the missing entries, which can be checked only after the last record.
 
 use super::Payload;
-use super::format::{Kind, split_index};
+use super::format::{RecordKind, split_index};
 use super::state::LogIndex;
 use crate::limits::LOG_ENTRIES_MAX;
 use crate::segments::Position;
@@ -16,11 +16,11 @@ pub(super) fn apply(
     kind: u8,
     payload: &[u8],
 ) -> Result<(), &'static str> {
-    let kind = Kind::decode(kind).ok_or("a log record of an unknown kind")?;
+    let kind = RecordKind::decode(kind).ok_or("a log record of an unknown kind")?;
     match kind {
-        Kind::Vote => state.vote = Some(Payload::from(payload)),
-        Kind::Committed => state.committed = Some(Payload::from(payload)),
-        Kind::Entry | Kind::Truncate | Kind::Purge => {
+        RecordKind::Vote => state.vote = Some(Payload::from(payload)),
+        RecordKind::Committed => state.committed = Some(Payload::from(payload)),
+        RecordKind::Entry | RecordKind::Truncate | RecordKind::Purge => {
             let (index, rest) = split_index(payload).ok_or("a log record without its index")?;
             if index == u64::MAX {
                 return Err("a log record with the maximum index");
@@ -34,13 +34,13 @@ pub(super) fn apply(
 fn apply_record_with_index(
     state: &mut LogIndex,
     position: Position,
-    kind: Kind,
+    kind: RecordKind,
     index: u64,
     rest: &[u8],
 ) -> Result<(), &'static str> {
     match kind {
-        Kind::Truncate => state.truncate_from(index),
-        Kind::Purge => state.purge_to(index, Payload::from(rest)),
+        RecordKind::Truncate => state.truncate_from(index),
+        RecordKind::Purge => state.purge_to(index, Payload::from(rest)),
         _ if state.last().is_some_and(|last| index != last + 1) => {
             return Err("a log entry that does not follow the previous one");
         }

@@ -137,7 +137,7 @@ impl LogIndex {
 
     /// Records how far records have been written to the file, and evicts written entries from
     /// `tail` while it is over its size limit.
-    pub(super) fn set_written(&mut self, segment: u64, offset: u64) {
+    pub(super) fn set_written_position(&mut self, segment: u64, offset: u64) {
         self.written_up_to = (segment, offset);
         self.shrink_tail();
     }

@@ -33,7 +33,7 @@ impl Header {
         let mut bytes = [0; HEADER_BYTES];
         bytes[..8].copy_from_slice(&SEGMENT_MAGIC);
         bytes[8..12].copy_from_slice(&FORMAT.to_le_bytes());
-        bytes[12..28].copy_from_slice(&stream_bytes(stream));
+        bytes[12..28].copy_from_slice(&encode_stream_name(stream));
         bytes[28..36].copy_from_slice(&self.number.to_le_bytes());
         bytes[36..44].copy_from_slice(&self.base.to_le_bytes());
         bytes[44..108].copy_from_slice(&self.tag);
@@ -63,7 +63,7 @@ impl Header {
         if u32::from_le_bytes(array_at(bytes, 8)) != FORMAT {
             return corrupt(8, "the segment's format is not supported by this version");
         }
-        if bytes[12..28] != stream_bytes(stream) {
+        if bytes[12..28] != encode_stream_name(stream) {
             return corrupt(12, "the segment belongs to another stream");
         }
         let header = Self {
@@ -87,7 +87,7 @@ pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
     valid.then(|| u32::from_le_bytes(array_at(header, 8)))
 }
 
-fn stream_bytes(stream: &str) -> [u8; 16] {
+fn encode_stream_name(stream: &str) -> [u8; 16] {
     assert!(stream.len() <= 16, "stream names have at most 16 bytes");
     let mut bytes = [0; 16];
     bytes[..stream.len()].copy_from_slice(stream.as_bytes());

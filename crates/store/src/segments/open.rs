@@ -180,7 +180,7 @@ pub(crate) fn replay_segment(
         match scanner.advance()? {
             ScanOutcome::End => return Ok(end),
             ScanOutcome::Invalid { offset, reason } => {
-                if allow_torn_tail && is_torn(&**disk, file, number, offset, size)? {
+                if allow_torn_tail && is_torn_tail(&**disk, file, number, offset, size)? {
                     return Ok(offset);
                 }
                 return Err(StoreError::corrupt(file, offset, reason));
@@ -202,7 +202,7 @@ pub(crate) fn replay_segment(
 
 /// Returns whether the invalid bytes at `offset` are a harmless end of the last segment, rather
 /// than corruption: preallocated zeros, or a write interrupted by a power cut.
-fn is_torn(
+fn is_torn_tail(
     disk: &dyn Disk,
     file: &str,
     number: u64,

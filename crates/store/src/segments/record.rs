@@ -60,7 +60,7 @@ impl RecordHeader {
     }
 
     /// Returns the total size of header and payload.
-    pub(crate) fn bytes_total(&self) -> u64 {
+    pub(crate) fn total_bytes(&self) -> u64 {
         RECORD_HEADER_BYTES as u64 + u64::from(self.length)
     }
 }
@@ -82,7 +82,7 @@ pub(crate) fn encode_record(
     let before = bytes.len() as u64;
     bytes.extend_from_slice(&header.encode(number, offset));
     parts.iter().for_each(|part| bytes.extend_from_slice(part));
-    assert_eq!(bytes.len() as u64, before + header.bytes_total());
+    assert_eq!(bytes.len() as u64, before + header.total_bytes());
     length
 }
 

@@ -72,16 +72,16 @@ impl Scanner {
         if !self.load(RECORD_HEADER_BYTES)? {
             return bad("a record header is truncated");
         }
-        let start = self.start_in_block();
+        let start = self.offset_in_block();
         let header_bytes = super::header::array_at(&self.block, start);
         let Some(header) = RecordHeader::decode(&header_bytes, self.number, offset) else {
             return bad("a record header does not match its checksum");
         };
-        let total = usize::try_from(header.bytes_total()).expect("a record fits memory");
+        let total = usize::try_from(header.total_bytes()).expect("a record fits memory");
         if !self.load(total)? {
             return bad("a record is truncated");
         }
-        let start = self.start_in_block();
+        let start = self.offset_in_block();
         let payload = &self.block[start + RECORD_HEADER_BYTES..start + total];
         if crc32fast::hash(payload) != header.payload_crc {
             return Ok(ScanOutcome::Invalid {
@@ -89,17 +89,17 @@ impl Scanner {
                 reason: "a record does not match its checksum",
             });
         }
-        self.offset += header.bytes_total();
+        self.offset += header.total_bytes();
         Ok(ScanOutcome::Record(Record { offset, kind: header.kind, payload }))
     }
 
-    fn start_in_block(&self) -> usize {
+    fn offset_in_block(&self) -> usize {
         usize::try_from(self.offset - self.block_offset).expect("the offset is within the block")
     }
 
     /// Buffers `count` bytes from the current position. Returns false if the file ends first.
     fn load(&mut self, count: usize) -> Result<bool, StoreError> {
-        let start = self.start_in_block();
+        let start = self.offset_in_block();
         if self.block.len() >= start + count {
             return Ok(true);
         }

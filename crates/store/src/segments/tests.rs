@@ -74,7 +74,7 @@ enum OpenResult {
 }
 
 #[test]
-fn bit_flip_is_corruption_unless_in_the_last_group() {
+fn bit_flip_is_corruption_unless_in_the_last_synced_batch() {
     let record = (RECORD_HEADER_BYTES + 50) as u64;
     let first = HEADER_BYTES as u64;
     let (one, two) = ("log/00000001.seg", "log/00000002.seg");

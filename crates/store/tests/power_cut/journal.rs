@@ -7,7 +7,7 @@ use store::StoreError;
 use store::disk::Disk;
 use store::journal::{Journal, JournalEnd, JournalOptions, JournalStart};
 
-pub struct JournalSubject;
+pub struct JournalUnderTest;
 
 /// What must hold after a power cut: the journal reaches at least revision `end`, and its chain
 /// head is one of the `heads` written at its last revision.
@@ -21,7 +21,7 @@ fn open_journal(disk: Arc<dyn Disk>) -> Result<Journal, StoreError> {
     Journal::open(disk, "journal", &JournalOptions { segment_bytes: 5_000 })
 }
 
-impl StorageUnderTest for JournalSubject {
+impl StorageUnderTest for JournalUnderTest {
     type Guarantee = JournalGuarantee;
 
     fn run_workload(

@@ -6,7 +6,7 @@
 
 mod journal;
 
-use journal::JournalSubject;
+use journal::JournalUnderTest;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use store::StoreError;
@@ -64,7 +64,7 @@ fn run<S: StorageUnderTest>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     let mut rng = Random(seed);
     let empty = MemoryDisk::new(seed);
     empty.set_fake_syncs(fake_syncs);
-    let mut disk = RecordingDisk::on_top_of(&empty);
+    let mut disk = RecordingDisk::from_memory_disk(&empty);
     let mut guarantee = S::Guarantee::default();
     for round in 0..3 {
         let guarantees = S::run_workload(&disk, &guarantee, &mut rng)
@@ -79,7 +79,7 @@ fn run<S: StorageUnderTest>(seed: u64, fake_syncs: bool) -> Result<(), String> {
         // Interrupt the recovery twice before letting it finish.
         let mut image = image;
         for _ in 0..2 {
-            let recovery = RecordingDisk::on_top_of(&image);
+            let recovery = RecordingDisk::from_memory_disk(&image);
             S::check(Arc::new(recovery.clone()), &guarantee)
                 .map_err(|error| format!("recovery in round {round}: {error}"))?;
             let cut = rng.below(recovery.step_count() as u64 + 1) as usize;
@@ -87,7 +87,7 @@ fn run<S: StorageUnderTest>(seed: u64, fake_syncs: bool) -> Result<(), String> {
         }
         S::check(Arc::new(image.fork(seed)), &guarantee)
             .map_err(|error| format!("recovery after recovery in round {round}: {error}"))?;
-        disk = RecordingDisk::on_top_of(&image);
+        disk = RecordingDisk::from_memory_disk(&image);
     }
     Ok(())
 }
@@ -101,7 +101,7 @@ fn crash_after(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<Mem
     image.map_err(|error| error.to_string())
 }
 
-fn expect_no_loss<S: StorageUnderTest>() {
+fn assert_no_loss<S: StorageUnderTest>() {
     for seed in 0..power_cut_count() {
         if let Err(error) = run::<S>(seed, false) {
             panic!("seed {seed}: {error}");
@@ -110,12 +110,12 @@ fn expect_no_loss<S: StorageUnderTest>() {
 }
 
 /// The negative control: the test must detect data loss on a disk whose syncs do nothing.
-fn expect_loss<S: StorageUnderTest>() {
+fn assert_loss_detected<S: StorageUnderTest>() {
     let lost = (0..40).filter(|seed| run::<S>(*seed, true).is_err()).count();
     assert!(lost >= 10, "data loss was detected in only {lost} of 40 runs with fake syncs");
 }
 
-struct LogSubject;
+struct LogUnderTest;
 
 /// The state that a log has confirmed as durable. Later, unconfirmed changes may or may not survive
 /// a power cut, but recovery must never return an older state.
@@ -203,7 +203,7 @@ fn log_step(log: &mut Log, state: &mut LogGuarantee, rng: &mut Random) -> Result
     }
 }
 
-impl StorageUnderTest for LogSubject {
+impl StorageUnderTest for LogUnderTest {
     type Guarantee = LogGuarantee;
 
     fn run_workload(
@@ -273,9 +273,9 @@ impl StorageUnderTest for LogSubject {
 }
 
 /// An append-only log, in which every confirmed entry must survive.
-struct AppendSubject;
+struct AppendLogUnderTest;
 
-impl StorageUnderTest for AppendSubject {
+impl StorageUnderTest for AppendLogUnderTest {
     type Guarantee = u64;
 
     fn run_workload(
@@ -318,7 +318,7 @@ impl StorageUnderTest for AppendSubject {
     }
 }
 
-struct CheckpointSubject;
+struct CheckpointsUnderTest;
 
 /// The number stored in the metadata of the newest confirmed checkpoint.
 #[derive(Clone, Default)]
@@ -343,7 +343,7 @@ fn chunk(newest: u64, slot: u64) -> Vec<u8> {
     bytes
 }
 
-impl StorageUnderTest for CheckpointSubject {
+impl StorageUnderTest for CheckpointsUnderTest {
     type Guarantee = CheckpointGuarantee;
 
     fn run_workload(
@@ -396,30 +396,30 @@ impl StorageUnderTest for CheckpointSubject {
 
 #[test]
 fn append_only_log_loses_no_synced_entry() {
-    expect_no_loss::<AppendSubject>();
+    assert_no_loss::<AppendLogUnderTest>();
 }
 
 #[test]
 fn log_keeps_synced_state_under_all_operations() {
-    expect_no_loss::<LogSubject>();
+    assert_no_loss::<LogUnderTest>();
 }
 
 #[test]
 fn journal_loses_no_synced_batch() {
-    expect_no_loss::<JournalSubject>();
+    assert_no_loss::<JournalUnderTest>();
 }
 
 #[test]
 fn checkpoints_lose_no_finished_checkpoint() {
-    expect_no_loss::<CheckpointSubject>();
+    assert_no_loss::<CheckpointsUnderTest>();
 }
 
 #[test]
 fn data_loss_is_detected_when_syncs_are_fake() {
-    expect_loss::<AppendSubject>();
-    expect_loss::<LogSubject>();
-    expect_loss::<JournalSubject>();
-    expect_loss::<CheckpointSubject>();
+    assert_loss_detected::<AppendLogUnderTest>();
+    assert_loss_detected::<LogUnderTest>();
+    assert_loss_detected::<JournalUnderTest>();
+    assert_loss_detected::<CheckpointsUnderTest>();
 }
 
 /// A control experiment on the simulated disk alone, without a log, journal or checkpoints: appends
@@ -431,7 +431,7 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
             let mut rng = Random(seed);
             let disk = MemoryDisk::new(seed);
             disk.set_fake_syncs(fake_syncs);
-            let recorder = RecordingDisk::on_top_of(&disk);
+            let recorder = RecordingDisk::from_memory_disk(&disk);
             let mut file = recorder.create("plain").expect("the write succeeds");
             recorder.sync_directory("").expect("no fault is injected");
             let mut confirmed = vec![(0, 0)];

@@ -58,7 +58,7 @@ const fn at_least(measure: Measure, from: i16) -> Condition {
     in_range(measure, from, i16::MAX)
 }
 
-const fn outside(measure: Measure, from: i16, to: i16) -> Condition {
+const fn outside_range(measure: Measure, from: i16, to: i16) -> Condition {
     Condition::Outside { measure, from, to }
 }
 
@@ -157,7 +157,7 @@ pub static RULES: [Rule; 64] = {
             t!("triage-infant-moves-only-when")),
         rule(Orange, YOUNG_INFANT, at_least(RespiratoryRate, 60), ChildhoodIllness,
             t!("triage-under-2-months-60")),
-        rule(Orange, YOUNG_INFANT, outside(Temperature, 355, 374), ChildhoodIllness,
+        rule(Orange, YOUNG_INFANT, outside_range(Temperature, 355, 374), ChildhoodIllness,
             t!("triage-under-2-months-37")),
         rule(Yellow, INFANT, at_least(RespiratoryRate, 50), ChildhoodIllness,
             t!("triage-2-11-months-50")),
@@ -182,7 +182,7 @@ pub static RULES: [Rule; 64] = {
             t!("triage-birth-imminent")),
         rule(Red, OBSTETRIC, Conscious(NOT_ALERT), ObstetricTriage,
             t!("triage-pregnant-postpartum")),
-        rule(Red, OBSTETRIC, Any(&[outside(Systolic, 90, 159), outside(Diastolic, 51, 109)]),
+        rule(Red, OBSTETRIC, Any(&[outside_range(Systolic, 90, 159), outside_range(Diastolic, 51, 109)]),
             ObstetricTriage,
             t!("triage-pregnant-postpartum-blood")),
         rule(Yellow, OBSTETRIC,
@@ -196,9 +196,9 @@ pub static RULES: [Rule; 64] = {
             t!("triage-pregnant-postpartum-shock")),
         rule(Yellow, OBSTETRIC, ShockIndex { from: 7_000, to: 8_000 }, ObstetricTriage,
             t!("triage-pregnant-postpartum-shock-index")),
-        rule(Red, OBSTETRIC, outside(HeartRate, 45, 125), ObstetricTriage,
+        rule(Red, OBSTETRIC, outside_range(HeartRate, 45, 125), ObstetricTriage,
             t!("triage-pregnant-postpartum-heart")),
-        rule(Red, OBSTETRIC, outside(Temperature, 350, 390), ObstetricTriage,
+        rule(Red, OBSTETRIC, outside_range(Temperature, 350, 390), ObstetricTriage,
             t!("triage-pregnant-postpartum-above")),
         rule(Yellow, OBSTETRIC, in_range(Temperature, 375, 390), ObstetricTriage,
             t!("triage-pregnant-postpartum-37")),

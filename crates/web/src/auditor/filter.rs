@@ -23,7 +23,7 @@ pub fn read(context: &RequestContext<'_>) -> Result<Option<v1::AccessFilter>, Pa
     let text = |name| Some(fields.text(name).trim()).filter(|text| !text.is_empty());
     let invalid = |error| context.invalid_input(&error);
     let day = |name| text(name).map(values::parse_day).transpose().map_err(invalid);
-    let clues = text("facility").map(values::clues).transpose().map_err(invalid)?;
+    let clues = text("facility").map(values::parse_clues).transpose().map_err(invalid)?;
     Ok(Some(v1::AccessFilter {
         first_day: day("first")?.map(|day| day.to_string()).unwrap_or_default(),
         last_day: day("last_day")?.map(|day| day.to_string()).unwrap_or_default(),
@@ -67,8 +67,9 @@ pub fn form(
         let author = v1::Author { principal: 0, role: role.into() };
         (author.role, events::role_label(context, Some(author)).to_owned())
     });
-    let bases = accesses::BASES.map(|basis| (basis, context.cell_title(accesses::basis(basis))));
-    let kinds = accesses::KINDS.map(|kind| (kind, context.cell_title(accesses::kind(kind))));
+    let bases =
+        accesses::LEGAL_BASES.map(|basis| (basis, context.cell_title(accesses::basis(basis))));
+    let kinds = accesses::ACCESS_KINDS.map(|kind| (kind, context.cell_title(accesses::kind(kind))));
     let (first, last) = coverage.map(|days| (&days.first_day, &days.last_day)).unzip();
     html! {
         form.card.filters.screen action=(context.page) {
@@ -81,15 +82,15 @@ pub fn form(
             (input("author", "text", t!(context, "web-auditor-login"), None))
             div.row {
                 button.main { (t!(context, "web-auditor-apply")) }
-                (shortcuts(context, names))
+                (period_links(context, names))
             }
         }
     }
 }
 
 /// Renders links to the usual periods, and one that clears the filter.
-fn shortcuts(context: &RequestContext<'_>, names: &[&str]) -> Markup {
-    let today = Day::of(context.now);
+fn period_links(context: &RequestContext<'_>, names: &[&str]) -> Markup {
+    let today = Day::from_moment(context.now);
     let url = |days: u16| {
         let first = LocalDate::from_day(Day(today.0.saturating_sub(days - 1)));
         context.fields.only(names).with("first", first).with("last_day", "").to_url(&context.page)
@@ -107,7 +108,10 @@ pub fn day(context: &RequestContext<'_>, text: &str) -> String {
 }
 
 /// Describes the period of a report.
-pub fn period(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> String {
+pub fn describe_period(
+    context: &RequestContext<'_>,
+    coverage: Option<&v1::AccessCoverage>,
+) -> String {
     let v1::AccessCoverage { first_day, last_day, .. } = coverage.cloned().unwrap_or_default();
     let (first, last) = (day(context, &first_day), day(context, &last_day));
     if first == last {
@@ -117,7 +121,10 @@ pub fn period(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage
 }
 
 /// Renders a warning if a report does not cover its whole period.
-pub fn warning(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> Markup {
+pub fn coverage_warning(
+    context: &RequestContext<'_>,
+    coverage: Option<&v1::AccessCoverage>,
+) -> Markup {
     let warning = accesses::incomplete_warning(coverage);
     html! {
         @if let Some(texts) = warning { (forms::alert(&texts.into_language(context.language))) }

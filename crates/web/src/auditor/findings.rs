@@ -26,13 +26,13 @@ pub async fn review(context: &RequestContext<'_>) -> PageResult {
     match rpc_write!(context, Audit.review_finding(ReviewFindingRequest { name, note, reopen })) {
         Ok(_) => {
             let done = if reopen { "reopened" } else { "reviewed" };
-            layout::redirect(&scope(context).with("done", done).to_url("findings"))
+            layout::redirect(&scope_fields(context).with("done", done).to_url("findings"))
         }
         Err(failure) => render(context, Some(failure.message(context))).await,
     }
 }
 
-fn scope(context: &RequestContext<'_>) -> Fields {
+fn scope_fields(context: &RequestContext<'_>) -> Fields {
     context.fields.only(filter::SCOPE_FIELDS)
 }
 
@@ -66,7 +66,7 @@ async fn worklist(
         div.split {
             div {
                 p.tabs { @for (value, label, count) in tabs {
-                    a href=(scope(context).with("reviewed", value).to_url("findings"))
+                    a href=(scope_fields(context).with("reviewed", value).to_url("findings"))
                         aria-current=[(value.is_empty() != shows_reviewed).then_some("true")] {
                         (label) " " span.count { (count) }
                     }
@@ -81,7 +81,7 @@ async fn worklist(
                     p.hint { (t!(context, "web-auditor-first-rows", count = shown.len())) }
                 }
             }
-            (rules(context, found.thresholds.unwrap_or_default()))
+            (render_rules(context, found.thresholds.unwrap_or_default()))
         }
     };
     Ok((found.coverage, content))
@@ -123,7 +123,7 @@ fn card(
             }
         }
         p { (explanation(context, finding)) }
-        @for review in &finding.reviews { (review_line(context, review)) }
+        @for review in &finding.reviews { (render_review(context, review)) }
         (review_form(context, index, finding))
     } }
 }
@@ -158,7 +158,7 @@ fn explanation(context: &RequestContext<'_>, finding: &v1::Finding) -> String {
     t!(context, "web-auditor-found-threshold", fact, threshold = finding.threshold)
 }
 
-fn review_line(context: &RequestContext<'_>, review: &v1::FindingReview) -> Markup {
+fn render_review(context: &RequestContext<'_>, review: &v1::FindingReview) -> Markup {
     let auditor = review.auditor.clone().unwrap_or_default();
     let action =
         if review.reopened { t!("web-auditor-reopened-by") } else { t!("web-auditor-reviewed-by") };
@@ -190,12 +190,12 @@ fn review_form(context: &RequestContext<'_>, index: usize, finding: &v1::Finding
     let reopen = if finding.open { "" } else { "1" };
     forms::form(
         "findings",
-        scope(context).with("finding", &finding.name).with("reopen", reopen),
+        scope_fields(context).with("finding", &finding.name).with("reopen", reopen),
         content,
     )
 }
 
-fn rules(context: &RequestContext<'_>, limits: v1::FindingThresholds) -> Markup {
+fn render_rules(context: &RequestContext<'_>, limits: v1::FindingThresholds) -> Markup {
     let (count, factor, hour) = (limits.people, limits.peer_factor, limits.night_end_hour);
     let all = [
         (FindingRule::ManyPeople, t!(context, "web-auditor-rule-many-people", count, factor)),

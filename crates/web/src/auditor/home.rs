@@ -62,8 +62,8 @@ async fn overview(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let viewers = reports::viewer_table(context, &summary, AUDIT_OVERVIEW_ROWS).await?;
     let open = found.findings.iter().filter(|finding| finding.open).take(AUDIT_OVERVIEW_ROWS);
     Ok(html! {
-        h2 { (filter::period(context, summary.coverage.as_ref())) }
-        (filter::warning(context, summary.coverage.as_ref()))
+        h2 { (filter::describe_period(context, summary.coverage.as_ref())) }
+        (filter::coverage_warning(context, summary.coverage.as_ref()))
         (reports::totals(context, &summary))
         div.split {
             div { (viewers) p { a href="summary" { (t!(context, "web-auditor-whole-summary")) } } }
@@ -88,14 +88,14 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
     let normalized = query.trim().to_lowercase();
     if let Ok(id) = values::parse_commitment_id(normalized.trim_start_matches("folio ")) {
         return Ok(crate::components::booking::url(id));
-    } else if let Ok(clues) = values::clues(query.trim()) {
+    } else if let Ok(clues) = values::parse_clues(query.trim()) {
         return Ok(with("facility", clues).to_url("journal"));
     } else if let Ok(author) = values::author(&normalized.replace(' ', ":")) {
         return Ok(with("author", author_text(&author)).to_url("journal"));
     }
     // Five letters followed by digits is a mistyped CLUES, since no CURP starts that way.
     let (letters, digits) = normalized.split_at_checked(5).unwrap_or_default();
-    if let Err(error) = values::clues(query.trim())
+    if let Err(error) = values::parse_clues(query.trim())
         && letters.bytes().all(|item| item.is_ascii_alphabetic())
         && (4..=7).contains(&digits.len())
         && digits.starts_with(|item: char| item.is_ascii_digit())

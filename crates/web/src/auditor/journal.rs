@@ -34,7 +34,7 @@ pub async fn person(context: &RequestContext<'_>) -> PageResult {
     view::page(context, &title, &view::event_table(context, &response.events, older).await?)
 }
 
-pub async fn booking(context: &RequestContext<'_>) -> PageResult {
+pub async fn booking_page(context: &RequestContext<'_>) -> PageResult {
     let id = context.required_field("id")?;
     let mut entries = events::booking_history(context, id).await?;
     entries.reverse();
@@ -86,7 +86,7 @@ pub async fn search(context: &RequestContext<'_>) -> PageResult {
             p { a href=(url) { (t!(context, "web-auditor-only-accesses")) } }
         }
         form.card action="journal" {
-            (forms::hidden(&filter_fields))
+            (forms::hidden_inputs(&filter_fields))
             label for="until" { (t!(context, "web-auditor-until-mexico-city-time")) }
             div.line {
                 input id="until" name="until" type="datetime-local"

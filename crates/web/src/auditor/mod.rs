@@ -17,7 +17,7 @@ routes! {
     GET "" => home::page;
     POST "" => home::search;
     GET "person" => journal::person;
-    GET "booking" => journal::booking;
+    GET "booking" => journal::booking_page;
     GET "journal" => journal::search;
     GET "summary" => reports::summary;
     GET "summary.csv" => reports::export_summary;

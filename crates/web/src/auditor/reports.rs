@@ -28,9 +28,9 @@ pub fn page(
 ) -> PageResult {
     let coverage = report.as_ref().ok().and_then(|(coverage, _)| coverage.clone());
     let body = html! {
-        @if coverage.is_some() { p.hint { (filter::period(context, coverage.as_ref())) } }
+        @if coverage.is_some() { p.hint { (filter::describe_period(context, coverage.as_ref())) } }
         (filter::form(context, fields, coverage.as_ref()))
-        (filter::warning(context, coverage.as_ref()))
+        (filter::coverage_warning(context, coverage.as_ref()))
         (view::markup_or_alert(context, report.map(|(_, content)| content)))
     };
     view::page(context, title, &body)
@@ -147,7 +147,7 @@ fn viewer_row(
                 " · " (format_count(context, entry.count))
             } " "
         } }
-        td data-label=(last) { (context.short_time(row.last_time, NO_FACILITY)) }
+        td data-label=(last) { (context.format_short_time(row.last_time, NO_FACILITY)) }
     } }
 }
 

@@ -11,7 +11,7 @@ use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::accesses::person_of;
+use output::tables::accesses::event_person_id;
 use wire::convert::request::author_text;
 use wire::v1;
 use wire::v1::event::Happening;
@@ -117,10 +117,11 @@ fn row(
         Some(Happening::Commitment(change)) => Some(change.id),
         _ => None,
     };
-    let person = uuid::Uuid::from_slice(person_of(item)).ok().filter(|_| context.page != "person");
+    let person =
+        uuid::Uuid::from_slice(event_person_id(item)).ok().filter(|_| context.page != "person");
     html! { tr {
         td.time {
-            (datetime::exact_time(item.time, &item.time_zone))
+            (datetime::format_exact_time(item.time, &item.time_zone))
             br; small { (context.zone_label(&item.time_zone)) }
         }
         td { (author_link(context, item.author, names)) (place(&item.author_facility)) }

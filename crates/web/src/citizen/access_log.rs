@@ -32,7 +32,7 @@ impl LogEntry {
         (event.author, if event.author.is_some() { "" } else { &event.author_facility })
     }
 
-    fn repeats(&self, other: &Self) -> bool {
+    fn is_repeat_of(&self, other: &Self) -> bool {
         let day = |line: &Self| dates::local_date(line.event.time, &line.event.time_zone);
         self.viewer() == other.viewer()
             && self.description == other.description
@@ -49,7 +49,7 @@ fn merge_repeated_actions(mut all: Vec<LogEntry>) -> (Vec<LogEntry>, Option<u64>
     let (mut lines, mut revision) = (Vec::<LogEntry>::new(), 0);
     for line in all {
         let is_full = lines.len() >= ACCESS_LINES_SHOWN && line.event.revision < revision;
-        let repeated = lines.iter().position(|shown| shown.repeats(&line));
+        let repeated = lines.iter().position(|shown| shown.is_repeat_of(&line));
         if is_full && repeated.is_none() {
             return (lines, Some(revision));
         }
@@ -205,8 +205,10 @@ fn viewer_card(
         role = format!("{role}, {}", workplace.display_name);
     }
     let name = latest.author.as_ref().and_then(|author| names.get(&login_resource(author)));
-    let (count, day) =
-        (lines.iter().map(|line| line.count).sum::<usize>(), context.day_of(latest.time, zone));
+    let (count, day) = (
+        lines.iter().map(|line| line.count).sum::<usize>(),
+        context.format_date(latest.time, zone),
+    );
     html! { div.card.viewer {
         @if let Some(name) = name { h2 { (name.text) } p.hint { (role) } } @else { h2 { (role) } }
         details {
@@ -217,7 +219,7 @@ fn viewer_card(
             ul { @for LogEntry { event, description, count } in lines { li {
                 (description)
                 small {
-                    (capitalize(&context.day_of(event.time, zone))) ", "
+                    (capitalize(&context.format_date(event.time, zone))) ", "
                     (datetime::format_hour(event.time, zone))
                     @if *count > 1 { " · " (t!(context, "web-citizen-times-that-day", count)) }
                     @let facility = directory.get(&event.facility);

@@ -28,7 +28,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // A booking that was moved before feature level 9 does not name the booking that replaced it,
     // so search the patient's bookings for that one.
     if commitment.status() == Status::Transferred && commitment.transferred_to.is_empty() {
-        let mut own = super::own_permissions(context).await?.commitments.into_iter();
+        let mut own = super::fetch_own_permissions(context).await?.commitments.into_iter();
         successor =
             own.find(|entry| last_segment(&entry.transferred_from) == commitment.id.to_string());
     }
@@ -46,7 +46,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         @if commitment.undecided_time.is_some() { (keep_or_release_form(context, &booking)) }
         @if is_confirmed && !booking.is_from_home() {
-            (booking.slip_with_number(context, &number_with_code(context, commitment.id)))
+            (booking.slip_with_number(context, &number_with_qr_code(context, commitment.id)))
         } @else { (booking.slip(context)) }
         (remote)
         (consent::request_card(context, &booking))
@@ -79,7 +79,7 @@ fn confirmation(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     } }
 }
 
-fn number_with_code(context: &RequestContext<'_>, id: u64) -> Markup {
+fn number_with_qr_code(context: &RequestContext<'_>, id: u64) -> Markup {
     html! { dd.ticket {
         img src=(with("id", id).to_url("slip.png")) width="116" height="116"
             alt=(t!(context, "web-citizen-slip-qr-code", id));

@@ -25,13 +25,17 @@ const COMMON_SPECIALTIES: [Specialty; 5] = [
 ];
 
 /// Returns the answers so far.
-pub fn answers(context: &RequestContext<'_>) -> Fields {
+pub fn wizard_answers(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
 /// Returns the URL of the next question, with this answer added.
-fn next_url(context: &RequestContext<'_>, name: &str, answer: impl std::fmt::Display) -> String {
-    answers(context).with(name, answer).to_url("book")
+fn next_question_url(
+    context: &RequestContext<'_>,
+    name: &str,
+    answer: impl std::fmt::Display,
+) -> String {
+    wizard_answers(context).with(name, answer).to_url("book")
 }
 
 /// Renders the booking wizard's first unanswered question.
@@ -44,8 +48,9 @@ pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
         location_page(context).await
     } else if !context.fields.has("part") {
         let parts = TimePreference::ALL.iter().zip(0..);
-        let parts = parts
-            .map(|(part, number)| (context.translate(*part), next_url(context, "part", number)));
+        let parts = parts.map(|(part, number)| {
+            (context.translate(*part), next_question_url(context, "part", number))
+        });
         context.page(t!(context, "web-citizen-when-come"), forms::link_list(parts))
     } else {
         places_page(context).await
@@ -93,18 +98,23 @@ async fn location_page(context: &RequestContext<'_>) -> PageResult {
     let position = clinic::fetch_own(context, &details).await.and_then(|clinic| clinic.position);
     let body = html! {
         @if let Some(position) = position {
-            @let to = next_url(context, "near", location::format_position(position));
+            @let to = next_question_url(context, "near", location::format_position(position));
             p { a.button.wide href=(to) { (t!(context, "web-citizen-near-usual-clinic")) } }
         }
-        (location::location_form(context, "book", &answers(context), &details.postcode))
+        (location::location_form(context, "book", &wizard_answers(context), &details.postcode))
     };
     context.page(t!(context, "web-citizen-where-should-we-search"), body)
 }
 
 fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
     match context.fields.has("remote") {
-        true => (t!(context, "web-citizen-i-prefer-go-person"), next_url(context, "remote", "")),
-        false => (t!(context, "web-citizen-i-prefer-remote"), next_url(context, "remote", 1)),
+        true => (
+            t!(context, "web-citizen-i-prefer-go-person"),
+            next_question_url(context, "remote", ""),
+        ),
+        false => {
+            (t!(context, "web-citizen-i-prefer-remote"), next_question_url(context, "remote", 1))
+        }
     }
 }
 
@@ -113,7 +123,7 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     let choice = |specialty: Specialty| {
         (
             context.cell_title(labels::specialty(specialty.into())),
-            next_url(context, field, i32::from(specialty)),
+            next_question_url(context, field, i32::from(specialty)),
         )
     };
     let all = (1..=i32::from(u8::MAX)).filter_map(|number| Specialty::try_from(number).ok());
@@ -230,25 +240,29 @@ fn alternative_links(
     is_other_hour: bool,
     nowhere: bool,
 ) -> Vec<(&'static str, String)> {
-    let mut options =
-        vec![(t!(context, "web-citizen-search-near-another-town"), next_url(context, "near", ""))];
+    let mut options = vec![(
+        t!(context, "web-citizen-search-near-another-town"),
+        next_question_url(context, "near", ""),
+    )];
     let hours_filter = hours::preferred_hours(context).filter(|_| !is_other_hour);
     options.extend(
-        hours_filter
-            .map(|_| (t!(context, "web-citizen-search-time"), next_url(context, "part", 0))),
-    );
-    options.extend(
-        (!nowhere).then(|| {
-            (t!(context, "web-citizen-join-waiting-list"), answers(context).to_url("wait"))
+        hours_filter.map(|_| {
+            (t!(context, "web-citizen-search-time"), next_question_url(context, "part", 0))
         }),
     );
+    options.extend((!nowhere).then(|| {
+        (t!(context, "web-citizen-join-waiting-list"), wizard_answers(context).to_url("wait"))
+    }));
     if context.fields.parsed::<i32>("also").is_some() {
-        options.push((t!(context, "web-citizen-search-first-only"), next_url(context, "also", "")));
+        options.push((
+            t!(context, "web-citizen-search-first-only"),
+            next_question_url(context, "also", ""),
+        ));
     } else if !context.fields.has("move") {
         options.push(toggle_remote_link(context));
         let in_person = !context.fields.has("remote");
         options.extend(in_person.then(|| {
-            (t!(context, "web-citizen-i-need-another-visit"), next_url(context, "more", 1))
+            (t!(context, "web-citizen-i-need-another-visit"), next_question_url(context, "more", 1))
         }));
     }
     options

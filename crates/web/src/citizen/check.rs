@@ -11,7 +11,7 @@ use maud::html;
 use wire::v1::{self, ErrorReason};
 
 /// The rejection reasons that concern only the chosen slot, so that the user can try another.
-const SLOT_UNAVAILABLE: [ErrorReason; 7] = [
+const SLOT_UNAVAILABLE_REASONS: [ErrorReason; 7] = [
     ErrorReason::PractitionerBusy,
     ErrorReason::Taken,
     ErrorReason::Blocked,
@@ -24,8 +24,10 @@ const SLOT_UNAVAILABLE: [ErrorReason; 7] = [
 /// Renders the page on which the user reviews the chosen slot before booking it. A user who returns
 /// here after booking is redirected to the booking.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let (slot, own) =
-        (hours::find_slot(context).await?, super::own_permissions(context).await?.commitments);
+    let (slot, own) = (
+        hours::find_slot(context).await?,
+        super::fetch_own_permissions(context).await?.commitments,
+    );
     if let Some(taken) = own.iter().find(|candidate| {
         slot.as_ref().is_some_and(|slot_found| slot_found.name == candidate.place)
     }) {
@@ -87,7 +89,9 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     };
     let booked = match result {
         Err(failure)
-            if failure.reason().is_some_and(|reason| SLOT_UNAVAILABLE.contains(&reason)) =>
+            if failure
+                .reason()
+                .is_some_and(|reason| SLOT_UNAVAILABLE_REASONS.contains(&reason)) =>
         {
             return redirect_to_other_slots(&context.fields);
         }

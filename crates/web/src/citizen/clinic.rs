@@ -56,7 +56,7 @@ pub async fn fetch_own(
 /// first. A user who may not read the history gets those of the upcoming appointments.
 async fn booked_services(context: &RequestContext<'_>) -> Result<Vec<String>, PageError> {
     if !family::is_page_available(context, "seen") {
-        let mut all = super::own_permissions(context).await?.commitments;
+        let mut all = super::fetch_own_permissions(context).await?.commitments;
         all.retain(|entry| entry.slot_start_time.is_some() && entry.basis.is_none());
         all.sort_by_key(|entry| Reverse(entry.id));
         return Ok(all.into_iter().map(|entry| entry.service).collect());

@@ -24,7 +24,7 @@ pub fn staff_consent_notice(context: &RequestContext<'_>, consents: &[v1::Consen
 /// Lists the user's consents and judicial orders. Consents in force come first, and among them
 /// those that staff recorded; otherwise the newest is first.
 pub async fn list(context: &RequestContext<'_>) -> PageResult {
-    let mut permissions = super::own_permissions(context).await?;
+    let mut permissions = super::fetch_own_permissions(context).await?;
     permissions.consents.sort_by_key(|entry| {
         Reverse((consent::is_in_force(context, entry), consent::is_staff_recorded(entry), entry.id))
     });

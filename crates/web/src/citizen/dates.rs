@@ -16,7 +16,7 @@ pub fn local_date(time: Option<Timestamp>, zone: &str) -> LocalDate {
 }
 
 /// Renders a date as `mar 9 feb`. Screen readers skip it, so put the full date beside it.
-pub fn tile(context: &RequestContext<'_>, date: LocalDate) -> Markup {
+pub fn date_tile(context: &RequestContext<'_>, date: LocalDate) -> Markup {
     let text = date.to_string();
     let mut numbers = text.split('-').skip(1).filter_map(|part| part.parse::<usize>().ok());
     let (month, day) = (numbers.next().unwrap_or(1), numbers.next().unwrap_or(1));
@@ -49,7 +49,7 @@ pub fn day_picker(
         @let date = local_date(day.start_time, &day.time_zone);
         @let to = query.clone().with("day", date).to_url("hours");
         li { a href=(to) aria-current=[(selected == Some(date)).then_some("date")] {
-            (tile(context, date))
+            (date_tile(context, date))
             span.unseen { (context.format_day(date)) ", " }
             @if day.free == 1 { (t!(context, "web-citizen-one-slot")) }
             @else { (t!(context, "web-citizen-slots", count = day.free)) }

@@ -48,7 +48,7 @@ pub async fn put(
 }
 
 /// Returns the last two digits of the phone number.
-pub fn last_digits(details: &PersonDetails) -> &str {
+pub fn last_phone_digits(details: &PersonDetails) -> &str {
     details.phone.get(details.phone.len().saturating_sub(2)..).unwrap_or_default()
 }
 

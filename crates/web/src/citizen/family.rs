@@ -19,10 +19,10 @@ const OWN_ACCOUNT_PAGES: [&str; 6] =
 
 /// Pages about consents, history and details. A representative of the kind `Helper`, who may only
 /// book, cannot open them.
-const HELPER_DENIED_PAGES: [&str; 9] =
+const PAGES_DENIED_TO_HELPERS: [&str; 9] =
     ["permissions", "seen", "receipt", "verify", "details", "forget", "clinic", "code", "phone"];
 /// Pages that need a verified account.
-const VERIFIED_PAGES: [&str; 8] =
+const VERIFIED_ONLY_PAGES: [&str; 8] =
     ["subscription", "credential", "family", "permissions", "seen", "receipt", "details", "clinic"];
 
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
@@ -38,7 +38,7 @@ pub async fn act_as_representative(context: &mut RequestContext<'_>) -> Result<b
         PageError::InvalidInput(t!(context, "web-citizen-not-represent-person").to_owned())
     })?;
     switch_to(context, representation);
-    if !context.caller.verified && HELPER_DENIED_PAGES.contains(&context.page.as_str()) {
+    if !context.caller.verified && PAGES_DENIED_TO_HELPERS.contains(&context.page.as_str()) {
         return Err(PageError::InvalidInput(t!(context, "web-citizen-only-patient").to_owned()));
     }
     let is_available = !OWN_ACCOUNT_PAGES.contains(&context.page.as_str());
@@ -112,10 +112,10 @@ impl<'a> Relative<'a> {
 /// Returns whether a page is available to the user, who may be acting for another person.
 pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
     match context.acting_for {
-        None => context.caller.verified || !VERIFIED_PAGES.contains(&page),
+        None => context.caller.verified || !VERIFIED_ONLY_PAGES.contains(&page),
         Some(_) => {
             !OWN_ACCOUNT_PAGES.contains(&page)
-                && (context.caller.verified || !HELPER_DENIED_PAGES.contains(&page))
+                && (context.caller.verified || !PAGES_DENIED_TO_HELPERS.contains(&page))
         }
     }
 }

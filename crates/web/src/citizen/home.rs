@@ -7,7 +7,7 @@ use crate::components::layout::Layout;
 use crate::components::{datetime, teleconsultation};
 use crate::limits::RELATIVE_VISITS_SHOWN;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::ROOT;
 use crate::translation::capitalize;
 use i18n::{Message, t};
@@ -39,7 +39,7 @@ async fn visits(
 
 /// Renders the home page of the user, or of the person whom they act for.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let permissions = super::own_permissions(context).await?;
+    let permissions = super::fetch_own_permissions(context).await?;
     let all = visits(context, permissions.commitments).await?;
     let without_people = true;
     let mut referrals = rpc_list!(
@@ -105,7 +105,7 @@ fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     html! { div.card {
         @if let Some(text) = required_action(entry) { p.late { (context.translate(text)) } }
         div.visit {
-            @if let Some(date) = date { (dates::tile(context, date)) }
+            @if let Some(date) = date { (dates::date_tile(context, date)) }
             div {
                 @if let Some(text) = date.and_then(|date| dates::days_until(context, date, zone)) {
                     span.tag { (text) }
@@ -139,7 +139,9 @@ async fn family_section(context: &RequestContext<'_>) -> Result<Markup, PageErro
     let mut rows = Vec::new();
     for relative in Relative::fetch_all(context, &context.caller.represents).await {
         // The representation may have ended since the user was authenticated.
-        if let Some(permissions) = if_permitted(super::own_permissions(&relative.context).await)? {
+        if let Some(permissions) =
+            none_if_forbidden(super::fetch_own_permissions(&relative.context).await)?
+        {
             let all = visits(&relative.context, permissions.commitments).await?;
             rows.push(relative_row(context, &relative, &all));
         }

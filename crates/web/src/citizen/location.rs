@@ -51,7 +51,7 @@ pub fn location_form(
             } }
         }
         form action=(page) {
-            (forms::hidden(fields))
+            (forms::hidden_inputs(fields))
             label for="near" { (t!(context, "web-citizen-nearest-town")) }
             select id="near" name="near" required {
                 option value="" { (t!(context, "web-citizen-choose")) }

@@ -36,7 +36,7 @@ routes! {
     POST "check" => check::submit;
     GET "wait" => waiting::nearby_facilities;
     POST "wait" => waiting::join_or_leave;
-    GET "waiting" => waiting::my_lists;
+    GET "waiting" => waiting::own_lists_page;
     POST "attend" => appointment::confirm_attendance;
     GET "booking" => appointment::page;
     GET "slip.png" => appointment::qr_code;
@@ -69,7 +69,7 @@ routes! {
 }
 
 /// Fetches the user's consents and commitments.
-async fn own_permissions(
+async fn fetch_own_permissions(
     context: &RequestContext<'_>,
 ) -> Result<v1::GetPermissionsResponse, PageError> {
     let person = reference_by_id(&context.caller.person);

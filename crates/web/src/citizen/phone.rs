@@ -14,7 +14,7 @@ use wire::v1::{self, send_code_request::Use};
 
 /// Renders whether the phone is verified and, if it is not, the button that sends a code.
 pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
-    let digits = details::last_digits(details);
+    let digits = details::last_phone_digits(details);
     html! {
         @if details.phone_verified {
             p { span.tag { (t!(context, "web-citizen-phone-verified", digits)) } }
@@ -59,7 +59,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let input = TextInput {
         name: "code",
         label: t!(context, "web-citizen-code"),
-        hint: &t!(context, "web-citizen-code-sent", digits = details::last_digits(&details)),
+        hint: &t!(context, "web-citizen-code-sent", digits = details::last_phone_digits(&details)),
         value: "",
         error,
         button: t!(context, "web-verify"),

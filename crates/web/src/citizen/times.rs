@@ -2,7 +2,7 @@
 
 use super::{book, dates, waiting};
 use crate::components::booking::BookingView;
-use crate::components::hours::{self, AFTERNOON_MINUTE};
+use crate::components::hours::{self, AFTERNOON_START_MINUTE};
 use crate::components::{datetime, forms, places};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED, TIMES_SHOWN};
 use crate::request::context::RequestContext;
@@ -125,7 +125,7 @@ fn render_times(
     let start = |slot: &v1::Slot| datetime::moment(slot.start_time);
     let is_morning = |slot: &v1::Slot| {
         let time = datetime::zone(display_zone).to_local(start(slot)).time;
-        time.second_of_day() / 60 < AFTERNOON_MINUTE
+        time.second_of_day() / 60 < AFTERNOON_START_MINUTE
     };
     let (shown, later) = slots.split_at(slots.len().min(TIMES_SHOWN));
     let choice = query.only(&["service", "ask", "move", "following", "second"]);
@@ -177,6 +177,6 @@ fn alternatives(context: &RequestContext<'_>, facility: &v1::Facility, query: &F
                     t!(context, "web-citizen-join-this-waiting-list")))
             } }
         }
-        (waiting::call_suggestion(context, facility))
+        (waiting::render_call_hint(context, facility))
     }
 }

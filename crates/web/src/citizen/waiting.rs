@@ -26,7 +26,7 @@ pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     let matches =
         all.iter().filter_map(|location| Some((location, location.services.iter().find(offers)?)));
     let matches: Vec<_> = matches.take(PLACES_SHOWN as usize).collect();
-    let answers = book::answers(context);
+    let answers = book::wizard_answers(context);
     let other_ways = [
         (t!(context, "web-citizen-search-near-another-town"), answers.clone().with("near", "")),
         (t!(context, "web-citizen-search-time"), answers.with("part", 0).with("before", "")),
@@ -58,9 +58,9 @@ fn card(
 }
 
 /// Lists the waiting lists that the user is on.
-pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
+pub async fn own_lists_page(context: &RequestContext<'_>) -> PageResult {
     let mut cards = Vec::new();
-    for name in super::own_permissions(context).await?.waiting_services {
+    for name in super::fetch_own_permissions(context).await?.waiting_services {
         let (service, consistency) = (name.clone(), linearizable());
         let list = rpc!(
             context,
@@ -114,11 +114,11 @@ fn next_steps(context: &RequestContext<'_>, facility: &v1::Facility, service: &s
                 (t!(context, "web-citizen-search-nearby-facilities"))
             } }
         }
-    } (call_suggestion(context, facility)) }
+    } (render_call_hint(context, facility)) }
 }
 
 /// Renders the suggestion to call a facility, if it has a telephone.
-pub fn call_suggestion(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+pub fn render_call_hint(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
     html! { @if !facility.telephone.is_empty() { p {
         (t!(context, "web-citizen-call-facility")) " " (forms::telephone_link(&facility.telephone))
     } } }
@@ -129,7 +129,7 @@ fn offer_delivery_notice(context: &RequestContext<'_>, details: &v1::PersonDetai
     let has_contact = !details.phone.is_empty() || !details.email.is_empty();
     html! {
         @if !details.phone.is_empty() {
-            @let digits = details::last_digits(details);
+            @let digits = details::last_phone_digits(details);
             p { (t!(context, "web-citizen-offer-by-phone", digits)) }
         }
         @if !details.email.is_empty() {

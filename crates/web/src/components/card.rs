@@ -36,7 +36,7 @@ pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Markup {
 
 /// Returns today's date, in the form used to check a credential's validity.
 pub fn today(context: &RequestContext<'_>) -> Day {
-    ledger::model::Day::of(context.now).into()
+    ledger::model::Day::from_moment(context.now).into()
 }
 
 /// Parses a scanned credential, a CURP or a person's ID. Also returns the credential's generation
@@ -48,7 +48,7 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
     }
     if text.len() <= TYPED_CHARACTERS_MAX {
         let curp =
-            values::curp(text).map_err(|error| error.texts().into_language(context.language));
+            values::parse_curp(text).map_err(|error| error.texts().into_language(context.language));
         return Ok((Person::Curp(curp.map_err(PageError::InvalidInput)?), 0));
     }
     let verifier = context

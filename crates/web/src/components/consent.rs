@@ -19,7 +19,7 @@ use wire::v1::{self, Channel};
 
 /// The number of days after the visit for which a requested consent stays valid, since the visit
 /// may be moved or a stay extended.
-const DAYS_AFTER_VISIT: u64 = 30;
+const VALID_DAYS_AFTER_VISIT: u64 = 30;
 
 /// Returns how the patient gives a consent statement: through their own account in the citizen
 /// portal, or else at the counter with the signed-in staff member as witness.
@@ -46,7 +46,7 @@ pub fn is_staff_recorded(consent: &v1::Consent) -> bool {
 
 /// Whether the consent's only evidence is the statement of a single staff member, with no
 /// countersignature.
-pub fn is_sole_attestation(consent: &v1::Consent) -> bool {
+pub fn has_single_witness(consent: &v1::Consent) -> bool {
     consent.evidence() == v1::Evidence::StaffStatement && consent.countersigned_by.is_none()
 }
 
@@ -62,7 +62,7 @@ pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> 
     // The end time is exclusive, so step back one microsecond: a consent that ends at midnight is
     // shown as valid through the day before.
     let last = Moment::from_micros(datetime::moment(scope.until_time).micros().saturating_sub(1));
-    let until = context.day_of(timestamp(last), NO_FACILITY);
+    let until = context.format_date(timestamp(last), NO_FACILITY);
     html! {
         h2 {
             (places::institution_labels(&scope.institution_codes))
@@ -82,7 +82,7 @@ pub fn summary(
     consent: &v1::Consent,
     directory: &FacilityDirectory,
 ) -> Markup {
-    let day = |time| context.day_of(time, NO_FACILITY);
+    let day = |time| context.format_date(time, NO_FACILITY);
     let (granted, facility) = (day(consent.grant_time), directory.get(&consent.recorded_at));
     html! {
         (render_scope(context, consent.scope.as_ref()))
@@ -102,7 +102,7 @@ pub fn summary(
             @if consent.countersigned_by.is_some() {
                 (t!(context, "web-consent-second-staff-member"))
             }
-            @if is_sole_attestation(consent) { (t!(context, "web-consent-covers-booking-only")) }
+            @if has_single_witness(consent) { (t!(context, "web-consent-covers-booking-only")) }
         } }
         @if consent.dispute_time.is_some() {
             p {
@@ -126,7 +126,7 @@ pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Mom
         .as_ref()
         .and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
     let last = last.map_or(Moment::MAX, |day| day.start());
-    ends.plus_seconds(DAYS_AFTER_VISIT * DAY_SECONDS).min(last)
+    ends.plus_seconds(VALID_DAYS_AFTER_VISIT * DAY_SECONDS).min(last)
 }
 
 /// Renders a hold's consent request, if it has one. Focus is on the question, not on a button, so
@@ -134,9 +134,9 @@ pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Mom
 pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
     let until = requested_expiry(context, hold);
-    let day = context.day_of(timestamp(until), &hold.commitment.time_zone);
+    let day = context.format_date(timestamp(until), &hold.commitment.time_zone);
     let all: BTreeSet<_> = hold
-        .awaiting_consent()
+        .holds_awaiting_consent()
         .map(|entry| places::institution_label(&entry.facility.institution))
         .collect();
     let institutions = Vec::from_iter(all).join(", ");

@@ -41,7 +41,7 @@ pub fn format_duration(minutes: u32) -> String {
 }
 
 /// Formats a local time as `2027-01-05 08:30:15`.
-pub fn exact_time(time: Option<Timestamp>, zone: &str) -> String {
+pub fn format_exact_time(time: Option<Timestamp>, zone: &str) -> String {
     let LocalDateTime { date, time, .. } = to_local_time(time, zone);
     format!("{date} {time}")
 }
@@ -62,17 +62,17 @@ impl RequestContext<'_> {
     }
 
     /// Formats the local date of a timestamp.
-    pub fn day_of(&self, time: Option<Timestamp>, zone: &str) -> String {
+    pub fn format_date(&self, time: Option<Timestamp>, zone: &str) -> String {
         self.format_day(to_local_time(time, zone).date)
     }
 
     /// Formats a timestamp as `martes 5 de enero, 08:30`.
     pub fn date_time(&self, time: Option<Timestamp>, zone: &str) -> String {
-        format!("{}, {}", self.day_of(time, zone), format_hour(time, zone))
+        format!("{}, {}", self.format_date(time, zone), format_hour(time, zone))
     }
 
     /// Formats a timestamp, omitting the date if it is today.
-    pub fn short_time(&self, time: Option<Timestamp>, name: &str) -> String {
+    pub fn format_short_time(&self, time: Option<Timestamp>, name: &str) -> String {
         let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
         if is_today { format_hour(time, name) } else { self.date_time(time, name) }
     }

@@ -68,7 +68,7 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
         @if failure.is_retryable() && context.is_post() {
             p { (t!(context, "web-succeeded-already")) }
             form method="post" {
-                (forms::hidden(&context.fields))
+                (forms::hidden_inputs(&context.fields))
                 button.main autofocus { (t!(context, "web-try-again")) }
             }
         } @else if failure.is_retryable() {

@@ -6,14 +6,14 @@ use maud::{Markup, html};
 use uuid::Uuid;
 
 /// Renders fields as hidden inputs.
-pub fn hidden(fields: &Fields) -> Markup {
+pub fn hidden_inputs(fields: &Fields) -> Markup {
     html! { @for (name, value) in fields.iter() { input type="hidden" name=(name) value=(value); } }
 }
 
 /// Renders a POST form with a fresh request ID, which makes resubmission idempotent.
 pub fn form(action: &str, fields: Fields, content: Markup) -> Markup {
     let fields = fields.with("request", Uuid::now_v7());
-    html! { form method="post" action=(action) { (hidden(&fields)) (content) } }
+    html! { form method="post" action=(action) { (hidden_inputs(&fields)) (content) } }
 }
 
 /// Renders a POST form with a single button.
@@ -97,7 +97,7 @@ pub fn link_list(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> Ma
 }
 
 /// Renders a list under a heading with its item count.
-pub fn counted_list(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Markup {
+pub fn list_with_count(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Markup {
     let count = rows.len();
     html! {
         h2 { (title) " " span.count { @if count > ROWS_MAX { (ROWS_MAX) " / " } (count) } }

@@ -39,7 +39,7 @@ impl From<TimePreference> for Message {
 }
 
 /// The minute of the day at which the afternoon shift begins.
-pub const AFTERNOON_MINUTE: u32 = 14 * 60;
+pub const AFTERNOON_START_MINUTE: u32 = 14 * 60;
 
 /// The page sizes of the list of days (14) and of the list of times within a day (48).
 const DAY_AND_TIME_PAGE_SIZES: [i32; 2] = [14, 48];
@@ -49,8 +49,8 @@ pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
     let all = v1::Hours::default();
     Some(match TimePreference::ALL.get(context.fields.parsed::<usize>("part")?)? {
         TimePreference::Any => return None,
-        TimePreference::Morning => v1::Hours { until_minute: AFTERNOON_MINUTE, ..all },
-        TimePreference::Afternoon => v1::Hours { from_minute: AFTERNOON_MINUTE, ..all },
+        TimePreference::Morning => v1::Hours { until_minute: AFTERNOON_START_MINUTE, ..all },
+        TimePreference::Afternoon => v1::Hours { from_minute: AFTERNOON_START_MINUTE, ..all },
         TimePreference::Weekend => {
             v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
         }
@@ -87,7 +87,7 @@ pub fn local_time_suffix(
 /// Renders the days with free slots, each linked to its times.
 fn render_free_days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) -> Markup {
     forms::link_list(days.iter().map(|day| {
-        let name = capitalize(&context.day_of(day.start_time, &day.time_zone));
+        let name = capitalize(&context.format_date(day.start_time, &day.time_zone));
         let label = match day.free {
             1 => t!(context, "web-1-free", name),
             free => t!(context, "web-name-free", name, free),
@@ -168,7 +168,7 @@ pub fn time_label(
     zone: &str,
     display_zone: &str,
 ) -> String {
-    match context.day_of(time, display_zone) == context.day_of(time, zone) {
+    match context.format_date(time, display_zone) == context.format_date(time, zone) {
         true => datetime::format_hour(time, display_zone),
         false => context.date_time(time, display_zone),
     }

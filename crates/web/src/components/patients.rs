@@ -11,9 +11,9 @@ use wire::v1::{self, DeliveryStatus, Sex};
 /// The patients that a staff user may see, keyed by the resource name of their case: a hold,
 /// booking or referral.
 #[derive(Default)]
-pub struct Patients(BTreeMap<String, v1::Patient>);
+pub struct PatientsByCase(BTreeMap<String, v1::Patient>);
 
-impl Patients {
+impl PatientsByCase {
     /// Returns the details of the patient of `case`, which names a hold, booking or referral.
     pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
         self.0.get(case)?.details.as_ref()
@@ -35,10 +35,10 @@ impl RequestContext<'_> {
     /// Fetches the patients of these holds, bookings and referrals. The read is audited, so pass
     /// only the cases that the page shows. If a call fails, as it does without a quorum, the page
     /// is shown without those names.
-    pub async fn fetch_patients(&self, cases: Vec<&String>) -> Patients {
+    pub async fn fetch_patients(&self, cases: Vec<&String>) -> PatientsByCase {
         let cases: BTreeSet<_> = cases.into_iter().filter(|case| !case.is_empty()).collect();
         let cases: Vec<String> = cases.into_iter().cloned().collect();
-        let mut patients = Patients::default();
+        let mut patients = PatientsByCase::default();
         for names in cases.chunks(NAMES_PER_CALL_MAX) {
             let (names, consistency) = (names.to_vec(), self.read_consistency());
             match rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency })) {
@@ -50,7 +50,7 @@ impl RequestContext<'_> {
     }
 
     /// Returns a patient's name, or a placeholder text if no name is available.
-    pub fn patient_name<'a>(&self, patients: &'a Patients, case: &str) -> &'a str {
+    pub fn patient_name<'a>(&self, patients: &'a PatientsByCase, case: &str) -> &'a str {
         patients.name(case).unwrap_or(t!(self, "web-patient-no-name"))
     }
 

@@ -69,7 +69,7 @@ pub fn render(
     html! {
         (Form { context, action, hidden, name: WARD_FORM }.render_ward_form())
         (Form { context, action, hidden, name: CLINIC_FORM }.render_clinic_form())
-        (forms::counted_list(t!(context, "web-operator-services"), rows))
+        (forms::list_with_count(t!(context, "web-operator-services"), rows))
     }
 }
 

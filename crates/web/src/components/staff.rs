@@ -1,7 +1,7 @@
 //! Fetches the display names of the staff and practitioners on a page.
 
 use crate::limits::NAMES_PER_CALL_MAX;
-use crate::request::calls::facility_of;
+use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::v1;
@@ -24,7 +24,7 @@ impl StaffNames {
 
 /// Returns the resource name of a practitioner of the facility that `place` belongs to.
 pub fn practitioner_resource(place: &str, number: u32) -> String {
-    format!("{}/practitioners/{number}", facility_of(place))
+    format!("{}/practitioners/{number}", facility_prefix(place))
 }
 
 /// Returns the resource name of a login, such as `staff/desk:17`.

@@ -26,7 +26,7 @@ pub fn other_zone_times(
         .iter()
         .filter(|zone| datetime::format_hour(time, zone) != datetime::format_hour(time, own_zone));
     html! { @for zone in others {
-        @let same_day = context.day_of(time, zone) == context.day_of(time, own_zone);
+        @let same_day = context.format_date(time, zone) == context.format_date(time, own_zone);
         br; @if same_day { (datetime::format_hour(time, zone)) }
         @else { (context.date_time(time, zone)) }
         ", " (context.zone_label(zone))

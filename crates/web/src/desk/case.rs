@@ -1,13 +1,13 @@
 //! A case, which is one patient's visit to the desk: their identification and their page.
 
-use super::need::{self, CaseNeed};
+use super::need::{self, CaseWithNeed};
 use super::{patient, referral, results, worklists};
 use crate::components::layout::{self, Layout};
 use crate::components::{booking, card, forms, places};
-use crate::request::calls::{at_least, person_reference, reference_by_id};
+use crate::request::calls::{min_revision, person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
@@ -68,7 +68,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
         People.verify(VerifyRequest {
             person: reference_by_id(&number),
             purpose: v1::Purpose::Booking.into(),
-            consistency: at_least(revision),
+            consistency: min_revision(revision),
             generation,
         })
     )?;
@@ -121,7 +121,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let text = need::typed_text(context, &case);
     // Show a failed search as an error on the input, so that the clerk can enter another need.
     let searched = async || {
-        let case_need = CaseNeed::new(context, case.clone(), &known)?;
+        let case_need = CaseWithNeed::new(context, case.clone(), &known)?;
         Box::pin(results::render(context, &case_need)).await
     };
     let results = if text.is_empty() { None } else { Some(searched().await) };
@@ -135,7 +135,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         error: error.as_deref(),
         has_focus: results.is_none() && made.is_none(),
     };
-    let header = patient::Header::from_case(context, &case, details.as_ref());
+    let header = patient::PatientHeader::from_case(context, &case, details.as_ref());
     let body = html! {
         div.card {
             (header.render(&render_links(context, &case)))
@@ -210,7 +210,7 @@ async fn booked_beds(
     }
     let person = reference_by_id(&case.person());
     let results = rpc!(context, Consents.get_permissions(GetPermissionsRequest { person }));
-    let mut all = if_permitted(results)?.unwrap_or_default().commitments;
+    let mut all = none_if_forbidden(results)?.unwrap_or_default().commitments;
     all.retain(|entry| entry.slot_start_time.is_none());
     Ok(all)
 }

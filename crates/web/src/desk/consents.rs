@@ -59,7 +59,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     ];
     // Count the validity from the start of today instead of from now, so that resubmitting the form
     // produces an identical request.
-    let until = ledger::model::Day::of(context.now)
+    let until = ledger::model::Day::from_moment(context.now)
         .start()
         .plus_seconds((CONSENT_VALID_DAYS + 1) * DAY_SECONDS);
     let scope = v1::Scope {
@@ -118,15 +118,15 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
     let directory = context.fetch_directory(vec![&record.recorded_at]).await?;
     let principal = |author: Option<v1::Author>| author.map(|author| author.principal);
     let is_mine = principal(record.recorded_by) == principal(context.caller.author);
-    let case = Case::of_person(context, &record.person);
+    let case = Case::find_by_person(context, &record.person);
     let id = with("id", record.id);
     let body = html! {
         @if let Some(case) = &case { (patient::case_card(context, case).await) }
         div.card { (consent::summary(context, &record, &directory)) }
         @if consent::is_in_force(context, &record) {
-            @if consent::is_sole_attestation(&record) && is_mine {
+            @if consent::has_single_witness(&record) && is_mine {
                 p { (t!(context, "web-desk-open-bookings-documents", id = record.id)) }
-            } @else if consent::is_sole_attestation(&record) {
+            } @else if consent::has_single_witness(&record) {
                 p { (t!(context, "web-desk-countersign-only-also-know")) }
                 (forms::main_button("countersign", id.clone(), t!(context, "web-desk-countersign")))
             }

@@ -31,7 +31,7 @@ routes! {
     POST "" => search::submit;
     GET "case" => case::page;
     POST "case" => need::submit;
-    GET "hours" => results::hours;
+    GET "hours" => results::hours_page;
     POST "keep" => take::hold;
     POST "move" => reservation::move_to;
     GET "several" => multi_booking::page;

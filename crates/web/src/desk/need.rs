@@ -18,7 +18,7 @@ const AREAS_WITH_BUTTON: [BedArea; 4] =
     [BedArea::Intensive, BedArea::Emergency, BedArea::General, BedArea::Labour];
 
 /// A patient's visit to the desk (case), with a care need complete enough to search for.
-pub struct CaseNeed {
+pub struct CaseWithNeed {
     pub case: Case,
     pub need: v1::Need,
     pub triage: i32,
@@ -27,7 +27,7 @@ pub struct CaseNeed {
     pub contradicted: Option<v1::CaseSummary>,
 }
 
-impl CaseNeed {
+impl CaseWithNeed {
     /// Reads the case and need that the request names.
     pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let case = case::require_case(context)?;
@@ -66,7 +66,7 @@ impl PatientFacts {
         case: &Case,
         details: Option<&v1::PersonDetails>,
     ) -> Self {
-        let details = details.map(|details| patient::summary_of(context, details));
+        let details = details.map(|details| patient::to_case_summary(context, details));
         let mut known =
             Self { details: details.unwrap_or_default(), referral: v1::CaseSummary::default() };
         if let Some(item) = fetch_bed_referral(context, case).await {
@@ -117,8 +117,8 @@ pub fn typed_text(context: &RequestContext<'_>, case: &Case) -> String {
 pub fn save(context: &RequestContext<'_>, case: &Case, text: &str) -> String {
     // Keep enough of an overlong text for the page to reject it.
     let text: String = text.trim().chars().take(NEED_CHARACTERS_MAX + 1).collect();
-    let need = ParsedNeed::parse(&text).ok().filter(|typed| typed.unclear_triage().is_none());
-    let need = need.map(|typed| typed.without_summary().to_text(context.language));
+    let need = ParsedNeed::parse(&text).ok().filter(|typed| typed.triage_error().is_none());
+    let need = need.map(|typed| typed.without_personal_data().to_text(context.language));
     let case = case.with_need(&need.unwrap_or_default(), &text);
     case.save(context);
     case.url()
@@ -153,7 +153,7 @@ fn apply_button(fields: &Fields, mut typed: ParsedNeed) -> Option<ParsedNeed> {
             _ => return None,
         }
     }
-    typed.unclear_triage().is_none().then_some(typed)
+    typed.triage_error().is_none().then_some(typed)
 }
 
 /// The form for a need.

@@ -1,6 +1,6 @@
 //! The header that identifies the patient at the top of the desk's pages.
 
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{datetime, forms};
 use crate::request::calls::reference_by_id;
 use crate::request::cases::Case;
@@ -32,7 +32,10 @@ pub async fn fetch_details(
 }
 
 /// Returns the age and sex that a person's details give.
-pub fn summary_of(context: &RequestContext<'_>, details: &v1::PersonDetails) -> v1::CaseSummary {
+pub fn to_case_summary(
+    context: &RequestContext<'_>,
+    details: &v1::PersonDetails,
+) -> v1::CaseSummary {
     let today = datetime::zone("").to_local(context.now).date.to_string();
     let age_years = age_on(&details.birth_date, &today);
     v1::CaseSummary { age_years, sex: details.sex, reason: String::new() }
@@ -47,25 +50,25 @@ fn age_on(birth: &str, today: &str) -> Option<u32> {
 /// Returns a label for a patient whose name is unknown, based on how the clerk identified them in
 /// this browser.
 pub fn fallback_name(context: &RequestContext<'_>, person: &[u8]) -> String {
-    let case = Case::of_person(context, person);
+    let case = Case::find_by_person(context, person);
     let mark = case.as_ref().map(|case| case.0.text("mark"));
     mark.unwrap_or(t!(context, "web-desk-name-unavailable")).to_owned()
 }
 
 /// Renders a button that opens a case for a known person.
-pub fn open_button(person: &[u8], fields: Fields, label: &str) -> Markup {
+pub fn open_case_button(person: &[u8], fields: Fields, label: &str) -> Markup {
     html! { @if let Ok(person) = Uuid::from_slice(person) {
         (forms::button("./", fields.with("card", person), label))
     } }
 }
 
 /// A patient's name, and a line of facts under it.
-pub struct Header {
+pub struct PatientHeader {
     name: String,
     facts: Vec<String>,
 }
 
-impl Header {
+impl PatientHeader {
     /// Describes the patient at the desk.
     pub fn from_case(
         context: &RequestContext<'_>,
@@ -73,7 +76,7 @@ impl Header {
         details: Option<&v1::PersonDetails>,
     ) -> Self {
         let (details, mark) = (details.cloned().unwrap_or_default(), case.0.text("mark"));
-        let facts = vec![context.age_and_sex(&summary_of(context, &details)), details.phone];
+        let facts = vec![context.age_and_sex(&to_case_summary(context, &details)), details.phone];
         let name = if details.full_name.is_empty() { mark.to_owned() } else { details.full_name };
         Self { name, facts }
     }
@@ -81,7 +84,7 @@ impl Header {
     /// Describes the patient of the hold, booking or referral `item`, whose number is `number`.
     pub fn from_item(
         context: &RequestContext<'_>,
-        patients: &Patients,
+        patients: &PatientsByCase,
         item: &str,
         person: &[u8],
         number: &str,
@@ -122,7 +125,7 @@ pub fn render_case_card(
     details: Option<&v1::PersonDetails>,
 ) -> Markup {
     let back = html! { a.button href=(case.url()) { (t!(context, "web-desk-back-patient")) } };
-    html! { div.card { (Header::from_case(context, case, details).render(&back)) } }
+    html! { div.card { (PatientHeader::from_case(context, case, details).render(&back)) } }
 }
 
 #[cfg(test)]

@@ -4,10 +4,10 @@ use super::{codes, patient, referral, summary, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::layout::Layout;
 use crate::components::{consent, datetime, forms, hours, layout, teleconsultation};
-use crate::request::calls::{facility_of, reference_by_id};
+use crate::request::calls::{facility_prefix, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use i18n::t;
@@ -23,7 +23,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let commitment = &booking.commitment;
     let patients = context.fetch_patients(vec![&commitment.name]).await;
     let number = case_number(context, &commitment.referral, commitment.id);
-    let header = patient::Header::from_item(
+    let header = patient::PatientHeader::from_item(
         context,
         &patients,
         &commitment.name,
@@ -35,12 +35,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         a.button href=(referral::url(last_segment(&commitment.referral))) {
             (t!(context, "web-desk-back-referral"))
         }
-    } @else if let Some(case) = Case::of_person(context, &commitment.person) {
+    } @else if let Some(case) = Case::find_by_person(context, &commitment.person) {
         a.button href=(case.url()) { (t!(context, "web-desk-find-another-place-patient")) }
     } };
     let body = html! {
         div.card { (header.render(&links)) }
-        (summary::unsent_alert(context))
+        (summary::send_failure_alert(context))
         @if let Some(other) = context.fields.parsed::<u64>("other") {
             p.alarm {
                 a href=(booking::url(other)) {
@@ -148,7 +148,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let case = Case::from_request(context).ok_or(PageError::NotFound)?;
     let person = reference_by_id(&case.person());
     let response = rpc!(context, Consents.get_permissions(GetPermissionsRequest { person }));
-    let Some(response) = if_permitted(response)? else {
+    let Some(response) = none_if_forbidden(response)? else {
         let reason = Some(t!(context, "web-desk-see-bookings-need-consent"));
         return Box::pin(super::consents::form(context, &case, reason)).await;
     };
@@ -157,7 +157,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let rows = BookingView::group_into_visits(context, all).await?.into_iter().map(|entry| {
         html! { div {
             @let to = format!("for-{}/{}", case.0.text("case"), booking::url(entry.commitment.id));
-            @let is_here = facility_of(&entry.commitment.service) == context.caller.facility;
+            @let is_here = facility_prefix(&entry.commitment.service) == context.caller.facility;
             @if case.0.has("covered") || is_here
                 || entry.commitment.author == context.caller.author
             {
@@ -171,9 +171,9 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let links = recorded.iter().rev().map(|entry| super::consents::link(context, entry.id));
     let body = html! {
         (patient::case_card(context, &case).await)
-        (forms::counted_list(t!(context, "web-desk-bookings"), rows))
+        (forms::list_with_count(t!(context, "web-desk-bookings"), rows))
         @if !recorded.is_empty() {
-            (forms::counted_list(t!(context, "web-desk-consents-staff-recorded"), links))
+            (forms::list_with_count(t!(context, "web-desk-consents-staff-recorded"), links))
         }
     };
     worklists::page_with_counts(context, t!(context, "web-desk-bookings"), Layout::default(), body)

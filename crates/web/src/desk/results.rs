@@ -1,6 +1,6 @@
 //! Renders search results, each with a button that holds or books the place.
 
-use super::need::{self, CaseNeed};
+use super::need::{self, CaseWithNeed};
 use super::{case, map};
 use crate::components::{datetime, forms, hours, occupancy, places};
 use crate::limits::PLACES_SHOWN;
@@ -29,7 +29,7 @@ struct RowRenderer<'a> {
 /// Searches for places, and renders them with a map.
 pub async fn render(
     context: &RequestContext<'_>,
-    case_need: &CaseNeed,
+    case_need: &CaseWithNeed,
 ) -> Result<Markup, PageError> {
     let origin = context.facility(&context.caller.facility).await?;
     let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
@@ -140,9 +140,9 @@ impl RowRenderer<'_> {
                         (self.basis(place))
                     }
                 }
-                (self.travel(place))
-                @if place.start_time.is_some() { (self.slot(place)) }
-                @else { (self.beds(place).await) }
+                (self.render_travel(place))
+                @if place.start_time.is_some() { (self.render_slot(place)) }
+                @else { (self.render_beds(place).await) }
             }
             (forms::form("keep", take, button))
         } }
@@ -160,7 +160,7 @@ impl RowRenderer<'_> {
         }
     }
 
-    fn travel(&self, place: &v1::Candidate) -> Markup {
+    fn render_travel(&self, place: &v1::Candidate) -> Markup {
         let minutes = place.cost.unwrap_or_default().way_seconds.div_ceil(60);
         let metres = place.distance_metres.unwrap_or_default().into();
         html! { p {
@@ -173,7 +173,7 @@ impl RowRenderer<'_> {
     }
 
     /// Renders a ward's free beds, its occupancy and the age of its report.
-    async fn beds(&self, place: &v1::Candidate) -> Markup {
+    async fn render_beds(&self, place: &v1::Candidate) -> Markup {
         let (context, name, consistency) = (self.context, place.service.clone(), allow_stale());
         let response =
             rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }));
@@ -192,7 +192,7 @@ impl RowRenderer<'_> {
     }
 
     /// Renders the first free slot, with links to the others.
-    fn slot(&self, place: &v1::Candidate) -> Markup {
+    fn render_slot(&self, place: &v1::Candidate) -> Markup {
         let context = self.context;
         let to = need::query(context).with("service", &place.service);
         let several = match places::is_remote(place.kind) {
@@ -216,7 +216,7 @@ impl RowRenderer<'_> {
 }
 
 /// Renders the days and times of one service.
-pub async fn hours(context: &RequestContext<'_>) -> PageResult {
+pub async fn hours_page(context: &RequestContext<'_>) -> PageResult {
     if context.fields.has("several") {
         let link =
             |slot: Fields, hour: &str| html! { a.button href=(slot.to_url("several")) { (hour) } };

@@ -96,7 +96,7 @@ async fn find_by_name(context: &RequestContext<'_>, name: &str) -> PageResult {
         rows.push(render_match(context, entry).await);
     }
     let matches = html! { section.matches {
-        (forms::counted_list(t!(context, "web-desk-matching-patients"), rows.into_iter()))
+        (forms::list_with_count(t!(context, "web-desk-matching-patients"), rows.into_iter()))
         @if found.truncated { p { (t!(context, "web-desk-more-patients-match")) } }
     } };
     worklists::render_home(context, matches).await
@@ -118,7 +118,7 @@ async fn render_match(context: &RequestContext<'_>, entry: &v1::PatientMatch) ->
     html! {
         p {
             strong { (details.full_name) } br;
-            small { (context.age_and_sex(&patient::summary_of(context, &details))) }
+            small { (context.age_and_sex(&patient::to_case_summary(context, &details))) }
         }
         @for id in referrals.iter().map(|name| last_segment(name)) {
             a.button href=(referral::url(id)) { (t!(context, "web-desk-referral-id", id)) }
@@ -126,7 +126,7 @@ async fn render_match(context: &RequestContext<'_>, entry: &v1::PatientMatch) ->
         @for id in direct {
             a.button href=(booking::url(id)) { (t!(context, "web-desk-booking-id", id)) }
         }
-        (patient::open_button(&entry.person, Fields::default(),
+        (patient::open_case_button(&entry.person, Fields::default(),
             t!(context, "web-desk-open-patient")))
     }
 }

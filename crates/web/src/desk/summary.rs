@@ -1,7 +1,7 @@
 //! The case summary for the receiving facility: the patient's age, sex and reason for care.
 
 use super::details;
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{forms, layout};
 use crate::limits::REASON_CHARACTERS_MAX;
 use crate::request::context::RequestContext;
@@ -28,14 +28,14 @@ pub async fn put(
 }
 
 /// Warns that the summary did not reach the facility, if it did not.
-pub fn unsent_alert(context: &RequestContext<'_>) -> Markup {
+pub fn send_failure_alert(context: &RequestContext<'_>) -> Markup {
     html! { @if context.fields.has("unsent") {
         (forms::alert(t!(context, "web-desk-summary-not-sent")))
     } }
 }
 
 /// Renders the form that corrects the summary of `item`.
-pub fn form(context: &RequestContext<'_>, patients: &Patients, item: &str) -> Markup {
+pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str) -> Markup {
     let summary = patients.summary(item).cloned().unwrap_or_default();
     let content = html! {
         div.numbers {

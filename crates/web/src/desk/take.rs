@@ -1,11 +1,11 @@
 //! Holds or books a place for the patient at the desk, or creates a referral.
 
-use super::need::{self, CaseNeed};
+use super::need::{self, CaseWithNeed};
 use super::{referral, summary};
 use crate::components::{hours, layout};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageResult, if_permitted};
+use crate::request::error::{PageResult, none_if_forbidden};
 use crate::request::fields::{Fields, with};
 use wire::names::last_segment;
 use wire::v1::{self, ReferralStage as Stage, need::Kind};
@@ -13,7 +13,7 @@ use wire::v1::{self, ReferralStage as Stage, need::Kind};
 /// Holds a place, requesting consent if needed. In an emergency, books it at once. An emergency bed
 /// is booked through a referral, which tracks the transfer and which colleagues can continue.
 pub async fn hold(context: &RequestContext<'_>) -> PageResult {
-    let mut case_need = CaseNeed::read(context).await?;
+    let mut case_need = CaseWithNeed::read(context).await?;
     let place = match context.fields.text("place") {
         "" => hours::require_slot(context).await?.name,
         place => place.to_owned(),
@@ -50,7 +50,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
 /// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
 async fn referral_to_move(
     context: &RequestContext<'_>,
-    case_need: &CaseNeed,
+    case_need: &CaseWithNeed,
 ) -> Option<v1::Referral> {
     let item = need::fetch_bed_referral(context, &case_need.case).await?;
     let is_same =
@@ -62,7 +62,7 @@ async fn referral_to_move(
 /// this clerk may not change the booking, or its legal basis does not hold there.
 async fn move_bed(
     context: &RequestContext<'_>,
-    case_need: &CaseNeed,
+    case_need: &CaseWithNeed,
     item: &v1::Referral,
     ward: &str,
 ) -> PageResult {
@@ -75,7 +75,7 @@ async fn move_bed(
                 candidates: single_candidate(ward),
             })
         );
-        if if_permitted(moved)?.is_none() {
+        if none_if_forbidden(moved)?.is_none() {
             return layout::redirect(&query.with("kept", 1).to_url("referral"));
         }
     }
@@ -84,12 +84,12 @@ async fn move_bed(
 
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.
 pub async fn refer(context: &RequestContext<'_>) -> PageResult {
-    create_referral(context, &CaseNeed::read(context).await?, "").await
+    create_referral(context, &CaseWithNeed::read(context).await?, "").await
 }
 
 async fn create_referral(
     context: &RequestContext<'_>,
-    case_need: &CaseNeed,
+    case_need: &CaseWithNeed,
     ward: &str,
 ) -> PageResult {
     let created = rpc_write!(
@@ -129,7 +129,7 @@ async fn create_referral(
 /// is only a warning, because the patient already has the place.
 async fn send_summary_and_open(
     context: &RequestContext<'_>,
-    case_need: &CaseNeed,
+    case_need: &CaseWithNeed,
     item: &str,
     query: Fields,
     page: &str,

@@ -2,7 +2,7 @@
 
 use super::{patient, referral, summary, worklists};
 use crate::components::layout::{self, Layout};
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{booking, datetime, forms, places, staff};
 use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
@@ -29,14 +29,15 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let author = item.author.as_ref().map(staff::login_resource).unwrap_or_default();
     let staff = context.fetch_staff_names(vec![author.clone()]).await;
     let number = t!(context, "web-desk-referral-id", id = item.id);
-    let header = patient::Header::from_item(context, &patients, &item.name, &item.person, &number);
+    let header =
+        patient::PatientHeader::from_item(context, &patients, &item.name, &item.person, &number);
     let body = html! {
         div.card { (header.render(&reopen_button(context, &item, &patients))) }
         @if context.fields.has("missed") {
             (forms::alert(t!(context, "web-desk-chosen-bed-taken")))
         }
         @if context.fields.has("kept") { (forms::alert(t!(context, "web-desk-bed-kept"))) }
-        (summary::unsent_alert(context))
+        (summary::send_failure_alert(context))
         div id="referral" data-live {
             (render_steps(context, &item))
             (render_warnings(context, &item))
@@ -78,13 +79,17 @@ async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
 
 /// Renders a button that opens a case for the referral's patient, with the same need. A colleague
 /// who takes over can thus correct the patient's details or choose another place.
-fn reopen_button(context: &RequestContext<'_>, item: &v1::Referral, patients: &Patients) -> Markup {
+fn reopen_button(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    patients: &PatientsByCase,
+) -> Markup {
     let stored = item.need.clone().unwrap_or_default();
     let mut need = ParsedNeed::from_need(&stored, item.urgency);
     need.summary = patients.summary(&item.name).cloned().unwrap_or_default();
     let text = need.to_text(context.language);
     html! { @if context.subject_key.is_empty() && item.stage() != Stage::Closed {
-        (patient::open_button(&item.person, with("need", text).with("referral", item.id),
+        (patient::open_case_button(&item.person, with("need", text).with("referral", item.id),
             t!(context, "web-desk-open-patient-places")))
     } }
 }
@@ -148,7 +153,7 @@ fn render_place(
             @if item.announced_time.is_some() && is_due {
                 dt { (t!(context, "web-desk-announced-arrival")) }
                 dd {
-                    span.large { (context.short_time(item.announced_time, &item.time_zone)) } " "
+                    span.large { (context.format_short_time(item.announced_time, &item.time_zone)) } " "
                     small { (t!(context, "web-desk-time-left")) " "
                         (context.render_countdown(item.announced_time)) }
                 }
@@ -184,11 +189,11 @@ fn render_offers(
             @if offer.answer() == OfferAnswer::Open {
                 ", "
                 (t!(context, "web-desk-deadline-time",
-                    time = context.short_time(offer.deadline_time, &item.time_zone)))
+                    time = context.format_short_time(offer.deadline_time, &item.time_zone)))
             }
         } }
     });
-    forms::counted_list(t!(context, "web-desk-facilities-contacted"), offers)
+    forms::list_with_count(t!(context, "web-desk-facilities-contacted"), offers)
 }
 
 /// Returns the estimated travel time to the booked bed, in minutes.

@@ -2,7 +2,7 @@
 
 use super::{case, referral, reservation};
 use crate::components::layout::Layout;
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{card, datetime, forms};
 use crate::limits::ROWS_MAX;
 use crate::request::calls::FacilityDirectory;
@@ -86,7 +86,7 @@ impl Worklists {
     fn render(
         &self,
         context: &RequestContext<'_>,
-        patients: &Patients,
+        patients: &PatientsByCase,
         directory: &FacilityDirectory,
         zone: &str,
     ) -> Markup {
@@ -102,14 +102,14 @@ impl Worklists {
             @for ((anchor, title), list) in REFERRAL_WORKLISTS.into_iter().zip(&self.referrals) {
                 @let rows = list.iter().map(|item| row(context, item, patients, directory, &cases));
                 section id={ "list-" (anchor) } hidden[list.is_empty()] {
-                    (forms::counted_list(context.translate(title), rows))
+                    (forms::list_with_count(context.translate(title), rows))
                 }
             }
             @if self.visible_referrals().next().is_none() {
                 p.card { (t!(context, "web-desk-no-referrals")) }
             }
             section id="list-justify" hidden[self.unjustified.is_empty()] {
-                (forms::counted_list(t!(context, "web-desk-emergencies-justify"),
+                (forms::list_with_count(t!(context, "web-desk-emergencies-justify"),
                     self.unjustified.iter().map(justification)))
             }
         }
@@ -119,7 +119,7 @@ impl Worklists {
 fn row(
     context: &RequestContext<'_>,
     item: &v1::Referral,
-    patients: &Patients,
+    patients: &PatientsByCase,
     directory: &FacilityDirectory,
     cases: &[Case],
 ) -> Markup {
@@ -143,7 +143,7 @@ fn row(
             @if item.announced_time.is_some() && item.stage() < Stage::Arrived {
                 strong {
                     (t!(context, "web-desk-expected-arrival",
-                        time = context.short_time(item.announced_time, &item.time_zone)))
+                        time = context.format_short_time(item.announced_time, &item.time_zone)))
                 } br;
             }
             small {
@@ -162,14 +162,18 @@ pub async fn page_with_counts(
 ) -> PageResult {
     let lists = Box::pin(Worklists::fetch(context)).await;
     let counts = lists.map(|lists| lists.render_counts(context)).unwrap_or_default();
-    Ok(context.render_layout(title, &framed_layout(layout), &with_counts(context, &counts, &body)))
+    Ok(context.render_layout(
+        title,
+        &sidebar_layout(layout),
+        &add_counts_sidebar(context, &counts, &body),
+    ))
 }
 
-fn framed_layout(layout: Layout<'_>) -> Layout<'_> {
+fn sidebar_layout(layout: Layout<'_>) -> Layout<'_> {
     Layout { class: "framed", hides_title: true, ..layout }
 }
 
-fn with_counts(context: &RequestContext<'_>, counts: &Markup, body: &Markup) -> Markup {
+fn add_counts_sidebar(context: &RequestContext<'_>, counts: &Markup, body: &Markup) -> Markup {
     let title = t!(context, "web-desk-pending-work");
     html! { div.frame {
         div { (body) }
@@ -189,7 +193,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
     let directory = context
         .fetch_directory(lists.visible_referrals().map(|entry| &entry.owner_facility).collect())
         .await?;
-    let made: Vec<_> = cases.iter().map(created_item).collect();
+    let made: Vec<_> = cases.iter().map(created_item_name).collect();
     let items = lists.visible_referrals().map(|entry| &entry.name).chain(&made);
     let patients = context.fetch_patients(items.collect()).await;
     let (need, zone) = (context.fields.only(&["need"]), &facility.time_zone);
@@ -216,19 +220,19 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         div.home {
             div id="lists" data-live { (lists.render(context, &patients, &directory, zone)) }
             div {
-                (forms::counted_list(t!(context, "web-desk-served-computer"), recent))
+                (forms::list_with_count(t!(context, "web-desk-served-computer"), recent))
                 p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
             }
         }
     };
     let header = card::search_box(context, true);
-    let layout = framed_layout(Layout { stream: Some("live"), header, ..Layout::default() });
-    let body = with_counts(context, &lists.render_counts(context), &body);
+    let layout = sidebar_layout(Layout { stream: Some("live"), header, ..Layout::default() });
+    let body = add_counts_sidebar(context, &lists.render_counts(context), &body);
     Ok(context.render_layout(&facility.display_name, &layout, &body))
 }
 
 /// Returns the name of the booking or referral that a case created, or an empty string.
-fn created_item(case: &Case) -> String {
+fn created_item_name(case: &Case) -> String {
     let Some((page, query)) = case.0.text("made").split_once('?') else { return String::new() };
     format!("{page}s/{}", Fields::read(query.as_bytes()).text("id"))
 }
@@ -236,7 +240,7 @@ fn created_item(case: &Case) -> String {
 fn render_recent_case(
     context: &RequestContext<'_>,
     case: &Case,
-    patients: &Patients,
+    patients: &PatientsByCase,
     zone: &str,
 ) -> Markup {
     let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
@@ -244,8 +248,8 @@ fn render_recent_case(
         "" => t!(context, "web-desk-no-need-entered-yet"),
         need => need,
     };
-    let name = patients.name(&created_item(case)).unwrap_or(case.0.text("mark"));
+    let name = patients.name(&created_item_name(case)).unwrap_or(case.0.text("mark"));
     html! { a href=(case::created_item_url(case).unwrap_or_else(|| case.url())) {
-        (name) br; small { (context.short_time(opened, zone)) " · " (need) }
+        (name) br; small { (context.format_short_time(opened, zone)) " · " (need) }
     } }
 }

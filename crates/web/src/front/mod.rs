@@ -88,7 +88,7 @@ fn country_map(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse)
 }
 
 /// Returns who a portal is for, what they do there, and its icon as SVG path data.
-fn describe(portal: Portal) -> (Message, Message, &'static str) {
+fn portal_description(portal: Portal) -> (Message, Message, &'static str) {
     match portal {
         Portal::Citizen => (
             t!("web-front-citizen-for"),
@@ -115,7 +115,7 @@ fn describe(portal: Portal) -> (Message, Message, &'static str) {
 }
 
 fn role_card(context: &RequestContext<'_>, portal: Portal, is_demo: bool) -> Markup {
-    let ((audience, purpose, icon), name) = (describe(portal), context.translate(portal));
+    let ((audience, purpose, icon), name) = (portal_description(portal), context.translate(portal));
     html! {
         li.card {
             svg viewBox="0 0 24 24" aria-hidden="true" { path d=(icon) {} }

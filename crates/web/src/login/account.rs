@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use wire::v1;
 
 /// Whether a portal's sign-in page offers accounts.
-pub(super) async fn is_offered(context: &RequestContext<'_>, portal: Portal) -> bool {
+pub(super) async fn offers_account_login(context: &RequestContext<'_>, portal: Portal) -> bool {
     matches!(portal, Portal::Desk | Portal::Ward)
         && fetch_caller(context, "").await.is_ok_and(|caller| caller.accounts_enabled)
 }

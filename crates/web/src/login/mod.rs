@@ -62,7 +62,7 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
     let next = context.fields.only(&["next"]);
     let is_demo = demo_token(context, portal).await.is_some();
     let available = providers::available_providers(context, portal).await;
-    let has_accounts = account::is_offered(context, portal).await;
+    let has_accounts = account::offers_account_login(context, portal).await;
     // Show an error in the form that was submitted.
     let (account_error, error) = match has_accounts && context.fields.has("username") {
         true => (error, None),

@@ -22,7 +22,7 @@ pub enum Period {
 impl Period {
     /// Returns the period's length and the longest gap between samples that the chart still
     /// connects with a line, both in seconds.
-    const fn length_and_gap(self) -> (u64, u64) {
+    const fn span_and_max_gap(self) -> (u64, u64) {
         match self {
             Self::Day => (DAY_SECONDS, 3_600),
             Self::Weeks => (56 * DAY_SECONDS, 2 * DAY_SECONDS),
@@ -59,7 +59,7 @@ pub fn render(
 }
 
 fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Markup {
-    let ((length, gap), now) = (period.length_and_gap(), context.now.seconds());
+    let ((length, gap), now) = (period.span_and_max_gap(), context.now.seconds());
     let values = points.iter().map(|(_, percent)| percent.round() as u32);
     let (least, most) = (values.clone().min().unwrap_or(0), values.max().unwrap_or(0));
     let [bottom, top] = vertical_axis_range(least, most);
@@ -109,7 +109,7 @@ fn vertical_axis_range(least: u32, most: u32) -> [u32; 2] {
 
 /// Returns the labelled times: every sixth hour or every second week, and now.
 fn time_axis_ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, String)> {
-    let (now, step) = (context.now.seconds(), period.length_and_gap().0 / 4);
+    let (now, step) = (context.now.seconds(), period.span_and_max_gap().0 / 4);
     let newest = match period {
         // Keep the last tick far enough from the end to leave room for the "now" label.
         Period::Day => now.saturating_sub(step * 3 / 4) / step * step,
@@ -120,7 +120,7 @@ fn time_axis_ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, St
         if matches!(period, Period::Day) {
             return datetime::format_hour(time, "");
         }
-        let date = datetime::exact_time(time, "");
+        let date = datetime::format_exact_time(time, "");
         let number = |range| date.get(range).and_then(|part: &str| part.parse().ok()).unwrap_or(1);
         let month = t!(context, "web-january-february-march").split(' ').nth(number(5..7) - 1);
         format!("{} {:.3}", number(8..10), month.unwrap_or_default())

@@ -18,7 +18,9 @@ const HOLIDAY_FORM_FIELDS: [(&str, &str, Message); 3] = [
     ("source", "text", t!("web-operator-source-contract-circular")),
 ];
 
-async fn institutions(context: &RequestContext<'_>) -> Result<Vec<v1::Institution>, PageError> {
+async fn fetch_institutions(
+    context: &RequestContext<'_>,
+) -> Result<Vec<v1::Institution>, PageError> {
     Ok(rpc_list!(
         context,
         Catalogue
@@ -28,7 +30,7 @@ async fn institutions(context: &RequestContext<'_>) -> Result<Vec<v1::Institutio
 }
 
 async fn selected_institution(context: &RequestContext<'_>) -> Result<v1::Institution, PageError> {
-    let mut all = institutions(context).await?.into_iter();
+    let mut all = fetch_institutions(context).await?.into_iter();
     all.find(|item| last_segment(&item.name) == context.fields.text("of"))
         .ok_or(PageError::NotFound)
 }
@@ -39,7 +41,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if context.fields.has("of") {
         return render(context, None).await;
     }
-    let all = institutions(context).await?;
+    let all = fetch_institutions(context).await?;
     let all = all
         .iter()
         .map(|item| (&item.display_name, with("of", last_segment(&item.name)).to_url("holidays")));
@@ -66,7 +68,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
         p { (t!(context, "web-operator-public-holidays-ley")) }
-        (forms::counted_list(t!(context, "web-operator-institution-own-holidays"), rows))
+        (forms::list_with_count(t!(context, "web-operator-institution-own-holidays"), rows))
         (forms::form("holidays", query.clone(), inputs))
         p { (t!(context, "web-operator-days-whose-slots-already")) }
         pre {

@@ -33,7 +33,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the national dashboard, or the details of the region that the query names.
 async fn home(context: &RequestContext<'_>) -> PageResult {
-    let selection = selection::Selection::parse(context)?;
+    let selection = selection::RegionSelection::parse(context)?;
     if selection::REGION_FIELDS.iter().any(|name| context.fields.has(name)) {
         region::page(context, &selection).await
     } else {

@@ -12,7 +12,7 @@ use output::tables::labels;
 use wire::v1;
 
 /// The number of overdue referrals that fit on the national dashboard.
-const WALL_ROWS_MAX: usize = 3;
+const DASHBOARD_ROWS_MAX: usize = 3;
 
 /// Fetches the overdue referrals of a state, or of the country if it is empty, most urgent first.
 async fn fetch(context: &RequestContext<'_>, state: &str) -> Result<Vec<v1::Referral>, PageError> {
@@ -45,7 +45,7 @@ fn age(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
 /// Renders the country's most urgent overdue referrals, one line each.
 pub async fn summary(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let all = fetch(context, "").await?;
-    let shown = &all[..all.len().min(WALL_ROWS_MAX)];
+    let shown = &all[..all.len().min(DASHBOARD_ROWS_MAX)];
     let directory =
         context.fetch_directory(shown.iter().map(|item| &item.origin).collect()).await?;
     Ok(html! {

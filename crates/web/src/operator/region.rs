@@ -2,7 +2,7 @@
 
 use super::chart::{self, Period};
 use super::figures::{self, count, percent};
-use super::selection::{Selection, area_label, area_url, region_url};
+use super::selection::{RegionSelection, area_label, area_url, region_url};
 use super::{health, overdue};
 use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::layout::{self, Layout};
@@ -18,7 +18,7 @@ use wire::names::last_segment;
 use wire::v1::{self, RegionOccupancy};
 
 /// Renders a region's page.
-pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
+pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> PageResult {
     let (found, history) =
         (selection.fetch_current(context).await?, selection.fetch_history(context).await?);
     let total = found.total.clone().unwrap_or_default();
@@ -178,7 +178,7 @@ fn table(
 
 /// Exports the current figures of the country's states, a state's hospitals or a hospital's areas.
 pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
-    let selection = Selection::parse(context)?;
+    let selection = RegionSelection::parse(context)?;
     let found = selection.fetch_current(context).await?;
     let parts = match context.fields.has("hospital") {
         true => found.areas,
@@ -190,7 +190,7 @@ pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
 
 /// Exports a region's daily history.
 pub async fn export_history(context: &RequestContext<'_>) -> PageResult {
-    let selection = Selection::parse(context)?;
+    let selection = RegionSelection::parse(context)?;
     let daily = selection.fetch_history(context).await?.daily;
     let rows = tables::SAMPLE.with_rows(daily.iter().map(tables::sample));
     download(context, "occupancy-history", &selection.region, &rows)

@@ -17,14 +17,14 @@ const MAIN_AREAS: [BedArea; 4] =
     [BedArea::Intensive, BedArea::General, BedArea::Emergency, BedArea::Unspecified];
 
 /// A region and an area.
-pub struct Selection {
+pub struct RegionSelection {
     /// The region's name in API requests.
     pub region: String,
     /// The area's number; 0 for all.
     pub area: i32,
 }
 
-impl Selection {
+impl RegionSelection {
     /// Reads the query. The default is intensive care in the whole country.
     pub fn parse(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let area = context.fields.parsed("area").unwrap_or(BedArea::Intensive.into());

@@ -39,7 +39,7 @@ pub async fn add(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn fetch_facility(context: &RequestContext<'_>) -> Result<v1::Facility, PageError> {
-    let clues = values::clues(context.fields.text("clues").trim());
+    let clues = values::parse_clues(context.fields.text("clues").trim());
     let name = format!("facilities/{}", clues.map_err(|error| context.invalid_input(&error))?);
     let response = rpc!(
         context,

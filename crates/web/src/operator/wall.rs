@@ -2,7 +2,7 @@
 
 use super::chart::{self, Period};
 use super::figures::{self, count, percent};
-use super::selection::{Selection, area_label, region_url};
+use super::selection::{RegionSelection, area_label, region_url};
 use super::{health, overdue};
 use crate::components::layout::Layout;
 use crate::components::map::{self, percent_text};
@@ -20,7 +20,7 @@ const FULLEST_STATES_SHOWN: usize = 5;
 const INSTITUTIONS_SHOWN: usize = 3;
 
 /// Renders the national occupancy dashboard.
-pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
+pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> PageResult {
     let (country, history) =
         (selection.fetch_current(context).await?, selection.fetch_history(context).await?);
     let (health, overdue) = (health::render(context).await?, overdue::summary(context).await?);
@@ -53,7 +53,7 @@ pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageRe
         section.card id="beds" data-live {
             h2 { (area_label(context, area)) }
             (map::render(context, &country.states, |code| Some(region_url(context, code))))
-            (institutions(&country.institutions))
+            (render_institutions(&country.institutions))
             (map::legend(context))
         }
     } };
@@ -102,7 +102,7 @@ fn fullest_states(context: &RequestContext<'_>, states: &[v1::RegionOccupancy]) 
     }
 }
 
-fn institutions(all: &[v1::RegionOccupancy]) -> Markup {
+fn render_institutions(all: &[v1::RegionOccupancy]) -> Markup {
     html! {
         ul.institutions { @for institution in all.iter().take(INSTITUTIONS_SHOWN) { li {
             span { (places::institution_label(&institution.name)) }

@@ -125,12 +125,12 @@ impl RequestContext<'_> {
     /// Returns the consistency for this page's reads. After a write, the URL's `at` field has the
     /// write's revision, so that the page shows its effect.
     pub fn read_consistency(&self) -> Option<v1::Consistency> {
-        self.fields.parsed("at").and_then(at_least)
+        self.fields.parsed("at").and_then(min_revision)
     }
 
     /// Fetches the facility that a resource name belongs to.
     pub async fn facility(&self, name: &str) -> Result<v1::Facility, PageError> {
-        let (name, consistency) = (facility_of(name).to_owned(), allow_stale());
+        let (name, consistency) = (facility_prefix(name).to_owned(), allow_stale());
         let fetched = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
         Ok(fetched.facility.unwrap_or_default())
     }
@@ -140,7 +140,7 @@ impl RequestContext<'_> {
         &self,
         names: Vec<&String>,
     ) -> Result<FacilityDirectory, PageError> {
-        let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_of(name)).collect();
+        let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_prefix(name)).collect();
         names.remove("");
         let mut fetched = FacilityDirectory::default();
         for name in names {
@@ -160,17 +160,17 @@ pub struct FacilityDirectory {
 impl FacilityDirectory {
     /// Returns the facility that a resource name belongs to, or an empty one for an empty name.
     pub fn get(&self, name: &str) -> &v1::Facility {
-        self.by_name.get(facility_of(name)).unwrap_or(&self.empty)
+        self.by_name.get(facility_prefix(name)).unwrap_or(&self.empty)
     }
 }
 
 /// Returns the `facilities/{clues}` prefix of a resource name.
-pub fn facility_of(name: &str) -> &str {
+pub fn facility_prefix(name: &str) -> &str {
     name.match_indices('/').nth(1).map_or(name, |(end, _)| &name[..end])
 }
 
 /// Requests a read at this revision or later.
-pub const fn at_least(revision: u64) -> Option<v1::Consistency> {
+pub const fn min_revision(revision: u64) -> Option<v1::Consistency> {
     Some(v1::Consistency { want: Some(Want::MinRevision(revision)) })
 }
 

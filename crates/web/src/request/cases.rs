@@ -48,7 +48,7 @@ impl Case {
     }
 
     /// Returns this patient's most recently used case.
-    pub fn of_person(context: &RequestContext<'_>, person: &[u8]) -> Option<Self> {
+    pub fn find_by_person(context: &RequestContext<'_>, person: &[u8]) -> Option<Self> {
         Self::all(context).into_iter().find(|case| case.person() == person)
     }
 
@@ -73,12 +73,12 @@ impl Case {
     /// Returns a copy that stores the care need `need`, and `typed`, the clerk's text from which it
     /// was parsed. Only `typed` is encrypted, so `need` must hold no personal data.
     pub fn with_need(&self, need: &str, typed: &str) -> Self {
-        let case = match self.key() {
+        let case = match self.encryption_key() {
             Some(_) => self.clone(),
             None => self.with("key", &BASE64.encode(rand::random::<[u8; 16]>())),
         };
         let (nonce, mut bytes) = (rand::random::<[u8; NONCE_LEN]>(), typed.as_bytes().to_vec());
-        let sealed = case.key().and_then(|key| {
+        let sealed = case.encryption_key().and_then(|key| {
             let unique = Nonce::assume_unique_for_key(nonce);
             key.seal_in_place_append_tag(unique, Aad::from(need), &mut bytes).ok()?;
             Some(BASE64.encode([&nonce[..], &bytes].concat()))
@@ -92,11 +92,11 @@ impl Case {
         let mut bytes = BASE64.decode(self.0.text("typed")).ok()?;
         let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
         let nonce = Nonce::assume_unique_for_key(*nonce);
-        let text = self.key()?.open_in_place(nonce, Aad::from(need), sealed).ok()?;
+        let text = self.encryption_key()?.open_in_place(nonce, Aad::from(need), sealed).ok()?;
         String::from_utf8(text.to_vec()).ok()
     }
 
-    fn key(&self) -> Option<LessSafeKey> {
+    fn encryption_key(&self) -> Option<LessSafeKey> {
         let bytes = BASE64.decode(self.0.text("key")).ok()?;
         UnboundKey::new(&AES_128_GCM, &bytes).ok().map(LessSafeKey::new)
     }

@@ -27,7 +27,7 @@ pub enum PageError {
 }
 
 /// Turns "not permitted" into `None`, so that a page leaves out one part and shows the rest.
-pub fn if_permitted<T>(part: Result<T, PageError>) -> Result<Option<T>, PageError> {
+pub fn none_if_forbidden<T>(part: Result<T, PageError>) -> Result<Option<T>, PageError> {
     match part {
         Err(PageError::Rpc(status)) if status.code() == Code::PermissionDenied => Ok(None),
         part => part.map(Some),

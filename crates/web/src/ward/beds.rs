@@ -5,7 +5,7 @@ use super::count::{BedCounts, BedState};
 use super::record;
 use super::wards::{self, MOVE_BUTTONS, Ward};
 use crate::components::{forms, layout};
-use crate::request::calls::{at_least, linearizable};
+use crate::request::calls::{linearizable, min_revision};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -21,14 +21,14 @@ pub async fn fetch_ward(context: &RequestContext<'_>, name: &str) -> Result<Ward
     // Reject a ward of another facility, because the counts below are computed from the bookings of
     // the caller's facility.
     let facility = context.facility(&context.caller.facility).await?;
-    if crate::request::calls::facility_of(name) != facility.name {
+    if crate::request::calls::facility_prefix(name) != facility.name {
         return Err(PageError::NotFound);
     }
     let label = context.service_label(&facility, name);
     let (name, consistency) = (name.to_owned(), linearizable());
     let response =
         rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }))?;
-    let bookings = super::fetch_active_bookings(context, at_least(response.revision)).await?;
+    let bookings = super::fetch_active_bookings(context, min_revision(response.revision)).await?;
     Ok(Ward::new(label, response.capacity.unwrap_or_default(), &bookings))
 }
 
@@ -75,7 +75,7 @@ async fn report_and_redirect(
     let (code, seen) = (wire::names::last_segment(name), count.map(|count| count.version_token()));
     let query = notice.with("at", revision).with("open", code);
     let url = query.with("seen", seen.unwrap_or_default()).to_url(HOME);
-    let is_facility = name == crate::request::calls::facility_of(name);
+    let is_facility = name == crate::request::calls::facility_prefix(name);
     layout::redirect(&format!("{url}#{}", if is_facility { "beds" } else { code }))
 }
 

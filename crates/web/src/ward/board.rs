@@ -69,10 +69,10 @@ pub fn sound_button(context: &RequestContext<'_>) -> Markup {
 /// which `ward.js` detects a new patient. `data-background` keeps the page updating in a hidden
 /// tab.
 pub fn render_alert(context: &RequestContext<'_>, cases: &Cases) -> Markup {
-    let requests = cases.requests();
+    let requests = cases.offers_by_patient();
     // A patient keeps the same key when their offer is accepted or their hold is confirmed, so that
     // the alert sounds only once per patient.
-    let incoming = cases.incoming().map(|bed| match &*bed.referral {
+    let incoming = cases.incoming_bookings().map(|bed| match &*bed.referral {
         "" => bed.id.to_string(),
         referral => referral.to_owned(),
     });

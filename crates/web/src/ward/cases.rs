@@ -1,6 +1,6 @@
 //! The patients that a facility is asked to take, expects or has admitted.
 
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::staff::{self, StaffNames};
 use crate::components::{datetime, places};
 use crate::request::calls::FacilityDirectory;
@@ -50,7 +50,7 @@ impl Cases {
 
     /// Returns the open offers, grouped by patient. A patient has one offer for each suitable
     /// service.
-    pub fn requests(&self) -> Vec<&[v1::AskedOffer]> {
+    pub fn offers_by_patient(&self) -> Vec<&[v1::AskedOffer]> {
         self.offers.chunk_by(|one, other| one.referral == other.referral).collect()
     }
 
@@ -61,7 +61,7 @@ impl Cases {
 
     /// Iterates over the beds whose patients are expected. A bed that is held for an unanswered
     /// offer is left out, because that patient is among the requests.
-    pub fn incoming(&self) -> impl Iterator<Item = &v1::Commitment> {
+    pub fn incoming_bookings(&self) -> impl Iterator<Item = &v1::Commitment> {
         self.beds().filter(|bed| {
             bed.status() != Status::Arrived
                 && !self.offers.iter().any(|asked| asked.referral == bed.referral)
@@ -90,7 +90,7 @@ pub async fn fetch_referrals(
 pub struct CaseDetails {
     /// The patients, keyed by resource name: the referral's for a request, and the booking's for an
     /// incoming patient.
-    pub patients: Patients,
+    pub patients: PatientsByCase,
     referrals: Vec<v1::Referral>,
     origins: FacilityDirectory,
     staff: StaffNames,
@@ -102,14 +102,15 @@ impl CaseDetails {
         let requested = cases.offers.iter().map(|asked| &asked.referral);
         let mut referrals = fetch_referrals(context, context.read_consistency()).await?;
         let shown: Vec<_> =
-            requested.clone().chain(cases.incoming().map(|bed| &bed.referral)).collect();
+            requested.clone().chain(cases.incoming_bookings().map(|bed| &bed.referral)).collect();
         referrals.retain(|referral| shown.contains(&&referral.name));
         let origins = referrals.iter().map(|referral| &referral.origin).collect();
         let origins = context.fetch_directory(origins).await?;
         let authors = referrals.iter().filter_map(|referral| referral.author.as_ref());
-        let authors = authors.chain(cases.incoming().filter_map(|bed| bed.author.as_ref()));
+        let authors =
+            authors.chain(cases.incoming_bookings().filter_map(|bed| bed.author.as_ref()));
         let staff = context.fetch_staff_names(authors.map(staff::login_resource).collect()).await;
-        let names = requested.chain(cases.incoming().map(|bed| &bed.name)).collect();
+        let names = requested.chain(cases.incoming_bookings().map(|bed| &bed.name)).collect();
         Ok(Self { patients: context.fetch_patients(names).await, referrals, origins, staff })
     }
 
@@ -149,7 +150,7 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
 }
 
 /// Renders a patient's age, sex and reason on a new line, if any is known.
-pub fn summary_line(context: &RequestContext<'_>, patients: &Patients, case: &str) -> Markup {
+pub fn summary_line(context: &RequestContext<'_>, patients: &PatientsByCase, case: &str) -> Markup {
     let Some(summary) = patients.summary(case) else { return html! {} };
     let parts = [context.age_and_sex(summary), summary.reason.clone()];
     let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
@@ -184,9 +185,9 @@ mod tests {
                 bed(3, "", Status::Arrived),
             ],
         );
-        let requests = cases.requests();
+        let requests = cases.offers_by_patient();
         let requests: Vec<_> = requests.iter().map(|all| (&*all[0].referral, all.len())).collect();
         assert_eq!(requests, [("c", 1), ("a", 2), ("b", 1)]);
-        assert_eq!(cases.incoming().map(|bed| bed.id).collect::<Vec<_>>(), [2]);
+        assert_eq!(cases.incoming_bookings().map(|bed| bed.id).collect::<Vec<_>>(), [2]);
     }
 }

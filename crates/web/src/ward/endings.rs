@@ -11,7 +11,7 @@ const ENDED_BOOKINGS_COOKIE: &str = "endings";
 
 /// Returns the recently ended bookings that can still be restored, newest first, each as the fields
 /// of its confirmation notice. The `time` field is in Unix seconds.
-pub fn recent(context: &RequestContext<'_>) -> Vec<Fields> {
+pub fn recently_ended(context: &RequestContext<'_>) -> Vec<Fields> {
     let is_recent = |notice: &Fields| {
         let age = notice.parsed("time").map(|time| context.now.seconds().saturating_sub(time));
         age.is_some_and(|age| age < CORRECTION_WINDOW_SECONDS)
@@ -28,7 +28,8 @@ pub fn recent(context: &RequestContext<'_>) -> Vec<Fields> {
 pub fn update(context: &RequestContext<'_>, notice: &Fields) {
     let ending = notice.only(&["done", "id", "referral", "left"]);
     let newest = (!notice.has("undo")).then(|| ending.with("time", context.now.seconds()));
-    let others = recent(context).into_iter().filter(|other| other.text("id") != notice.text("id"));
+    let others =
+        recently_ended(context).into_iter().filter(|other| other.text("id") != notice.text("id"));
     let all: Vec<_> = newest.into_iter().chain(others).map(|ending| ending.to_string()).collect();
     context.set_cookie(&context.home_path(), ENDED_BOOKINGS_COOKIE, all.join("|"));
 }

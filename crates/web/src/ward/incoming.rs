@@ -14,14 +14,14 @@ use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders the incoming patients. Those with an announced arrival time come first, earliest first.
 pub fn render_all(context: &RequestContext<'_>, cases: &Cases, details: &CaseDetails) -> Markup {
-    let mut beds: Vec<_> = cases.incoming().collect();
+    let mut beds: Vec<_> = cases.incoming_bookings().collect();
     beds.sort_by_key(|bed| {
         let announced = announced_time(bed, details);
         (announced.is_none(), datetime::moment(announced), bed.id)
     });
     let rows = beds.iter().map(|bed| render_patient(context, bed, &cases.facility, details));
     html! {
-        (forms::counted_list(t!(context, "web-ward-way"), rows))
+        (forms::list_with_count(t!(context, "web-ward-way"), rows))
         @if beds.is_empty() { (notice::empty_state(t!(context, "web-ward-no-incoming"))) }
     }
 }
@@ -68,7 +68,7 @@ fn render_patient(
             ))
             @if !is_held && !bed.overdue {
                 " · " (t!(context, "web-ward-expected-time",
-                    time = context.short_time(bed.deadline_time, &bed.time_zone)))
+                    time = context.format_short_time(bed.deadline_time, &bed.time_zone)))
             }
             @if let Some(to) = withdraw {
                 " · " a href=(to) { (t!(context, "web-ward-cannot-receive")) }
@@ -83,7 +83,7 @@ fn render_arrival(
     bed: &v1::Commitment,
     announced: Option<Timestamp>,
 ) -> Markup {
-    let time = context.short_time(announced, &bed.time_zone);
+    let time = context.format_short_time(announced, &bed.time_zone);
     html! {
         @if bed.status() == Status::Held {
             small { (t!(context, "web-ward-not-confirmed-yet")) }

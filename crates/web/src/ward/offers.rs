@@ -4,7 +4,7 @@ use super::cases::{self, CaseDetails, Cases};
 use super::notice;
 use super::wards::Ward;
 use crate::components::{datetime, forms, layout, places};
-use crate::request::calls::{facility_of, linearizable};
+use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -23,7 +23,7 @@ pub fn render_all(
     details: &CaseDetails,
     wards: &[Ward],
 ) -> Markup {
-    let requests = cases.requests();
+    let requests = cases.offers_by_patient();
     let cards = requests.iter().map(|asked| {
         let offers: Vec<_> = asked.iter().filter_map(|asked| asked.offer.as_ref()).collect();
         html! {
@@ -32,7 +32,7 @@ pub fn render_all(
         }
     });
     html! {
-        (forms::counted_list(t!(context, "web-ward-requests-place"), cards))
+        (forms::list_with_count(t!(context, "web-ward-requests-place"), cards))
         @if requests.is_empty() { (notice::empty_state(t!(context, "web-ward-no-requests"))) }
     }
 }
@@ -136,7 +136,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let referrals = cases::fetch_referrals(context, linearizable()).await?;
     let referral = referrals.into_iter().find(|referral| referral.id == id).unwrap_or_default();
     let is_wanted = |offer: &&v1::Offer| {
-        facility_of(&offer.service) == facility
+        facility_prefix(&offer.service) == facility
             && chosen.is_none_or(|number| number == offer.number)
             && (offer.answer() == v1::OfferAnswer::Open
                 || !accepted && offer.answer() == v1::OfferAnswer::Agreed)

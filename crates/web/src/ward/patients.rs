@@ -4,7 +4,7 @@ use super::cases::{self, Cases};
 use super::record::{self, BookingAction};
 use super::{board, notice};
 use crate::components::forms;
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use i18n::t;
@@ -38,7 +38,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
         (board::render_alert(context, &cases))
         (record::render_notice(context))
         div id="admitted" data-live {
-            (forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows))
+            (forms::list_with_count(t!(context, "web-ward-patients-booking-2"), rows))
             @if all.is_empty() { (notice::empty_state(t!(context, "web-ward-no-admitted"))) }
         }
         div id="endings" data-live {
@@ -52,7 +52,7 @@ fn render_admitted(
     context: &RequestContext<'_>,
     bed: &v1::Commitment,
     facility: &v1::Facility,
-    patients: &Patients,
+    patients: &PatientsByCase,
 ) -> Markup {
     html! {
         p {

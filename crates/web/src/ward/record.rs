@@ -46,7 +46,7 @@ impl BookingAction {
     }
 
     /// Returns a booking's status before and after this step.
-    const fn statuses(self) -> (Status, Status) {
+    const fn status_transition(self) -> (Status, Status) {
         match self {
             Self::Arrival => (Status::Booked, Status::Arrived),
             Self::NoShow => (Status::Booked, Status::NoShow),
@@ -115,9 +115,9 @@ pub fn render_recently_ended(context: &RequestContext<'_>, zone: &str) -> Markup
         let time = Some(Timestamp { seconds: ending.parsed("time")?, nanos: 0 });
         Some(html! { p { (datetime::format_hour(time, zone)) " · " (text) } (undo) })
     };
-    let rows: Vec<_> = endings::recent(context).iter().filter_map(row).collect();
+    let rows: Vec<_> = endings::recently_ended(context).iter().filter_map(row).collect();
     html! { @if !rows.is_empty() {
-        (forms::counted_list(t!(context, "web-ward-recent-endings"), rows.into_iter()))
+        (forms::list_with_count(t!(context, "web-ward-recent-endings"), rows.into_iter()))
     } }
 }
 
@@ -170,7 +170,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         .with("id", booking.id)
         .with("referral", last_segment(&booking.referral))
         .with("undo", if is_undo { "1" } else { "" });
-    let (before, after) = step.statuses();
+    let (before, after) = step.status_transition();
     if booking.status() == if is_undo { before } else { after } {
         return redirect_back(context, &notice.with("again", 1).with("at", read_at));
     }
@@ -227,7 +227,7 @@ async fn write(
     let name = format!("bookings/{}", booking.id);
     let response = match step {
         _ if is_undo => {
-            let recorded = step.statuses().1.into();
+            let recorded = step.status_transition().1.into();
             let reason = t!(context, "web-ward-recorded-by-mistake").to_owned();
             rpc_write!(
                 context,

@@ -46,7 +46,7 @@ fn parse_count_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldEr
 /// normally names one ward. If it names a facility and sets `as_before` (nothing has changed), it
 /// applies to all of that facility's wards that have ever reported.
 #[must_use]
-pub fn count_commands(
+pub fn parse_count_commands(
     view: &View,
     input: &v1::WardCount,
 ) -> Vec<(String, Result<CountBeds, InputError>)> {
@@ -192,7 +192,7 @@ pub fn message(view: &View, id: ServiceId, service: &Service, now: Moment) -> Op
         registration: registration.into(),
         beds: report.map(|report| bed_count_message(&report.beds)),
         available: ward.available(),
-        overcommitted: ward.overcommitted(),
+        overcommitted: ward.overcommitted_beds(),
         heard_time: time::timestamp(ward.last_heard),
         freshness: freshness(ward, now).into(),
         sequence: report.map_or(0, |report| report.sequence),

@@ -110,7 +110,7 @@ fn replaced_booking(
         view.service_of(commitment.place).filter(|_| commitment.status == Status::Held)?;
     let waiting_entry =
         entry.waiting_entries().iter().find(|waiting_entry| waiting_entry.hold == Some(id))?;
-    view.booking_to_replace(service, waiting_entry, view.start_of(commitment.place))
+    view.booking_to_replace(service, waiting_entry, view.slot_start_of(commitment.place))
 }
 
 /// Returns a teleconsultation's modality and the specialist's contact details. The modality

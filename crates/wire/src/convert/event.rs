@@ -352,7 +352,7 @@ fn change_from_view(
     };
     v1::CommitmentChange {
         number: entry.number,
-        slot_start_time: time::timestamp(view.start_of(entry.place)),
+        slot_start_time: time::timestamp(view.slot_start_of(entry.place)),
         deadline_time: time::timestamp(deadline),
         person: request::person_bytes(entry.person),
         ..change_at_place(view, kind, id, status, entry.place)

@@ -281,7 +281,7 @@ pub fn consent_request_message(
     id: ConsentRequestId,
     consent_request: &ConsentRequest,
 ) -> v1::ConsentRequest {
-    let held = view.dependents_of(BasisKind::ConsentRequest, id.0).next();
+    let held = view.commitments_with_basis(BasisKind::ConsentRequest, id.0).next();
     let held = held.and_then(|id| view.service_of(view.commitment(id)?.place));
     let facility = held.map(|(_, service)| service.facility);
     v1::ConsentRequest {
@@ -298,7 +298,7 @@ pub fn consent_request_message(
 
 fn dependent_commitments(view: &View, kind: BasisKind, reference: u64) -> Vec<String> {
     let name = |id: CommitmentId| Some(names::commitment_name(view.commitment(id)?.status, id));
-    view.dependents_of(kind, reference).filter_map(name).collect()
+    view.commitments_with_basis(kind, reference).filter_map(name).collect()
 }
 
 /// Converts a judicial order to a message.

@@ -227,7 +227,7 @@ pub fn message(policy: &Policy) -> v1::Policy {
             countersigned: person::purposes_message(rules.countersigned),
         }),
         affiliation_feeders: policy
-            .feeders()
+            .feed_senders()
             .iter()
             .copied()
             .map(request::author_message)

@@ -30,7 +30,7 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
             .decision
             .as_deref()
             .map(|routing_decision| decision_message(view, routing_decision)),
-        suggestion: referral.suggested.map(findings::explained_message),
+        suggestion: referral.suggested.map(findings::detailed_message),
         ..summary_message(view, id, referral)
     }
 }
@@ -67,7 +67,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         |id: Option<FacilityId>| id.map_or_else(String::new, |id| names::facility_name(view, id));
     let to_timestamp = |moment: Moment| time::timestamp(moment);
     let offered_facility =
-        referral.offers.last().and_then(|offer| facility_of(view, offer.service));
+        referral.offers.last().and_then(|offer| service_facility(view, offer.service));
     v1::Referral {
         name: names::referral_name(id),
         id: id.0,
@@ -200,7 +200,7 @@ fn owner_facility(
         v1::ReferralOwner::Receiver => receiving_facility(view, referral),
         v1::ReferralOwner::Asked => {
             let mut offered_facilities =
-                referral.open_offers().filter_map(|offer| facility_of(view, offer.service));
+                referral.open_offers().filter_map(|offer| service_facility(view, offer.service));
             let first = offered_facilities.next();
             first.filter(|first_facility| offered_facilities.all(|other| other == *first_facility))
         }
@@ -217,10 +217,10 @@ pub fn receiving_facility(view: &View, referral: &Referral) -> Option<FacilityId
     let booked_facility = booked_facility.map(|(_, service)| service.facility);
     let accepted = |offer: &&Offer| offer.answer == OfferAnswer::Accepted;
     booked_facility
-        .or_else(|| facility_of(view, referral.offers.iter().rev().find(accepted)?.service))
+        .or_else(|| service_facility(view, referral.offers.iter().rev().find(accepted)?.service))
 }
 
-fn facility_of(view: &View, service: ServiceId) -> Option<FacilityId> {
+fn service_facility(view: &View, service: ServiceId) -> Option<FacilityId> {
     view.service(service).map(|service| service.facility)
 }
 
@@ -265,7 +265,7 @@ pub(crate) fn offer_message(
         deadline_time: time::timestamp(deadline),
         answer: self::answer(answer).into(),
         refusal: decline_reason_number(answer),
-        time_zone: commitment::time_zone_name(view, facility_of(view, service)),
+        time_zone: commitment::time_zone_name(view, service_facility(view, service)),
         ..Default::default()
     }
 }

@@ -29,13 +29,13 @@ impl TestRng {
         mixed ^ (mixed >> 31)
     }
 
-    fn below(&mut self, limit: u64) -> u64 {
+    fn next_below(&mut self, limit: u64) -> u64 {
         self.next_u64() % limit
     }
 
     /// Returns a number of random magnitude.
     fn number(&mut self) -> u64 {
-        let shift = self.below(64);
+        let shift = self.next_below(64);
         self.next_u64() >> shift
     }
 
@@ -55,17 +55,17 @@ impl TestRng {
             "América\u{7}",
             "America/Mexico_City",
         ];
-        let text = SAMPLE_TEXTS[self.below(SAMPLE_TEXTS.len() as u64) as usize];
-        if self.below(20) == 0 { text.repeat(60) } else { text.to_owned() }
+        let text = SAMPLE_TEXTS[self.next_below(SAMPLE_TEXTS.len() as u64) as usize];
+        if self.next_below(20) == 0 { text.repeat(60) } else { text.to_owned() }
     }
 
     fn message(&mut self, descriptor: &MessageDescriptor, depth: u32) -> DynamicMessage {
         let mut message = DynamicMessage::new(descriptor.clone());
         for field in descriptor.fields() {
-            if field.is_map() || self.below(4) == 0 {
+            if field.is_map() || self.next_below(4) == 0 {
                 continue;
             }
-            let count = if field.is_list() { self.below(4) } else { 1 };
+            let count = if field.is_list() { self.next_below(4) } else { 1 };
             let mut values = Vec::new();
             for _ in 0..count {
                 values.extend(self.value(&field.kind(), depth));
@@ -82,7 +82,7 @@ impl TestRng {
     fn value(&mut self, kind: &Kind, depth: u32) -> Option<Value> {
         let number = self.number();
         Some(match kind {
-            Kind::Double => Value::F64(match self.below(4) {
+            Kind::Double => Value::F64(match self.next_below(4) {
                 0 => f64::from_bits(number),
                 _ => (number % 400) as f64 - 200.0,
             }),
@@ -93,7 +93,7 @@ impl TestRng {
             Kind::Bool => Value::Bool(number.is_multiple_of(2)),
             Kind::String => Value::String(self.text()),
             Kind::Bytes => {
-                let length = [0, 15, 16, 17][self.below(4) as usize];
+                let length = [0, 15, 16, 17][self.next_below(4) as usize];
                 Value::Bytes(Bytes::from(vec![number as u8; length]))
             }
             Kind::Enum(_) => Value::EnumNumber((number % 60) as i32),

@@ -2,8 +2,9 @@
 //! day.
 
 use super::distributions::{
-    ADMISSION_DAYS, ADMISSION_HOURS, ADMISSION_TRIAGE, ADMISSIONS, VISIT_DAYS, VISIT_HOURS,
-    VISIT_MAX_WAIT_SECONDS, max_wait_seconds, stay_seconds,
+    ADMISSION_HOUR_WEIGHTS, ADMISSION_KINDS, ADMISSION_TRIAGE_WEIGHTS, ADMISSION_WEEKDAY_WEIGHTS,
+    VISIT_HOUR_WEIGHTS, VISIT_MAX_WAIT_SECONDS, VISIT_WEEKDAY_WEIGHTS, max_wait_seconds,
+    stay_seconds,
 };
 use super::{Options, specialties, utc_second};
 use crate::capacity::patient::{Patient, PatientNeed};
@@ -13,14 +14,14 @@ use ledger::model::{InstitutionCode, Moment, ServiceKind, Specialty, Triage};
 use synthetic::{Establishment, SeededRng};
 
 /// Nationwide admissions per day.
-const ADMISSIONS_A_DAY: u64 = 16_000;
+const ADMISSIONS_PER_DAY: u64 = 16_000;
 
-/// Number of beds nationwide, to which `ADMISSIONS_A_DAY` and `VISITS_A_DAY` refer. Assumed.
+/// Number of beds nationwide, to which `ADMISSIONS_PER_DAY` and `VISITS_PER_DAY` refer. Assumed.
 const NATIONWIDE_BEDS: u64 = 120_000;
 
 /// Nationwide specialist visits per day, from 29.2 million a year at IMSS plus 6 million at
 /// IMSS-Bienestar.
-const VISITS_A_DAY: u64 = 96_000;
+const VISITS_PER_DAY: u64 = 96_000;
 
 /// The demand model: how many patients need a place each day, and at which facilities they request
 /// it.
@@ -46,7 +47,7 @@ struct Origin {
 
 /// The parameters for generating one day's admissions or visit requests.
 #[derive(Clone, Copy)]
-struct DemandKind<'a> {
+struct DemandParameters<'a> {
     expected: u64,
     hours: &'a [u32; 24],
     weights: &'a [u32],
@@ -86,13 +87,13 @@ impl DemandModel {
     }
 
     /// Returns the mean number of admissions per day.
-    pub fn admissions_a_day(&self) -> u64 {
-        ADMISSIONS_A_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
+    pub fn admissions_per_day(&self) -> u64 {
+        ADMISSIONS_PER_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
     }
 
     /// Returns the mean number of visit requests per day.
-    pub fn visits_a_day(&self) -> u64 {
-        VISITS_A_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
+    pub fn visits_per_day(&self) -> u64 {
+        VISITS_PER_DAY * self.beds * self.scale_permille / (NATIONWIDE_BEDS * 1_000)
     }
 
     /// Returns each facility's relative share of the demand on `day`: `weight` × 100, scaled by the
@@ -112,17 +113,17 @@ impl DemandModel {
     /// Samples the day's number of patients from a binomial distribution. Its mean is
     /// `kind.expected`, scaled by the sum of the day's facility weights divided by `usual`, their
     /// sum without surges.
-    fn sample_count(&self, rng: &mut SeededRng, kind: &DemandKind<'_>, usual: u64) -> u64 {
+    fn sample_count(&self, rng: &mut SeededRng, kind: &DemandParameters<'_>, usual: u64) -> u64 {
         let weight: u64 = kind.weights.iter().map(|weight| u64::from(*weight)).sum();
         let expected = (kind.expected * weight).checked_div(usual).unwrap_or(0);
         (0..2 * expected).filter(|_| rng.percent_chance(50)).count() as u64
     }
 
-    fn patients(
+    fn generate_patients(
         &self,
         rng: &mut SeededRng,
         day: u32,
-        kind: &DemandKind<'_>,
+        kind: &DemandParameters<'_>,
         usual: u64,
         mut need: impl FnMut(&mut SeededRng) -> (PatientNeed, Triage, u32),
     ) -> Vec<Patient> {
@@ -167,28 +168,31 @@ impl Demand for DemandModel {
         let mut rng = SeededRng::new(self.seed, day.into());
         let weekday = (day % 7) as usize;
         let beds = self.weights(day, |facility| facility.beds);
-        let admissions = DemandKind {
-            expected: self.admissions_a_day() * u64::from(ADMISSION_DAYS[weekday]) / 1_000,
-            hours: &ADMISSION_HOURS,
+        let admissions = DemandParameters {
+            expected: self.admissions_per_day() * u64::from(ADMISSION_WEEKDAY_WEIGHTS[weekday])
+                / 1_000,
+            hours: &ADMISSION_HOUR_WEIGHTS,
             weights: &beds,
         };
         let usual = self.beds * 100;
-        let mut patients = self.patients(&mut rng, day, &admissions, usual, |rng| {
-            let kind = ADMISSIONS[rng.weighted_index(ADMISSIONS.iter().map(|item| item.permille))];
-            let triage = rng.weighted_index(ADMISSION_TRIAGE.iter().map(|(_, permille)| *permille));
+        let mut patients = self.generate_patients(&mut rng, day, &admissions, usual, |rng| {
+            let kind = ADMISSION_KINDS
+                [rng.weighted_index(ADMISSION_KINDS.iter().map(|item| item.permille))];
+            let triage =
+                rng.weighted_index(ADMISSION_TRIAGE_WEIGHTS.iter().map(|(_, permille)| *permille));
             let need =
                 PatientNeed::Bed { area: kind.area, age: kind.age, ventilator: kind.ventilator };
             let mean = stay_seconds(kind.area);
-            (need, ADMISSION_TRIAGE[triage].0, mean / 2 + rng.below(mean))
+            (need, ADMISSION_TRIAGE_WEIGHTS[triage].0, mean / 2 + rng.below(mean))
         });
         let equal_weights = self.weights(day, |_| 1);
-        let visits = DemandKind {
-            expected: self.visits_a_day() * u64::from(VISIT_DAYS[weekday]) / 1_000,
-            hours: &VISIT_HOURS,
+        let visits = DemandParameters {
+            expected: self.visits_per_day() * u64::from(VISIT_WEEKDAY_WEIGHTS[weekday]) / 1_000,
+            hours: &VISIT_HOUR_WEIGHTS,
             weights: &equal_weights,
         };
         let usual = self.origins.len() as u64 * 100;
-        patients.extend(self.patients(&mut rng, day, &visits, usual, |rng| {
+        patients.extend(self.generate_patients(&mut rng, day, &visits, usual, |rng| {
             (PatientNeed::Visit(*rng.pick(&self.specialties)), Triage::Green, 0)
         }));
         patients.sort_by_key(|patient| patient.requested_at);

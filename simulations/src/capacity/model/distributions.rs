@@ -6,29 +6,29 @@ use ledger::model::{AgeGroup, BedArea, Triage};
 
 /// Admissions per thousand, by local hour: emergencies all day, planned admissions in the morning.
 /// Assumed.
-pub const ADMISSION_HOURS: [u32; 24] = [
+pub const ADMISSION_HOUR_WEIGHTS: [u32; 24] = [
     25, 20, 18, 16, 16, 18, 26, 40, 56, 62, 64, 62, 60, 57, 54, 52, 51, 50, 49, 48, 46, 42, 37, 31,
 ];
 
 /// Visit requests per thousand, by local hour: 57 % in the morning shift and 36 % in the afternoon
 /// shift, like IMSS specialist visits (2025).
-pub const VISIT_HOURS: [u32; 24] =
+pub const VISIT_HOUR_WEIGHTS: [u32; 24] =
     [0, 0, 0, 0, 0, 5, 15, 40, 110, 120, 110, 90, 75, 65, 75, 75, 65, 60, 45, 40, 10, 0, 0, 0];
 
 /// Admissions by weekday from Monday, in thousandths of the mean. Assumed.
-pub const ADMISSION_DAYS: [u32; 7] = [1_120, 1_060, 1_040, 1_030, 1_020, 880, 850];
+pub const ADMISSION_WEEKDAY_WEIGHTS: [u32; 7] = [1_120, 1_060, 1_040, 1_030, 1_020, 880, 850];
 
 /// Visit requests by weekday from Monday, in thousandths of the mean. Assumed: most on Monday, and
 /// only through the app at weekends.
-pub const VISIT_DAYS: [u32; 7] = [1_600, 1_450, 1_350, 1_250, 1_100, 150, 100];
+pub const VISIT_WEEKDAY_WEIGHTS: [u32; 7] = [1_600, 1_450, 1_350, 1_250, 1_100, 150, 100];
 
 /// Admissions per thousand by triage level, red to green. Assumed.
-pub const ADMISSION_TRIAGE: [(Triage, u32); 4] =
+pub const ADMISSION_TRIAGE_WEIGHTS: [(Triage, u32); 4] =
     [(Triage::Red, 50), (Triage::Orange, 200), (Triage::Yellow, 450), (Triage::Green, 300)];
 
 /// A kind of admission.
 #[derive(Clone, Copy, Debug)]
-pub struct Admission {
+pub struct AdmissionKind {
     /// The bed area.
     pub area: BedArea,
     /// The age group.
@@ -39,12 +39,12 @@ pub struct Admission {
     pub permille: u32,
 }
 
-const fn admission(area: BedArea, age: AgeGroup, ventilator: bool, permille: u32) -> Admission {
-    Admission { area, age, ventilator, permille }
+const fn admission(area: BedArea, age: AgeGroup, ventilator: bool, permille: u32) -> AdmissionKind {
+    AdmissionKind { area, age, ventilator, permille }
 }
 
 /// Admissions by kind. Assumed.
-pub const ADMISSIONS: [Admission; 7] = [
+pub const ADMISSION_KINDS: [AdmissionKind; 7] = [
     admission(BedArea::General, AgeGroup::Adult, false, 590),
     admission(BedArea::General, AgeGroup::Paediatric, false, 150),
     admission(BedArea::Labour, AgeGroup::Adult, false, 180),
@@ -127,15 +127,18 @@ mod tests {
 
     #[test]
     fn tables_add_up() {
-        for hours in [ADMISSION_HOURS, VISIT_HOURS] {
+        for hours in [ADMISSION_HOUR_WEIGHTS, VISIT_HOUR_WEIGHTS] {
             assert_eq!(hours.iter().sum::<u32>(), 1_000);
         }
-        for days in [ADMISSION_DAYS, VISIT_DAYS] {
+        for days in [ADMISSION_WEEKDAY_WEIGHTS, VISIT_WEEKDAY_WEIGHTS] {
             assert_eq!(days.iter().sum::<u32>(), 7_000);
         }
-        assert_eq!(VISIT_HOURS[8..14].iter().sum::<u32>(), 570, "the morning shift");
-        assert_eq!(VISIT_HOURS[14..20].iter().sum::<u32>(), 360, "the afternoon shift");
-        assert_eq!(ADMISSION_TRIAGE.iter().map(|(_, permille)| permille).sum::<u32>(), 1_000);
-        assert_eq!(ADMISSIONS.iter().map(|kind| kind.permille).sum::<u32>(), 1_000);
+        assert_eq!(VISIT_HOUR_WEIGHTS[8..14].iter().sum::<u32>(), 570, "the morning shift");
+        assert_eq!(VISIT_HOUR_WEIGHTS[14..20].iter().sum::<u32>(), 360, "the afternoon shift");
+        assert_eq!(
+            ADMISSION_TRIAGE_WEIGHTS.iter().map(|(_, permille)| permille).sum::<u32>(),
+            1_000
+        );
+        assert_eq!(ADMISSION_KINDS.iter().map(|kind| kind.permille).sum::<u32>(), 1_000);
     }
 }

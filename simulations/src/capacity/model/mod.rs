@@ -5,7 +5,8 @@ mod demand;
 mod distributions;
 
 use super::scenario::{
-    Assumption, Closure, InitialPatient, Scenario, Surge, exchange_institutions, parent_institution,
+    Assumption, FacilityClosure, InitialPatient, Scenario, Surge, exchange_institutions,
+    parent_institution,
 };
 use calendar::{LocalDate, LocalTime, Zone};
 use demand::DemandModel;
@@ -40,7 +41,7 @@ const INITIAL_OCCUPANCY_PERMILLE: u32 = 520;
 
 /// The RNG stream number for the initial occupancy. It is the highest number, because the simulated
 /// days use the streams from 0 up.
-const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
+const OCCUPANCY_RNG_STREAM: u64 = u64::MAX;
 
 /// Returns the first simulated day: Monday, 1 March 2027. In that year, booking and the exchange of
 /// patients between institutions start.
@@ -62,7 +63,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         let establishment = position.ok_or_else(|| {
             format!("facility {clues} does not exist in the three institutions of this country")
         })?;
-        Ok(Closure { establishment, day: day + WARM_UP_DAYS })
+        Ok(FacilityClosure { establishment, day: day + WARM_UP_DAYS })
     });
     let closures: Result<Vec<_>, String> = closures.collect();
     let surges = options.surges.iter().map(|surge| Surge {
@@ -94,7 +95,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
 
 /// Returns the INEGI number of the state with this two-letter code.
 #[must_use]
-pub fn state_of_letters(letters: &str) -> Option<u8> {
+pub fn state_number_from_code(letters: &str) -> Option<u8> {
     let position = STATES.iter().position(|state| state.clues_prefix == letters);
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
@@ -108,7 +109,7 @@ fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
 }
 
 fn initial_patients(seed: u64, establishments: &[Establishment]) -> Vec<InitialPatient> {
-    let mut rng = SeededRng::new(seed, INITIAL_OCCUPANCY_STREAM);
+    let mut rng = SeededRng::new(seed, OCCUPANCY_RNG_STREAM);
     let mut initial_patients = Vec::new();
     for (establishment, facility) in establishments.iter().enumerate() {
         for (service, put) in facility.record.services.iter().enumerate() {
@@ -148,7 +149,7 @@ fn assumptions(options: &Options, volumes: &DemandModel) -> Vec<Assumption> {
             "Admissions",
             format!(
                 "16,000 a day nationwide for 120,000 beds; here {} a day for {} beds",
-                volumes.admissions_a_day(),
+                volumes.admissions_per_day(),
                 volumes.beds
             ),
             "Ssa press release (16,000 a day); 120,000 beds assumed",
@@ -158,7 +159,7 @@ fn assumptions(options: &Options, volumes: &DemandModel) -> Vec<Assumption> {
             format!(
                 "96,000 a day (IMSS 29.2 million and IMSS-Bienestar 6 million a year); here \
                  {} a day, in proportion to beds",
-                volumes.visits_a_day()
+                volumes.visits_per_day()
             ),
             "IMSS and IMSS-Bienestar, 2025; ISSSTE not included",
         ),

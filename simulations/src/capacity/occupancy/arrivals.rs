@@ -9,11 +9,11 @@ use synthetic::SeededRng;
 
 /// Occupancy in percent at or above which a hospital counts as full. A full hospital turns patients
 /// away, so its occupancy understates the real arrivals.
-pub const FULL_PERCENT: u8 = 95;
+pub const FULL_OCCUPANCY_PERCENT: u8 = 95;
 
 /// While a hospital is full, its arrivals are estimated from this many of the latest days on which
 /// it was not full.
-pub const UNCENSORED_DAYS: usize = 28;
+pub const ARRIVAL_ESTIMATE_DAYS: usize = 28;
 
 /// Maximum ratio of estimated arrivals to discharges while a hospital is full. The estimate is
 /// capped because a small hospital may have filled up in a single day, and that rate would not
@@ -26,7 +26,7 @@ pub const MAX_WAIT_SECONDS: u32 = 12 * 3_600;
 
 /// The RNG stream number for the initial occupancy. It is the highest number, because the simulated
 /// days use the streams from 0 up.
-const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
+const OCCUPANCY_RNG_STREAM: u64 = u64::MAX;
 
 /// The derived arrivals of all hospitals.
 pub struct Arrivals {
@@ -74,7 +74,7 @@ impl Arrivals {
     /// Generates the patients who are in beds at the start. Their remaining stay is uniform, up to
     /// twice the mean.
     pub fn initial_patients(&self) -> Vec<InitialPatient> {
-        let mut rng = SeededRng::new(self.seed, INITIAL_OCCUPANCY_STREAM);
+        let mut rng = SeededRng::new(self.seed, OCCUPANCY_RNG_STREAM);
         let all = self.hospitals.iter().enumerate();
         let all = all.flat_map(|(at, hospital)| (0..hospital.initial_patients).map(move |_| at));
         let initial_patients = all.map(|establishment| {
@@ -115,7 +115,7 @@ impl Arrivals {
 /// Returns the arrivals on each day: the next day's occupancy minus the patients who stay.
 /// Fractions and negative values carry over to the next day, so that fluctuating data does not
 /// inflate the total. While a hospital is full, its arrivals are raised to the mean of its last
-/// `UNCENSORED_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
+/// `ARRIVAL_ESTIMATE_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
 /// discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
     const FIXED_POINT_SCALE: i64 = 1_000;
@@ -128,8 +128,9 @@ fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
             (Some(today), tomorrow) => {
                 let (now, next) = (taken(*today), taken(tomorrow.unwrap_or(*today)));
                 let derived = next - now + now / i64::from(stay_days.max(1));
-                if *today >= FULL_PERCENT {
-                    let last = &uncensored[uncensored.len().saturating_sub(UNCENSORED_DAYS)..];
+                if *today >= FULL_OCCUPANCY_PERCENT {
+                    let last =
+                        &uncensored[uncensored.len().saturating_sub(ARRIVAL_ESTIMATE_DAYS)..];
                     let mean = last.iter().sum::<i64>().checked_div(last.len() as i64);
                     let cap = FULL_ARRIVAL_RATIO_MAX * now / i64::from(stay_days.max(1));
                     derived.max(mean.unwrap_or(0).clamp(0, cap))
@@ -158,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn arrivals_make_up_the_next_days_occupancy() {
+    fn arrivals_reproduce_the_next_days_occupancy() {
         // At a constant occupancy, arrivals equal discharges: 50 patients who stay 10 days give 5 a
         // day.
         assert_eq!(from_occupancy(&[50; 4], 100, 10), [5, 5, 5, 5]);

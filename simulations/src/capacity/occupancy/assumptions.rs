@@ -33,7 +33,7 @@ pub fn assumptions(
                 kind.name(),
                 kind.share_permille(),
                 hospitals::BEDS_MIN,
-                hospitals::ISSSTE_BEDS
+                hospitals::ISSSTE_MEAN_BEDS
             ),
             "IMSS infrastructure 2022 (56,753 beds in 276 hospitals); size ranges of \
              IMSS-Bienestar; the rest assumed",
@@ -76,8 +76,8 @@ fn data_assumptions(options: &Options) -> Vec<Assumption> {
                  {} days; at {} % and above, when a hospital is full, at least the mean of \
                  the last {} non-full days, but at most {} times the discharges",
                 kind.stay_days(),
-                arrivals::FULL_PERCENT,
-                arrivals::UNCENSORED_DAYS,
+                arrivals::FULL_OCCUPANCY_PERCENT,
+                arrivals::ARRIVAL_ESTIMATE_DAYS,
                 arrivals::FULL_ARRIVAL_RATIO_MAX
             ),
             "assumed",

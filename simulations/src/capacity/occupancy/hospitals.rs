@@ -19,7 +19,7 @@ pub const BEDS_MIN: u32 = 2;
 const IMSS_MEAN_BEDS: u32 = 205;
 
 /// Mean number of beds of an ISSSTE hospital. Assumed.
-pub const ISSSTE_BEDS: u32 = 100;
+pub const ISSSTE_MEAN_BEDS: u32 = 100;
 
 /// Fallback number of beds of a state or IMSS-Bienestar hospital, used only if no hospital in the
 /// data has a published size range. Otherwise the mean of the published ranges is used.
@@ -50,7 +50,7 @@ impl Hospital {
 }
 
 /// Builds the hospitals from the data. Skips those whose code is not a valid CLUES.
-pub fn from_data(data: &OccupancyData, options: &Options) -> Vec<Hospital> {
+pub fn build_hospitals(data: &OccupancyData, options: &Options) -> Vec<Hospital> {
     let bands = data.hospitals.iter().filter_map(|reported| reported.bed_range.map(midpoint));
     let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
     let mean = sum.checked_div(count).unwrap_or(FALLBACK_HOSPITAL_BEDS);
@@ -61,7 +61,7 @@ fn build_hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> 
     let all = match (reported.bed_range, reported.institution.as_str()) {
         (Some(band), _) => midpoint(band),
         (None, "IMS") => IMSS_MEAN_BEDS,
-        (None, "IST") => ISSSTE_BEDS,
+        (None, "IST") => ISSSTE_MEAN_BEDS,
         (None, _) => mean,
     };
     let beds = (all * options.beds.share_permille() / 1_000).max(BEDS_MIN);

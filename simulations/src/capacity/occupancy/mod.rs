@@ -96,7 +96,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     }
     let days = u32::try_from(last - first + 1).map_err(|_| String::from("too many days"))?;
     let data = reading::read(&options.data, options.beds, first, days)?;
-    let hospitals = hospitals::from_data(&data, options);
+    let hospitals = hospitals::build_hospitals(&data, options);
     if hospitals.is_empty() {
         return Err(format!(
             "no hospital of the three institutions reported {} from {} to {}",

@@ -59,7 +59,7 @@ struct OccupancyRow {
 }
 
 #[derive(Deserialize)]
-struct UnitRow {
+struct FacilityRow {
     clues_imb: String,
     camas_min: Option<u32>,
     camas_max: Option<u32>,
@@ -74,7 +74,7 @@ pub fn read(
     first: u64,
     days: u32,
 ) -> Result<OccupancyData, String> {
-    let units: Vec<UnitRow> = read_rows(data, "clues_imss_bienestar.csv")?;
+    let units: Vec<FacilityRow> = read_rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units
         .into_iter()
         .filter_map(|unit| Some((unit.clues_imb, (unit.camas_min?, unit.camas_max))))

@@ -27,17 +27,17 @@ pub fn headline(results: &[ModeResult]) -> String {
         if baseline.requests == 0 {
             continue;
         }
-        let gained = |than: u64| i128::from(baseline.unmet()) - i128::from(than);
+        let gained = |than: u64| i128::from(baseline.unmet_count()) - i128::from(than);
         sentences.push(format!(
             "Of {} {patients}, {} got no timely, nearby {place} without exchange between \
              institutions. With 60 % consent, {} of them get one ({}); with full consent, {} \
              ({}).",
             format_thousands(baseline.requests),
-            format_thousands(baseline.unmet()),
-            format_signed(gained(with_partial.unmet())),
-            percent(gained(with_partial.unmet()), baseline.unmet()),
-            format_signed(gained(with_all.unmet())),
-            percent(gained(with_all.unmet()), baseline.unmet()),
+            format_thousands(baseline.unmet_count()),
+            format_signed(gained(with_partial.unmet_count())),
+            format_percent(gained(with_partial.unmet_count()), baseline.unmet_count()),
+            format_signed(gained(with_all.unmet_count())),
+            format_percent(gained(with_all.unmet_count()), baseline.unmet_count()),
         ));
     }
     let urgent = alone.counters.sum(Category::Emergency, |_| true);
@@ -60,7 +60,7 @@ fn format_signed(gained: i128) -> String {
 }
 
 /// Formats a share as a percentage with one decimal.
-pub fn percent(part: i128, whole: u64) -> String {
+pub fn format_percent(part: i128, whole: u64) -> String {
     if whole == 0 {
         return String::from("–");
     }
@@ -95,7 +95,7 @@ mod tests {
         }
         let shares = [(1, 3, "33.3 %"), (2, 3, "66.7 %"), (-2, 3, "−66.7 %"), (1, 0, "–")];
         for (part, whole, expected) in shares {
-            assert_eq!(percent(part, whole), expected);
+            assert_eq!(format_percent(part, whole), expected);
         }
     }
 }

@@ -1,9 +1,10 @@
 //! The Markdown report: headline, tables and assumptions.
 
-use super::headline::{format_thousands, headline, percent};
+use super::headline::{format_percent, format_thousands, headline};
 use super::state_name;
 use crate::capacity::{
-    Category, Cell, Counts, ExchangeMode, GroupKey, MIN_PUBLISHED_COUNT, ModeResult, Scenario,
+    Category, Cell, ExchangeMode, GroupKey, MIN_PUBLISHED_COUNT, ModeResult, OutcomeCounts,
+    Scenario,
 };
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -21,30 +22,30 @@ pub fn report(scenario: &Scenario, results: &[ModeResult]) -> String {
         if results.iter().all(|result| result.counters.sum(category, |_| true).requests == 0) {
             continue;
         }
-        line(&mut text, &format!("\n## {title}\n"));
+        write_line(&mut text, &format!("\n## {title}\n"));
         write_outcomes(&mut text, category, results);
-        line(&mut text, "\nWithout a timely, nearby place, by institution:\n");
+        write_line(&mut text, "\nWithout a timely, nearby place, by institution:\n");
         write_institutions(&mut text, category, scenario, results);
-        line(&mut text, "\nWithout a timely, nearby place, by state:\n");
+        write_line(&mut text, "\nWithout a timely, nearby place, by state:\n");
         write_states(&mut text, category, results);
     }
-    line(&mut text, "\n![by day](days.svg)\n\n![by state](states.svg)\n");
-    line(&mut text, "![kilometres](kilometres.svg)\n\n## Who treated whose patients\n");
+    write_line(&mut text, "\n![by day](days.svg)\n\n![by state](states.svg)\n");
+    write_line(&mut text, "![kilometres](kilometres.svg)\n\n## Who treated whose patients\n");
     for exchange in [ExchangeMode::Alone, ExchangeMode::Consent(600)] {
         write_balance(&mut text, scenario, results, exchange);
     }
-    line(&mut text, "\n## Assumptions\n\n| subject | value | source |\n|---|---|---|");
+    write_line(&mut text, "\n## Assumptions\n\n| subject | value | source |\n|---|---|---|");
     for assumption in &scenario.assumptions {
-        line(
+        write_line(
             &mut text,
             &format!("| {} | {} | {} |", assumption.subject, assumption.value, assumption.source),
         );
     }
-    line(&mut text, "\nFinal ledger state:\n");
+    write_line(&mut text, "\nFinal ledger state:\n");
     for result in results {
         let (commands, digest) =
             (format_thousands(result.final_state.commands), result.final_state.digest.0);
-        line(
+        write_line(
             &mut text,
             &format!("- {}: {commands} commands, digest {digest:016x}", result.exchange),
         );
@@ -52,12 +53,12 @@ pub fn report(scenario: &Scenario, results: &[ModeResult]) -> String {
     text
 }
 
-fn line(text: &mut String, content: &str) {
+fn write_line(text: &mut String, content: &str) {
     writeln!(text, "{content}").expect("writing to a String cannot fail");
 }
 
 fn write_outcomes(text: &mut String, category: Category, results: &[ModeResult]) {
-    line(
+    write_line(
         text,
         "| | requests | timely, nearby | timely, far | late | no place | at another \
          institution | minutes until booked, p50 / p90 | hours until arrival, p50 / p90 | km, \
@@ -65,15 +66,16 @@ fn write_outcomes(text: &mut String, category: Category, results: &[ModeResult])
     );
     for result in results {
         let counts = result.counters.sum(category, |_| true);
-        let Counts { requests, near, far, late, unplaced, crossed, .. } = counts;
-        let share =
-            |part: u64| format!("{} ({})", format_thousands(part), percent(part.into(), requests));
+        let OutcomeCounts { requests, near, far, late, unplaced, crossed, .. } = counts;
+        let share = |part: u64| {
+            format!("{} ({})", format_thousands(part), format_percent(part.into(), requests))
+        };
         let spread = |spread: &crate::capacity::Histogram| {
             let quantile =
                 |permille| spread.quantile(permille).map_or("–".into(), |n| n.to_string());
             format!("{} / {}", quantile(500), quantile(900))
         };
-        line(
+        write_line(
             text,
             &format!(
                 "| {} | {} | {} | {} | {} | {} | {} | {} | {} | {} |",
@@ -98,46 +100,49 @@ fn write_institutions(
     scenario: &Scenario,
     results: &[ModeResult],
 ) {
-    header(text, "institution", results);
+    write_header(text, "institution", results);
     for (code, name) in &scenario.institutions {
-        row(text, name, category, results, |group| group.home == *code);
+        write_row(text, name, category, results, |group| group.home == *code);
     }
 }
 
 fn write_states(text: &mut String, category: Category, results: &[ModeResult]) {
     let groups = results.iter().flat_map(|result| result.counters.groups().keys());
     let states: BTreeSet<u8> = groups.map(|group| group.state).collect();
-    header(text, "state", results);
+    write_header(text, "state", results);
     for state in states {
-        row(text, state_name(state), category, results, |group| group.state == state);
+        write_row(text, state_name(state), category, results, |group| group.state == state);
     }
 }
 
-fn header(text: &mut String, content: &str, results: &[ModeResult]) {
+fn write_header(text: &mut String, content: &str, results: &[ModeResult]) {
     let exchanges: Vec<String> = results.iter().map(|result| result.exchange.to_string()).collect();
-    line(text, &format!("| {content} | requests | {} |", exchanges.join(" | ")));
-    line(text, &format!("|---|---|{}", "---|".repeat(results.len())));
+    write_line(text, &format!("| {content} | requests | {} |", exchanges.join(" | ")));
+    write_line(text, &format!("|---|---|{}", "---|".repeat(results.len())));
 }
 
-fn row(
+fn write_row(
     text: &mut String,
     name: &str,
     category: Category,
     results: &[ModeResult],
     filter: impl Fn(&GroupKey) -> bool + Copy,
 ) {
-    let all: Vec<Counts> =
+    let all: Vec<OutcomeCounts> =
         results.iter().map(|result| result.counters.sum(category, filter)).collect();
     let requests = all.first().map_or(0, |counts| counts.requests);
     if requests == 0 {
         return;
     }
     let value = all.iter().map(|counts| {
-        let unmet = counts.unmet();
-        format!("{} ({})", format_thousands(unmet), percent(unmet.into(), counts.requests))
+        let unmet = counts.unmet_count();
+        format!("{} ({})", format_thousands(unmet), format_percent(unmet.into(), counts.requests))
     });
     let value: Vec<String> = value.collect();
-    line(text, &format!("| {name} | {} | {} |", format_thousands(requests), value.join(" | ")));
+    write_line(
+        text,
+        &format!("| {name} | {} | {} |", format_thousands(requests), value.join(" | ")),
+    );
 }
 
 /// Writes the balance table. Rows are the patients' institutions, and columns the treating ones.
@@ -151,24 +156,24 @@ fn write_balance(
     let (codes, states) = (scenario.institution_codes(), scenario.states());
     let names: Vec<_> = scenario.institutions.iter().map(|(_, name)| *name).collect();
     let published = result.counters.balance().publishable_tables(&codes, &states);
-    line(
+    write_line(
         text,
         &format!(
             "\nWith {exchange}. Counts below {MIN_PUBLISHED_COUNT}, and counts from which they \
              could be derived, are\nsuppressed (“·”). See `balance.csv` for the counts by state.\n"
         ),
     );
-    line(text, &format!("| patients of | treated by {} | all |", names.join(" | ")));
-    line(text, &format!("|---|{}", "---|".repeat(names.len() + 1)));
+    write_line(text, &format!("| patients of | treated by {} | all |", names.join(" | ")));
+    write_line(text, &format!("|---|{}", "---|".repeat(names.len() + 1)));
     for (row, cells) in published.table(states.len()).iter().enumerate() {
         let name = names.get(row).copied().unwrap_or("all");
-        let cells: Vec<String> = cells.iter().map(|value| cell(*value)).collect();
-        line(text, &format!("| {name} | {} |", cells.join(" | ")));
+        let cells: Vec<String> = cells.iter().map(|value| format_cell(*value)).collect();
+        write_line(text, &format!("| {name} | {} |", cells.join(" | ")));
     }
 }
 
 /// Formats a cell of the balance table, which is either a count or hidden for privacy.
-fn cell(value: Cell) -> String {
+fn format_cell(value: Cell) -> String {
     match value {
         Cell::Count(count) => format_thousands(count),
         Cell::Suppressed => String::from("·"),

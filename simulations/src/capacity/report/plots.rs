@@ -129,7 +129,7 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
         groups.filter(|group| group.category == category).map(|group| group.state).collect();
     let share = |result: &ModeResult, state: u8| {
         let counts = result.counters.sum(category, |group| group.state == state);
-        100.0 * counts.unmet() as f64 / counts.requests.max(1) as f64
+        100.0 * counts.unmet_count() as f64 / counts.requests.max(1) as f64
     };
     let mut states: Vec<u8> = states.into_iter().collect();
     states.sort_by(|result, other| {

@@ -8,10 +8,10 @@ use ledger::model::ServiceId;
 use synthetic::SeededRng;
 
 /// Offers accepted, per thousand.
-pub const ACCEPTED_PERMILLE: u32 = 940;
+pub const OFFER_ACCEPT_PERMILLE: u32 = 940;
 
 /// Offers declined, per thousand. The rest are not answered.
-pub const DECLINED_PERMILLE: u32 = 40;
+pub const OFFER_DECLINE_PERMILLE: u32 = 40;
 
 /// Minimum time to answer an offer, in seconds.
 pub const ANSWER_SECONDS_MIN: u32 = 120;
@@ -20,7 +20,7 @@ pub const ANSWER_SECONDS_MIN: u32 = 120;
 pub const ANSWER_SECONDS_MAX: u32 = 480;
 
 /// Time from acceptance to departure, in seconds, for paperwork and an ambulance.
-pub const DEPARTURE_SECONDS: u64 = 1_800;
+pub const DEPARTURE_DELAY_SECONDS: u64 = 1_800;
 
 /// No-shows per thousand visits.
 pub const NO_SHOW_PERMILLE: u32 = 100;
@@ -47,8 +47,8 @@ pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
     let roll = rng.below(1_000);
     let delay_seconds = rng.between(ANSWER_SECONDS_MIN, ANSWER_SECONDS_MAX).into();
     match roll {
-        _ if roll < ACCEPTED_PERMILLE => Some(Answer { delay_seconds, accepts: true }),
-        _ if roll < ACCEPTED_PERMILLE + DECLINED_PERMILLE => {
+        _ if roll < OFFER_ACCEPT_PERMILLE => Some(Answer { delay_seconds, accepts: true }),
+        _ if roll < OFFER_ACCEPT_PERMILLE + OFFER_DECLINE_PERMILLE => {
             Some(Answer { delay_seconds, accepts: false })
         }
         _ => None,

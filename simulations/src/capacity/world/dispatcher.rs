@@ -8,7 +8,7 @@ use ledger::{Command, Operation};
 use std::time::Duration;
 
 /// After a request, the dispatcher plans at the next multiple of this many seconds.
-pub const REQUEST_PLAN_SECONDS: u64 = 10;
+pub const PLAN_AFTER_REQUEST_SECONDS: u64 = 10;
 
 /// Maximum interval between planning passes while a patient is waiting, in seconds.
 const REPLAN_SECONDS: u64 = 900;

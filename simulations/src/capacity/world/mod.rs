@@ -86,7 +86,7 @@ pub fn simulate<'a>(
         scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + SECONDS_AFTER_LAST_DAY);
     while let Some(now) = world.next_event_time().filter(|now| *now <= end) {
         // Fire the ledger's due timers before any simulated event of the same time.
-        if world.ledger.next_due().is_some_and(|due| due <= now) {
+        if world.ledger.next_timer_deadline().is_some_and(|due| due <= now) {
             world.apply(now, &[Command::without_request_id(Operation::Tick)]);
         } else if let Some(due) = world.queue.pop() {
             world.handle(now, due);
@@ -116,7 +116,7 @@ impl World<'_> {
 
     /// Returns the time of the next event.
     fn next_event_time(&self) -> Option<Moment> {
-        let due = self.ledger.next_due().map(|due| due.max(self.ledger.moment()));
+        let due = self.ledger.next_timer_deadline().map(|due| due.max(self.ledger.moment()));
         [due, self.queue.next_time()].into_iter().flatten().min()
     }
 

@@ -1,6 +1,6 @@
 //! The simulated patient's path, from request to discharge.
 
-use super::dispatcher::REQUEST_PLAN_SECONDS;
+use super::dispatcher::PLAN_AFTER_REQUEST_SECONDS;
 use super::queue::SimEvent;
 use super::{ActivePatient, World, behaviour, command_as};
 use crate::capacity::patient::{Patient, PatientNeed};
@@ -31,7 +31,7 @@ impl World<'_> {
         if let Some(next) = self.todays_patients.get(number as usize + 1) {
             self.queue.schedule(next.requested_at.max(now), SimEvent::Patient(number + 1));
         }
-        let commands = self.admission_commands(&patient);
+        let commands = self.registration_commands(&patient);
         let applied = self.apply(now, &commands);
         let Some(Outcome::Done(Done::Referral { referral, .. })) =
             applied.last().map(|result| &result.outcome)
@@ -42,10 +42,10 @@ impl World<'_> {
         self.patients.insert(*referral, state);
         let gives_up = now.plus_seconds(patient.max_wait_seconds.into());
         self.queue.schedule(gives_up, SimEvent::GiveUp(*referral));
-        self.schedule_planning(now, REQUEST_PLAN_SECONDS);
+        self.schedule_planning(now, PLAN_AFTER_REQUEST_SECONDS);
     }
 
-    fn admission_commands(&mut self, patient: &Patient) -> Vec<Command> {
+    fn registration_commands(&mut self, patient: &Patient) -> Vec<Command> {
         self.people += 1;
         // Put the patient's random seed in the high bits of the person number, because real person
         // numbers are random and the registry relies on their even distribution.
@@ -113,14 +113,14 @@ impl World<'_> {
                 self.on_accepted(now, id, *service, *commitment);
             }
             ReferralEvent::Refused { .. } | ReferralEvent::OfferEnded { .. } => {
-                self.schedule_planning(now, REQUEST_PLAN_SECONDS);
+                self.schedule_planning(now, PLAN_AFTER_REQUEST_SECONDS);
             }
             ReferralEvent::Reopened { .. } => {
                 // The patient lost the booking because its facility closed.
                 if let Some(state) = self.patients.get_mut(&id) {
                     state.booking = None;
                 }
-                self.schedule_planning(now, REQUEST_PLAN_SECONDS);
+                self.schedule_planning(now, PLAN_AFTER_REQUEST_SECONDS);
             }
             ReferralEvent::Closed { .. } => drop(self.patients.remove(&id)),
             _ => {}
@@ -171,11 +171,11 @@ impl World<'_> {
             PatientNeed::Bed { .. } => {
                 // A patient who is already at the facility needs no transport.
                 let preparation_seconds =
-                    if travel_seconds > 0 { behaviour::DEPARTURE_SECONDS } else { 0 };
+                    if travel_seconds > 0 { behaviour::DEPARTURE_DELAY_SECONDS } else { 0 };
                 self.queue.schedule(now.plus_seconds(preparation_seconds), SimEvent::Depart(id));
             }
             PatientNeed::Visit(_) => {
-                let begins = booked_place.map_or(now, |place| self.ledger.start_of(place));
+                let begins = booked_place.map_or(now, |place| self.ledger.slot_start_of(place));
                 self.queue.schedule(begins, SimEvent::Arrive(id));
             }
         }
@@ -236,11 +236,11 @@ impl World<'_> {
     /// system.
     pub(super) fn give_up(&mut self, now: Moment, id: ReferralId) {
         if self.active_patient(id).is_some_and(|state| state.booking.is_none()) {
-            self.close(now, id, EarlyCloseReason::TakenElsewhere);
+            self.close_referral(now, id, EarlyCloseReason::TakenElsewhere);
         }
     }
 
-    fn close(&mut self, now: Moment, referral: ReferralId, exit: EarlyCloseReason) {
+    fn close_referral(&mut self, now: Moment, referral: ReferralId, exit: EarlyCloseReason) {
         self.execute(now, Role::Desk, Operation::CloseReferral(CloseReferral { referral, exit }));
     }
 

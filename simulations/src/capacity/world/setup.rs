@@ -50,7 +50,7 @@ impl<'a> World<'a> {
         };
         let before = scenario.start.micros().saturating_sub(SETUP_LEAD_SECONDS * 1_000_000);
         let before = Moment::from_micros(before);
-        world.register(before);
+        world.register_catalogue(before);
         world.enable_automatic_acceptance(before);
         world.fill_beds(scenario.start);
         world.send_reports(before);
@@ -59,7 +59,7 @@ impl<'a> World<'a> {
         world
     }
 
-    fn register(&mut self, now: Moment) {
+    fn register_catalogue(&mut self, now: Moment) {
         let institutions = self.scenario.institutions.iter().map(|(code, name)| {
             let institution = Institution::with_name(Text::new(name).expect("a short name"));
             Operation::PutInstitution(PutInstitution { code: *code, institution })

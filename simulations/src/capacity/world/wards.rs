@@ -13,7 +13,7 @@ const WEEK_DAYS: u16 = 7;
 
 /// After a bed is freed, the dispatcher plans at the next multiple of this many seconds. That is
 /// soon enough, because patients wait for hours.
-pub const FREED_BED_PLAN_SECONDS: u64 = 600;
+pub const PLAN_AFTER_FREED_BED_SECONDS: u64 = 600;
 
 impl World<'_> {
     pub(super) fn start_day(&mut self, now: Moment, day: u32) {
@@ -125,7 +125,7 @@ impl World<'_> {
             let Some(ward) = self.wards.get_mut(&service) else { continue };
             let report = ward.report(service, &self.ledger);
             self.apply_all(now, vec![Operation::Report(report)]);
-            self.schedule_planning(now, FREED_BED_PLAN_SECONDS);
+            self.schedule_planning(now, PLAN_AFTER_FREED_BED_SECONDS);
         }
     }
 }

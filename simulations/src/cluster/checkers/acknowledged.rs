@@ -74,11 +74,11 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
             _ => {}
         }
     }
-    violations.extend(grants.into_keys().map(unrequested_grant));
+    violations.extend(grants.into_keys().map(unrequested_grant_message));
     violations
 }
 
-fn unrequested_grant(requester: u64) -> String {
+fn unrequested_grant_message(requester: u64) -> String {
     format!("principal {requester} was granted a place without a request")
 }
 

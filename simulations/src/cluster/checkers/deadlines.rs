@@ -1,12 +1,12 @@
 //! Checks hold expiry against log time: no hold remains or is confirmed once an entry at or after
 //! its deadline is applied, and none expires earlier.
 
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 use ledger::model::{CommitmentId, Ending, Moment};
 use ledger::{Event, EventKind};
 use std::collections::BTreeMap;
 
-pub fn check(history: &History) -> Vec<String> {
+pub fn check(history: &NodeHistory) -> Vec<String> {
     let mut held: BTreeMap<CommitmentId, Moment> = BTreeMap::new();
     let mut violations = Vec::new();
     for events in history.events.chunk_by(|first, other| first.moment == other.moment) {

@@ -1,10 +1,10 @@
 //! Checks that all reads of one revision returned the same state, at any node and any time.
 
 use crate::cluster::record::RecordedRead;
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 use std::collections::BTreeMap;
 
-pub fn check(history: &History, reads: &[RecordedRead]) -> Vec<String> {
+pub fn check(history: &NodeHistory, reads: &[RecordedRead]) -> Vec<String> {
     let mut states = BTreeMap::from([(history.revision, (history.digest, history.node))]);
     let mut violations = Vec::new();
     for read in reads {

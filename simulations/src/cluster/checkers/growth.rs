@@ -1,7 +1,7 @@
 //! Checks that storage stays bounded: nodes take checkpoints on their own, purge the log entries
 //! that these cover, and delete superseded checkpoints.
 
-use super::Evidence;
+use super::RunEvidence;
 use store::limits::CHECKPOINTS_RETAINED;
 
 /// Extra log entries tolerated beyond the checkpoint interval. Some entries do not count towards
@@ -11,7 +11,7 @@ const LOG_ENTRIES_SLACK: u64 = 60;
 /// can lag.
 const PURGE_SLACK: u64 = 2;
 
-pub fn check(evidence: &Evidence) -> Vec<String> {
+pub fn check(evidence: &RunEvidence) -> Vec<String> {
     let mut violations = Vec::new();
     for history in &evidence.histories {
         let (node, now, policy) = (history.node, history.log, history.checkpoint);

@@ -6,7 +6,7 @@
 
 use crate::cluster::clients::people::{institution, policy};
 use crate::cluster::country::institution_of;
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 use ledger::model::{
     Action, Affiliation, Basis, BasisKind, CommitmentId, Coverage, Day, InstitutionCode,
     JustificationReason, Moment, OfferKind, PersonId, PolicyVersion, Purpose, Purposes, Status,
@@ -14,7 +14,7 @@ use ledger::model::{
 use ledger::{Event, EventKind, ReferralEvent};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub fn check(history: &History) -> Vec<String> {
+pub fn check(history: &NodeHistory) -> Vec<String> {
     let mut state = LegalState::default();
     let mut violations = Vec::new();
     for events in history.events.chunk_by(|one, other| one.revision == other.revision) {
@@ -25,13 +25,13 @@ pub fn check(history: &History) -> Vec<String> {
             );
         }
         if let Some(event) = events.last() {
-            let leftover = state.check_lapsed_bases(event.moment);
+            let leftover = state.check_lapsed_legal_bases(event.moment);
             violations.extend(
                 leftover.map(|message| format!("revision {}: {message}", event.revision.0)),
             );
         }
     }
-    violations.extend(state.check_lapsed_bases(history.moment));
+    violations.extend(state.check_lapsed_legal_bases(history.moment));
     violations
 }
 
@@ -308,7 +308,7 @@ impl LegalState {
     /// Returns whether an institution covers a person.
     fn covers(&self, person: PersonId, institution: InstitutionCode, now: Moment) -> bool {
         let stored = self.affiliations.get(&person).and_then(|stored| stored.get(&institution));
-        let today = Day::of(now);
+        let today = Day::from_moment(now);
         stored.is_some_and(|stored| {
             let open = stored.until == Day::MAX || today < stored.until;
             stored.coverage == Coverage::Active && stored.from <= today && open
@@ -350,7 +350,7 @@ impl LegalState {
 
     /// Returns a violation for a live commitment that depends on an ended basis or has awaited a
     /// decision for too long.
-    fn check_lapsed_bases(&self, now: Moment) -> Option<String> {
+    fn check_lapsed_legal_bases(&self, now: Moment) -> Option<String> {
         let leftover = self.live.iter().find(|(_, live)| {
             let basis_ended =
                 live.basis.is_some_and(|b| self.ended_bases.contains(&(b.kind, b.reference)));

@@ -1,9 +1,9 @@
 //! Checks that the voters are exactly the existing nodes: a lost node must no longer be a voter,
 //! and its replacement must be a voter.
 
-use super::Evidence;
+use super::RunEvidence;
 
-pub fn check(evidence: &Evidence) -> Vec<String> {
+pub fn check(evidence: &RunEvidence) -> Vec<String> {
     // Skip the check if the cluster did not recover, because the `Healing` checker already reports
     // an unfinished node replacement.
     if !evidence.healed {

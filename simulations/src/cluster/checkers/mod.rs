@@ -17,7 +17,7 @@ mod time;
 mod watchers;
 
 use super::record::ClientHistory;
-use super::run::History;
+use super::run::NodeHistory;
 use ledger::Event;
 use replica::LogStatus;
 use std::collections::BTreeMap;
@@ -103,9 +103,9 @@ impl Checker {
 }
 
 /// The data collected after a run, in addition to the clients' history.
-pub struct Evidence {
+pub struct RunEvidence {
     /// Every node's journal.
-    pub histories: Vec<History>,
+    pub histories: Vec<NodeHistory>,
     /// Each watcher's log: the events it saw, and the revision it reached.
     pub watch_logs: Vec<(Vec<Event>, u64)>,
     /// Where on a disk or in a message a canary was found. Canaries are the known names and CURPs
@@ -124,7 +124,7 @@ pub struct Evidence {
 }
 
 /// Runs all checkers and returns the violations.
-pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violation> {
+pub fn check(evidence: &RunEvidence, client_history: &ClientHistory) -> Vec<Violation> {
     // Use the longest journal as the committed history, so that a lagging node causes one violation
     // instead of one for every event that it lacks.
     let longest = evidence.histories.iter().max_by_key(|history| history.revision);

@@ -5,7 +5,7 @@
 //! every referral eventually ends.
 
 use crate::cluster::record::RecordedRequest;
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 use ledger::model::{CommitmentId, OfferKind, ReferralId, Stage};
 use ledger::{Command, Done, Event, EventKind, Operation, Outcome, ReferralEvent, View};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// about ten deadlines.
 const DEADLINES_MAX: usize = 4_000;
 
-pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
+pub fn check(history: &NodeHistory, sent: &[RecordedRequest]) -> Vec<String> {
     let mut tracker = ReferralTracker::default();
     let mut violations = Vec::new();
     for events in history.events.chunk_by(|request, other| request.revision == other.revision) {
@@ -252,7 +252,8 @@ fn check_termination(view: &View) -> Vec<String> {
         unfinished.map(|(id, referral)| (id, referral.stage)).collect::<Vec<_>>()
     };
     for _ in 0..DEADLINES_MAX {
-        let Some(due) = ledger.next_due().filter(|_| !unfinished(&ledger).is_empty()) else {
+        let Some(due) = ledger.next_timer_deadline().filter(|_| !unfinished(&ledger).is_empty())
+        else {
             break;
         };
         let moment = due.max(ledger.moment());

@@ -1,12 +1,12 @@
 //! Checks that all nodes have the same history and state, that no state violates a ledger
 //! invariant, and that every disk passes the integrity check.
 
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 
-pub fn check(histories: &[History]) -> Vec<String> {
+pub fn check(histories: &[NodeHistory]) -> Vec<String> {
     let mut violations = Vec::new();
     for history in histories {
-        let History { node, violation, corruption, .. } = history;
+        let NodeHistory { node, violation, corruption, .. } = history;
         violations.extend(
             corruption
                 .iter()
@@ -18,7 +18,7 @@ pub fn check(histories: &[History]) -> Vec<String> {
         let (first, second) = (&pair[0], &pair[1]);
         let nodes = format!("nodes {} and {}", first.node, second.node);
         let shared = first.revision.min(second.revision);
-        let upto = |history: &History| {
+        let upto = |history: &NodeHistory| {
             history.events.iter().take_while(|event| event.revision.0 <= shared).count()
         };
         if first.events[..upto(first)] != second.events[..upto(second)] {

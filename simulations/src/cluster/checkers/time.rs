@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// It is the sum of one second (how far the leader may run ahead of the majority of clocks),
 /// `FAR_AHEAD_SECONDS` (the largest forward jump that does not count as skew), and a margin of half
 /// a second.
-const AHEAD_MICROS_MAX: u64 = (1 + FAR_AHEAD_SECONDS) * 1_000_000 + 500_000;
+const TIMESTAMP_LEAD_MICROS_MAX: u64 = (1 + FAR_AHEAD_SECONDS) * 1_000_000 + 500_000;
 
 pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool) -> Vec<String> {
     if clocks_skewed {
@@ -24,7 +24,7 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
         let Some((at, applied)) = &request.response else { continue };
         let Some(moment) = timestamps.get(&applied.revision.0) else { continue };
         let drifted = at * DRIFT_MAX_PARTS_PER_MILLION / 1_000_000;
-        let latest = true_time(*at).micros() + drifted + AHEAD_MICROS_MAX;
+        let latest = true_time(*at).micros() + drifted + TIMESTAMP_LEAD_MICROS_MAX;
         if moment.micros() > latest {
             let ahead = (moment.micros() - latest) / 1_000_000;
             violations.push(format!(

@@ -1,10 +1,10 @@
 //! Checks that watchers see events exactly once and in order, and that they catch up after
 //! recovery.
 
-use crate::cluster::run::History;
+use crate::cluster::run::NodeHistory;
 use ledger::Event;
 
-pub fn check(history: &History, watch_logs: &[(Vec<Event>, u64)], healed: bool) -> Vec<String> {
+pub fn check(history: &NodeHistory, watch_logs: &[(Vec<Event>, u64)], healed: bool) -> Vec<String> {
     let mut violations = Vec::new();
     for (number, (seen, through)) in watch_logs.iter().enumerate() {
         if healed && *through < history.revision {

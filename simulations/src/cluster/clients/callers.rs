@@ -51,7 +51,7 @@ impl CallerGroup {
             let result = match response {
                 Ok(mut applied) => {
                     let applied = applied.remove(0);
-                    let result = CallResult::of(&applied.outcome);
+                    let result = CallResult::classify(&applied.outcome);
                     recorder.record_response(number, trace.elapsed_micros(), applied);
                     result
                 }

@@ -21,7 +21,7 @@ use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
 /// The consent to revoke is picked from this many of the newest consents.
-const RECENT_CONSENTS: u64 = 24;
+const RECENT_CONSENT_COUNT: u64 = 24;
 
 /// The simulated clients that grant and revoke consents, answer consent requests and enter judicial
 /// orders.
@@ -89,12 +89,12 @@ fn random_consent_grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
 }
 
 fn random_revocation(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
-    let newest = ConsentId(view.meta().next_consent.saturating_sub(RECENT_CONSENTS));
+    let newest = ConsentId(view.meta().next_consent.saturating_sub(RECENT_CONSENT_COUNT));
     let active = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
     let active: Vec<_> = active.map(|(id, _)| id).collect();
     // Prefer a consent that a commitment depends on.
     let has_dependants =
-        |id: &ConsentId| view.dependents_of(BasisKind::Consent, id.0).next().is_some();
+        |id: &ConsentId| view.commitments_with_basis(BasisKind::Consent, id.0).next().is_some();
     let with_dependants: Vec<_> = active.iter().copied().filter(has_dependants).collect();
     let pool = if rng.random_ratio(2, 3) { &with_dependants } else { &active };
     let bookings = [None, None, Some(Disposition::Keep), Some(Disposition::Release)];

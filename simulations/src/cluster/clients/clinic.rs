@@ -5,7 +5,7 @@
 use super::callers::CallerGroup;
 use super::people::random_person;
 use crate::cluster::clock::START_SECONDS;
-use crate::cluster::country::{REMOTE_SERVICE, SLOT_CAPACITY};
+use crate::cluster::country::{SLOT_CAPACITY, TELECONSULTATION_SERVICE};
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
     AddedField, AgendaShape, Author, Horizon, Modality, Moment, Place, PlannedSlot, Quotas,
@@ -23,7 +23,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The simulated clients that act as the clinic's staff and send its scheduling operations.
-pub const CLINIC: CallerGroup =
+pub const CLINIC_STAFF: CallerGroup =
     CallerGroup { client: 4_000, name: "clinic", pause_millis_max: 160, generate };
 
 const SLOTS_PER_WEEK: u64 = 8;
@@ -31,7 +31,7 @@ const SLOT_SECONDS: u32 = 1_200;
 const WEEKS_MAX: u64 = 6;
 
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
-    let (service, record) = (REMOTE_SERVICE, view.service(REMOTE_SERVICE)?);
+    let (service, record) = (TELECONSULTATION_SERVICE, view.service(TELECONSULTATION_SERVICE)?);
     let version = record.timetable.0.as_ref().map_or(Revision::ZERO, |hours| hours.version);
     let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |hours| hours.horizon.until);
     let weeks = open.seconds_since(slot_start(0, 0)) / u64::from(WEEK_SECONDS);
@@ -107,7 +107,7 @@ fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
     let starts = all.choose_multiple(rng, 2);
     let (person, best_effort) = (Some(random_person(rng)), rng.random());
     Operation::BookSeries(BookSeries {
-        service: REMOTE_SERVICE,
+        service: TELECONSULTATION_SERVICE,
         person,
         starts,
         best_effort,

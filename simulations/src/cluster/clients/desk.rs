@@ -48,7 +48,7 @@ impl ClientContext {
         let started = self.trace.elapsed_micros();
         let read = replica.read(consistency, Instant::now() + timeout).await;
         let result = if read.is_ok() { CallResult::Done } else { CallResult::Rejected };
-        self.mesh.counters.count(Activity::Read(Freshness::of(consistency), result));
+        self.mesh.counters.count(Activity::Read(Freshness::classify(consistency), result));
         if let Ok(view) = &read {
             let (revision, digest) = (view.revision().0, view.digest());
             self.recorder.history().reads.push(RecordedRead {
@@ -84,14 +84,14 @@ pub struct Desk {
 struct OwnedCommitment {
     commitment: CommitmentId,
     fencing: Revision,
-    stage: Stage,
+    stage: CommitmentStage,
     is_bed: bool,
     /// The principal (user number) under which the desk requested the commitment.
     principal: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Stage {
+enum CommitmentStage {
     Held,
     Booked,
     Arrived,
@@ -167,21 +167,23 @@ impl Desk {
         };
         let OwnedCommitment { commitment, fencing, stage, is_bed, principal } = chosen;
         let (operation, next_stage) = match (stage, self.rng.random_range(0..3)) {
-            (Stage::Held, 0) => (Operation::Release(Release { commitment, fencing }), None),
-            (Stage::Held, _) => {
-                (Operation::Confirm(Confirm { commitment, fencing }), Some(Stage::Booked))
+            (CommitmentStage::Held, 0) => {
+                (Operation::Release(Release { commitment, fencing }), None)
             }
-            (Stage::Booked, 1) if self.rng.random_ratio(1, 3) => {
+            (CommitmentStage::Held, _) => {
+                (Operation::Confirm(Confirm { commitment, fencing }), Some(CommitmentStage::Booked))
+            }
+            (CommitmentStage::Booked, 1) if self.rng.random_ratio(1, 3) => {
                 let (sealed, hash) = sealed_envelope();
                 let attach =
                     AttachEnvelope { commitment, hash, sealed, sealed_to: AddedField(None) };
-                (Operation::AttachEnvelope(attach), Some(Stage::Booked))
+                (Operation::AttachEnvelope(attach), Some(CommitmentStage::Booked))
             }
-            (Stage::Booked, 0) if is_bed => {
-                (Operation::Arrive(Arrive { commitment }), Some(Stage::Arrived))
+            (CommitmentStage::Booked, 0) if is_bed => {
+                (Operation::Arrive(Arrive { commitment }), Some(CommitmentStage::Arrived))
             }
-            (Stage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
-            (Stage::Arrived, _) => (Operation::Discharge(Discharge { commitment }), None),
+            (CommitmentStage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
+            (CommitmentStage::Arrived, _) => (Operation::Discharge(Discharge { commitment }), None),
         };
         match self.send(principal, operation).await {
             Some(Applied { outcome: Outcome::Done(_), .. }) if next_stage.is_some() => {
@@ -272,7 +274,7 @@ impl Desk {
             // which enables a later arrival, only if the bed was the only item granted.
             let choice = usize::from(granted.choices[0]);
             let is_bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
-            let stage = if held { Stage::Held } else { Stage::Booked };
+            let stage = if held { CommitmentStage::Held } else { CommitmentStage::Booked };
             let (commitment, fencing) = (granted.first, granted.fencing);
             self.owned.push(OwnedCommitment { commitment, fencing, stage, is_bed, principal });
         }
@@ -376,7 +378,7 @@ impl Desk {
             true => self.send_twice(&replica, command).await,
             false => replica.propose(vec![command.clone()], Instant::now() + ATTEMPT_TIMEOUT).await,
         };
-        let result = |response: &Vec<Applied>| CallResult::of(&response[0].outcome);
+        let result = |response: &Vec<Applied>| CallResult::classify(&response[0].outcome);
         let result = response.as_ref().map_or(CallResult::Unknown, result);
         self.context.mesh.counters.count_write(&command.operation, result);
         let desk = self.number;

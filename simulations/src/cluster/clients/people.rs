@@ -17,7 +17,7 @@ use rand_chacha::ChaCha8Rng;
 use std::num::NonZeroU128;
 
 /// Number of people.
-pub const PEOPLE: u32 = 24;
+pub const PEOPLE_COUNT: u32 = 24;
 /// Spacing of the policy versions' start times: version `n` starts `n` times this many microseconds
 /// into the run. In every third version, consent is a valid legal basis only from that start time,
 /// which may fall before or after the version is installed.
@@ -32,7 +32,7 @@ pub fn institution(number: u32) -> InstitutionCode {
 
 /// Picks a random person.
 pub fn random_person(rng: &mut ChaCha8Rng) -> PersonId {
-    person(rng.random_range(0..PEOPLE))
+    person(rng.random_range(0..PEOPLE_COUNT))
 }
 
 fn person(number: u32) -> PersonId {
@@ -43,7 +43,7 @@ fn person(number: u32) -> PersonId {
 /// Returns the commands that register everyone and install the first policy.
 pub fn bootstrap_commands() -> Vec<Command> {
     let feeds = (0..2).map(|institution| {
-        let members = (0..PEOPLE).filter(|number| number % 2 == institution);
+        let members = (0..PEOPLE_COUNT).filter(|number| number % 2 == institution);
         let lines = members.map(|number| affiliation_line(number, Coverage::Active)).collect();
         affiliation_feed(institution, 1, lines)
     });
@@ -59,7 +59,7 @@ pub fn bootstrap_commands() -> Vec<Command> {
 /// Generates an affiliation feed message with one line, which activates or suspends the coverage of
 /// a random person of this institution.
 pub fn coverage_change(rng: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Operation {
-    let number = 2 * rng.random_range(0..PEOPLE / 2) + institution;
+    let number = 2 * rng.random_range(0..PEOPLE_COUNT / 2) + institution;
     let suspended = rng.random_ratio(1, 3);
     let coverage = if suspended { Coverage::Suspended } else { Coverage::Active };
     affiliation_feed(institution, sequence, vec![affiliation_line(number, coverage)])

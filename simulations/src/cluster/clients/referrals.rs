@@ -3,7 +3,7 @@
 
 use super::callers::CallerGroup;
 use super::people::random_person;
-use crate::cluster::country::{FACILITIES, SLOTS, facility_index, ward};
+use crate::cluster::country::{FACILITY_COUNT, SLOTS_PER_AGENDA, facility_index, ward};
 use ledger::model::{
     Acceptance, AddedField, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake,
     Level, Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, SlotId,
@@ -33,7 +33,7 @@ pub fn random_request(rng: &mut ChaCha8Rng) -> RequestReferral {
         NeedKind::Bed { area, age, isolation: false, ventilator: false }
     };
     let sex = if rng.random_ratio(1, 2) { Sex::Female } else { Sex::Male };
-    let origin = rng.random_ratio(3, 4).then(|| FacilityId(rng.random_range(0..FACILITIES)));
+    let origin = rng.random_ratio(3, 4).then(|| FacilityId(rng.random_range(0..FACILITY_COUNT)));
     let person = rng.random_ratio(1, 2).then(|| random_person(rng));
     let triage = rng.random_ratio(3, 4).then(|| random_triage(rng));
     let need = Need { kind, near, level: Level::NotApplicable, sex };
@@ -94,7 +94,7 @@ fn random_intake(rng: &mut ChaCha8Rng) -> Operation {
         reserved: u16::from(rng.random_ratio(1, 4)),
         accepts: if rng.random_ratio(1, 3) { Acceptance::Automatic } else { Acceptance::Manual },
     };
-    let service = ward(rng.random_range(0..FACILITIES));
+    let service = ward(rng.random_range(0..FACILITY_COUNT));
     Operation::SetIntake(SetIntake { service, intake })
 }
 
@@ -175,7 +175,7 @@ fn counter_referral(
     let method = if rng.random_ratio(1, 2) {
         Return::Waived(ReturnReason::FollowedHere)
     } else {
-        let index = rng.random_range(0..SLOTS);
+        let index = rng.random_range(0..SLOTS_PER_AGENDA);
         let candidates = vec![Place::Slot(SlotId { agenda: AgendaId(origin), index })];
         Return::Visit { candidates }
     };

@@ -3,7 +3,7 @@
 
 use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
-use crate::cluster::country::{BEDS, FACILITIES, operator, ward};
+use crate::cluster::country::{BEDS_PER_WARD, FACILITY_COUNT, operator, ward};
 use ledger::model::{AddedField, BedCount};
 use ledger::operations::{ConfirmCapacity, Report};
 use ledger::{Command, Operation};
@@ -15,14 +15,14 @@ use std::time::Duration;
 /// Timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
-/// Until the time `until`, repeatedly sets a random ward's confirmed number of beds to `BEDS - 1`,
-/// `BEDS` or `BEDS + 1`.
+/// Until the time `until`, repeatedly sets a random ward's confirmed number of beds to `BEDS_PER_WARD - 1`,
+/// `BEDS_PER_WARD` or `BEDS_PER_WARD + 1`.
 pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: Instant) {
     while Instant::now() < until {
         let pause = rng.random_range(1_000..=5_000);
         tokio::time::sleep(Duration::from_millis(pause)).await;
-        let service = ward(rng.random_range(0..FACILITIES));
-        let beds = rng.random_range(BEDS - 1..=BEDS + 1);
+        let service = ward(rng.random_range(0..FACILITY_COUNT));
+        let beds = rng.random_range(BEDS_PER_WARD - 1..=BEDS_PER_WARD + 1);
         let Some((node, replica)) = context.mesh.random_node(&mut rng) else {
             continue;
         };
@@ -31,8 +31,8 @@ pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: I
             Command { author: Some(operator()), ..Command::without_request_id(operation.clone()) };
         let response = replica.propose(vec![command], Instant::now() + REQUEST_TIMEOUT).await;
         context.trace.add_line(format_args!("registry {service:?} {beds} at {node}: {response:?}"));
-        let result =
-            response.map_or(CallResult::Unknown, |applied| CallResult::of(&applied[0].outcome));
+        let result = response
+            .map_or(CallResult::Unknown, |applied| CallResult::classify(&applied[0].outcome));
         context.mesh.counters.count_write(&operation, result);
     }
 }
@@ -47,12 +47,12 @@ const FINAL_REPORT_SEQUENCE: u64 = 1 << 32;
 pub async fn add_capacity(replica: &Replica) {
     let view = replica.view();
     let mut commands = Vec::new();
-    for service in (0..FACILITIES).map(ward) {
+    for service in (0..FACILITY_COUNT).map(ward) {
         let Some(state) = view.service(service).and_then(|record| record.ward.as_ref()) else {
             continue;
         };
         let live = u32::try_from(state.live.len()).unwrap_or(u32::MAX);
-        let beds = live.max(BEDS) + EXTRA_BEDS;
+        let beds = live.max(BEDS_PER_WARD) + EXTRA_BEDS;
         let free = beds - live;
         let counted = BedCount { free, occupied: live, open: beds, ..BedCount::default() };
         let confirm = Operation::ConfirmCapacity(ConfirmCapacity { service, beds });

@@ -71,7 +71,7 @@ impl Visitor {
             Ok(mut applied) => {
                 let applied = applied.remove(0);
                 let revision = applied.revision;
-                mesh.counters.count_write(&operation, CallResult::of(&applied.outcome));
+                mesh.counters.count_write(&operation, CallResult::classify(&applied.outcome));
                 recorder.record_response(number, trace.elapsed_micros(), applied);
                 return Some(revision);
             }

@@ -51,8 +51,9 @@ impl Ward {
                 };
                 let response = replica.propose(vec![command.clone()], until).await;
                 let responded = response.is_ok();
-                let result = response
-                    .map_or(CallResult::Unknown, |applied| CallResult::of(&applied[0].outcome));
+                let result = response.map_or(CallResult::Unknown, |applied| {
+                    CallResult::classify(&applied[0].outcome)
+                });
                 self.context.mesh.counters.count_write(&operation, result);
                 if responded {
                     break;

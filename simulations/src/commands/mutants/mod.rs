@@ -24,7 +24,7 @@ pub struct Arguments {
     names: Vec<String>,
     /// Run only mutants of this kind
     #[arg(long)]
-    only: Option<Kind>,
+    only: Option<MutantKind>,
     /// Run only every Nth source mutant
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
     every: u64,
@@ -38,7 +38,7 @@ pub struct Arguments {
 
 /// Where a mutant is injected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
-enum Kind {
+enum MutantKind {
     /// In the simulated disk, network and clients
     Seams,
     /// In the source of the product
@@ -68,7 +68,7 @@ enum MutantOutcome {
 }
 
 /// The command that reruns one mutant.
-const REPEAT_COMMAND: &str = "repeat: cargo run -p simulations -- mutants";
+const RERUN_COMMAND: &str = "repeat: cargo run -p simulations -- mutants";
 /// Maximum width of a shown violation: enough to identify the invariant.
 const COLUMNS_MAX: usize = 160;
 
@@ -88,7 +88,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     }
     let started = Instant::now();
     let mut totals = Totals { mutants: 0, missed: 0 };
-    if *only != Some(Kind::Source) {
+    if *only != Some(MutantKind::Source) {
         let seams = seams::all().filter(|(mutant, ..)| wanted(&seams::name(*mutant)));
         let seams = seams.take_while(|_| bounds.has_time_left(started));
         seams.for_each(|seam| totals.add(&seams::run_mutant(seam)));
@@ -99,7 +99,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         .filter(|(_, position)| position.is_multiple_of(*every))
         .map(|(source_mutant, _)| source_mutant);
     let mut mutants: Vec<SourceMutant> = mutants.collect();
-    if *only != Some(Kind::Seams) && !mutants.is_empty() {
+    if *only != Some(MutantKind::Seams) && !mutants.is_empty() {
         let first = turn % mutants.len() as u64;
         mutants.rotate_left(first as usize);
         if let Err(error) = runner::run_mutants(mutants, bounds, |row| totals.add(&row)) {
@@ -139,7 +139,7 @@ impl fmt::Display for MutantResult {
             MutantOutcome::Failed(error) => write!(f, "NOT RUN: {error}"),
         }?;
         let caught = matches!(outcome, MutantOutcome::Caught(..));
-        if caught { Ok(()) } else { write!(f, "  {REPEAT_COMMAND} {name}") }
+        if caught { Ok(()) } else { write!(f, "  {RERUN_COMMAND} {name}") }
     }
 }
 

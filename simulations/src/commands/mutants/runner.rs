@@ -4,7 +4,7 @@
 //! is rewritten only if its content changed, so that incremental builds stay valid. Compiled
 //! dependencies are shared with this binary's build.
 
-use super::source::{SourceMutant, load_mutants, root};
+use super::source::{SourceMutant, load_mutants, workspace_root};
 use super::switches::{MUTANT_ENV_VAR, apply_all};
 use super::{MutantOutcome, MutantResult};
 use crate::commands::limits::{Limits, processor_count};
@@ -90,7 +90,7 @@ impl MutantBuild {
     fn open() -> Result<Self, String> {
         let program = std::env::current_exe().map_err(|error| error.to_string())?;
         // The binary is in `target/PROFILE`, so its grandparent is the target directory.
-        let target_dir = program.ancestors().nth(2).unwrap_or(root());
+        let target_dir = program.ancestors().nth(2).unwrap_or(workspace_root());
         let (source, built) = (target_dir.join("mutants/source"), target_dir.join("mutants/built"));
         sync_copy(&source)?;
         build(&source, &built, target_dir)?;
@@ -187,7 +187,7 @@ fn sync_copy(copy: &Path) -> Result<(), String> {
     let changed = apply_all(&load_mutants()?)?;
     let mut expected = BTreeSet::new();
     for name in sources()? {
-        let from = root().join(&name);
+        let from = workspace_root().join(&name);
         let text = match changed.get(&name) {
             Some(text) => text.clone().into_bytes(),
             None => match fs::read(&from) {
@@ -205,7 +205,7 @@ fn sync_copy(copy: &Path) -> Result<(), String> {
         fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
         fs::write(&to, text).map_err(|error| failed(&to, error))?;
     }
-    for path in files(copy).into_iter().filter(|path| !expected.contains(path)) {
+    for path in list_files(copy).into_iter().filter(|path| !expected.contains(path)) {
         fs::remove_file(&path).map_err(|error| failed(&path, error))?;
     }
     Ok(())
@@ -241,7 +241,7 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
 /// directory and inherits cargo's settings from its parent directories.
 fn sources() -> Result<Vec<PathBuf>, String> {
     let mut command = Command::new("git");
-    command.current_dir(root()).args(["ls-files", "-z", "--cached", "--others"]);
+    command.current_dir(workspace_root()).args(["ls-files", "-z", "--cached", "--others"]);
     command.arg("--exclude-standard");
     let output = command.output().map_err(|error| format!("git: {error}"))?;
     if !output.status.success() {
@@ -253,11 +253,11 @@ fn sources() -> Result<Vec<PathBuf>, String> {
 }
 
 /// Lists all files under a directory. Empty if it does not exist.
-fn files(folder: &Path) -> Vec<PathBuf> {
+fn list_files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let path = entry.path();
-        if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
+        if path.is_dir() { found.extend(list_files(&path)) } else { found.push(path) }
     }
     found
 }

@@ -17,7 +17,7 @@ pub struct SourceMutant {
     /// A one-sentence description of the bug.
     pub description: String,
     /// The simulation that must catch it.
-    pub tier: Tier,
+    pub tier: SimulationTier,
     /// The first seed to run. Normally 1. If few seeds expose the mutant, its file names a seed
     /// that is known to expose it.
     pub first_seed: u64,
@@ -29,7 +29,7 @@ pub struct SourceMutant {
 
 /// The simulation that must catch a mutant.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Tier {
+pub enum SimulationTier {
     /// The model test must catch the mutant, as a mismatch between the ledger and the model.
     Model,
     /// The cluster simulation must catch the mutant, as a violation found by one of these checkers.
@@ -75,7 +75,7 @@ const fn first() -> u64 {
 }
 
 /// Returns the workspace root.
-pub fn root() -> &'static Path {
+pub fn workspace_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the package is inside the workspace")
 }
 
@@ -84,7 +84,7 @@ pub fn root() -> &'static Path {
 /// # Errors
 /// Fails if a file cannot be read or is invalid.
 pub fn load_mutants() -> Result<Vec<SourceMutant>, String> {
-    let folder = root().join("simulations/mutants");
+    let folder = workspace_root().join("simulations/mutants");
     let failed = |error| format!("{}: {error}", folder.display());
     let mut mutants = Vec::new();
     for entry in fs::read_dir(&folder).map_err(failed)? {
@@ -112,8 +112,8 @@ fn read(path: &Path) -> Result<SourceMutant, String> {
     let judges = judges.iter().map(|name| Checker::from_str(name, false));
     let judges: Vec<Checker> = judges.collect::<Result<_, _>>().map_err(|error| failed(&error))?;
     let tier = match (tier.as_str(), judges.is_empty()) {
-        ("model", true) => Tier::Model,
-        ("cluster", false) => Tier::Cluster(judges),
+        ("model", true) => SimulationTier::Model,
+        ("cluster", false) => SimulationTier::Cluster(judges),
         _ => return Err(failed(&"tier must be model without judges, or cluster with judges")),
     };
     let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default().to_owned();

@@ -4,7 +4,7 @@
 //! A mutated function gets one extra body per mutant and selects one on each call.
 //! [`MUTANT_ENV_VAR`] selects the mutant of a process. The original source has no switches.
 
-use super::source::{Edit, SourceMutant, root};
+use super::source::{Edit, SourceMutant, workspace_root};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -16,7 +16,7 @@ pub const MUTANT_ENV_VAR: &str = "SIMULATIONS_BUG";
 /// The source of `planted()`, which returns the number of the active mutant, read once per process
 /// from `SIMULATIONS_BUG`. It is appended to every mutated crate, and declares `extern crate std`
 /// because some of those crates are `no_std`.
-const SELECTOR_SOURCE: &str = r#"
+const MUTANT_SELECTOR_SOURCE: &str = r#"
 fn planted() -> usize {
     extern crate std;
     static NUMBER: std::sync::LazyLock<usize> = std::sync::LazyLock::new(|| {
@@ -40,21 +40,21 @@ pub fn apply_all(mutants: &[SourceMutant]) -> Result<BTreeMap<PathBuf, String>, 
     }
     let mut files = BTreeMap::new();
     for (file, edits) in changes {
-        let text = add_switches(read(file)?, &edits);
+        let text = add_mutant_switches(read(file)?, &edits);
         files
             .insert(file.to_owned(), text.map_err(|error| format!("{}: {error}", file.display()))?);
     }
     let libraries: BTreeSet<PathBuf> = files.keys().map(|file| crate_lib_path(file)).collect();
     for library in libraries {
         let text = files.remove(&library).map_or_else(|| read(&library), Ok)?;
-        files.insert(library, text + SELECTOR_SOURCE);
+        files.insert(library, text + MUTANT_SELECTOR_SOURCE);
     }
     Ok(files)
 }
 
 /// Returns a file's text with its mutants added: the body of each mutated function becomes a
 /// `match` on the active mutant, with one modified body per mutant and the original as the default.
-fn add_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
+fn add_mutant_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
     let (always, edits): (Vec<_>, Vec<_>) = edits.iter().partition(|(_, edit)| edit.always);
     for (_, edit) in always {
         text = edit.replace(&text)?;
@@ -115,12 +115,13 @@ fn crate_lib_path(file: &Path) -> PathBuf {
 }
 
 fn read(file: &Path) -> Result<String, String> {
-    fs::read_to_string(root().join(file)).map_err(|error| format!("{}: {error}", file.display()))
+    fs::read_to_string(workspace_root().join(file))
+        .map_err(|error| format!("{}: {error}", file.display()))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{MUTANT_ENV_VAR, SELECTOR_SOURCE, add_switches, apply_all};
+    use super::{MUTANT_ENV_VAR, MUTANT_SELECTOR_SOURCE, add_mutant_switches, apply_all};
     use crate::commands::mutants::source::{Edit, load_mutants};
     use std::path::Path;
 
@@ -130,7 +131,7 @@ mod tests {
         assert!(mutants.len() >= 18, "only {} mutants", mutants.len());
         let files = apply_all(&mutants).unwrap();
         assert!(files.contains_key(Path::new("crates/ledger/src/lib.rs")));
-        assert!(SELECTOR_SOURCE.contains(MUTANT_ENV_VAR));
+        assert!(MUTANT_SELECTOR_SOURCE.contains(MUTANT_ENV_VAR));
         for mutant in mutants {
             let (name, arm) = (&mutant.name, format!("\n{} => {{", mutant.number));
             for Edit { file, always, .. } in &mutant.edits {
@@ -154,13 +155,13 @@ mod tests {
         let (two, three) = (edit("a + 1", "a + 2", false), edit("+ 1", "+ 3", false));
         let always = edit("const B: u8 = 2;", "const B: u8 = 3;", true);
         let actual =
-            add_switches(text.to_owned(), &[(7, &two), (9, &three), (9, &always)]).unwrap();
+            add_mutant_switches(text.to_owned(), &[(7, &two), (9, &three), (9, &always)]).unwrap();
         let expected = "pub(crate) fn one(\n    a: u8,\n) -> u8 {match crate::planted() {\n\
                         7 => {\n    a + 2\n}\n9 => {\n    a + 3\n}\n_ => {\n    a + 1\n}\n}}\n\n\
                         const B: u8 = 3;\n";
         assert_eq!(actual, expected);
         for wrong in [edit("const B", "const C", false), edit("a", "b", false)] {
-            assert!(add_switches(text.to_owned(), &[(1, &wrong)]).is_err(), "{wrong:?}");
+            assert!(add_mutant_switches(text.to_owned(), &[(1, &wrong)]).is_err(), "{wrong:?}");
         }
     }
 }

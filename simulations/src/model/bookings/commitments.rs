@@ -20,7 +20,7 @@ impl Model {
         let elsewhere =
             self.caller.facility.0.is_some_and(|caller_facility| Some(caller_facility) != here);
         let is_allowed = self.is_self_request(commitment.person)
-            || self.is_at_own_desk(commitment.person)
+            || self.is_desk_attending(commitment.person)
             || self.author.is_some_and(|caller| {
                 caller.principal == owner.principal
                     || caller.role == Role::Facility && !elsewhere
@@ -50,7 +50,7 @@ impl Model {
             },
             Status::Booked => Err(Rejection::AlreadyBooked),
             Status::Arrived => Err(Rejection::AlreadyArrived),
-            Status::Ended(ending) => Err(ended_rejection(ending)),
+            Status::Ended(ending) => Err(rejection_for_ending(ending)),
         }
     }
 
@@ -61,7 +61,7 @@ impl Model {
             Status::Held if booking.deadline <= self.moment => Err(Rejection::Expired),
             Status::Held => Err(Rejection::NotBooked),
             Status::Booked | Status::Arrived => Ok(booking),
-            Status::Ended(ending) => Err(ended_rejection(ending)),
+            Status::Ended(ending) => Err(rejection_for_ending(ending)),
         }
     }
 
@@ -114,7 +114,7 @@ impl Model {
         });
         self.on_arrival(operation.commitment);
         self.on_admitted(operation.commitment);
-        self.record_referrals_closed(operation.commitment);
+        self.record_referral_close_time(operation.commitment);
         Ok(Done::Plain)
     }
 
@@ -193,7 +193,7 @@ pub(crate) fn find_commitment(model: &Model, id: CommitmentId) -> Result<&Commit
 }
 
 /// Returns the rejection for an operation on an ended commitment.
-pub(crate) const fn ended_rejection(ending: Ending) -> Rejection {
+pub(crate) const fn rejection_for_ending(ending: Ending) -> Rejection {
     match ending {
         Ending::Released => Rejection::AlreadyReleased,
         Ending::Expired => Rejection::Expired,

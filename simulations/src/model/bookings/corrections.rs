@@ -14,13 +14,13 @@ impl Model {
     /// the bookings that were cancelled with it. Those that were granted in the same group must all
     /// be restored, or the correction fails. Later visits of the same series are restored where
     /// possible.
-    pub(crate) fn correct(&mut self, operation: &Correct) -> Result<Done, Rejection> {
+    pub(crate) fn correct_booking(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         let booking = self.commitments.get(&operation.commitment).cloned();
         let Some(booking) = booking.filter(|_| operation.ended == Some(Ending::Cancelled)) else {
-            return self.correct_one(operation);
+            return self.correct_single_booking(operation);
         };
         let mut after = self.clone();
-        after.correct_one(operation)?;
+        after.correct_single_booking(operation)?;
         let others = |mut all: Vec<CommitmentId>| {
             all.retain(|id| {
                 let other = self.commitments.get(id).filter(|_| *id != operation.commitment);
@@ -31,10 +31,10 @@ impl Model {
             all.into_iter().map(|commitment| Correct { commitment, ..operation.clone() })
         };
         for item in others(booking.group(operation.commitment)) {
-            after.correct_one(&item)?;
+            after.correct_single_booking(&item)?;
         }
         for item in others(self.rest_of_series(operation.commitment)) {
-            after.correct_one(&item).ok();
+            after.correct_single_booking(&item).ok();
         }
         *self = after;
         Ok(Done::Plain)
@@ -58,7 +58,7 @@ impl Model {
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
     }
 
-    fn correct_one(&mut self, operation: &Correct) -> Result<Done, Rejection> {
+    fn correct_single_booking(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         if self.level.0 < 3 {
             return Err(Rejection::UpgradeUnfinished { level: ledger::model::FeatureLevel(3) });
         }
@@ -71,7 +71,7 @@ impl Model {
                 (Status::Ended(how), Status::Booked)
             }
             Some(Ending::Fulfilled) => (Status::Ended(Ending::Fulfilled), Status::Arrived),
-            Some(other) => return Err(super::commitments::ended_rejection(other)),
+            Some(other) => return Err(super::commitments::rejection_for_ending(other)),
         };
         if booking.status == restored {
             return if self.level.0 < 4 { Ok(Done::Plain) } else { Err(Rejection::NotRecorded) };
@@ -81,7 +81,7 @@ impl Model {
                 Status::Held => Rejection::NotBooked,
                 Status::Booked => Rejection::NotArrived,
                 Status::Arrived => Rejection::AlreadyArrived,
-                Status::Ended(ending) => super::commitments::ended_rejection(ending),
+                Status::Ended(ending) => super::commitments::rejection_for_ending(ending),
             });
         }
         if operation.ended == Some(Ending::Cancelled) {
@@ -288,7 +288,7 @@ impl Model {
 
     /// If the patient's arrival has just closed any of their referrals, records the time on the
     /// booking, so that a correction can reopen them.
-    pub(crate) fn record_referrals_closed(&mut self, booking: CommitmentId) {
+    pub(crate) fn record_referral_close_time(&mut self, booking: CommitmentId) {
         let now = self.moment;
         if self.level.0 >= 3 && !self.referrals_closed_at(booking, now).is_empty() {
             self.change_commitment(booking, |booking| {

@@ -10,7 +10,7 @@ use ledger::operations::Exchange;
 use ledger::{Done, Granted, Rejection};
 
 impl Model {
-    pub(crate) fn exchange(&mut self, operation: Exchange) -> Result<Done, Rejection> {
+    pub(crate) fn exchange_places(&mut self, operation: Exchange) -> Result<Done, Rejection> {
         if self.level.0 >= 6 && matches!(self.live_booking(operation.one)?.place, Place::Slot(_)) {
             return self.exchange_appointments(operation);
         }

@@ -25,7 +25,7 @@ impl Model {
                 item.status == Status::Booked && time_span(item.place).is_some()
             })
         };
-        let is_remote = |id: &CommitmentId| self.is_remote(self.commitments[id].place);
+        let is_remote = |id: &CommitmentId| self.is_teleconsultation(self.commitments[id].place);
         let follow = if all.iter().all(is_simultaneous) && all.iter().any(is_remote) {
             Self::group_places_after_move
         } else if self.level.0 >= 9 && all.iter().all(is_booked_slot) {
@@ -33,8 +33,9 @@ impl Model {
         } else {
             return Err(Rejection::GrantedTogether);
         };
-        let tried =
-            |to: &Place| self.moved_bookings(&all, &follow(self, operation.commitment, &all, *to)?);
+        let tried = |to: &Place| {
+            self.build_moved_bookings(&all, &follow(self, operation.commitment, &all, *to)?)
+        };
         let tried: Vec<_> = operation.candidates.iter().map(tried).collect();
         let choice = tried.iter().position(Result::is_ok).unwrap_or(0);
         let new = tried[choice].clone()?;
@@ -58,14 +59,14 @@ impl Model {
         }))
     }
 
-    fn is_remote(&self, place: Place) -> bool {
+    fn is_teleconsultation(&self, place: Place) -> bool {
         let kind = self.service_of(place).map(|id| self.services[&id].profile.kind);
         matches!(kind, Some(ServiceKind::Teleconsultation(_)))
     }
 
     /// Builds the new bookings for a group, moving each commitment in `all` to the place at the
     /// same index of `places`.
-    fn moved_bookings(
+    fn build_moved_bookings(
         &self,
         all: &[CommitmentId],
         places: &[Place],
@@ -117,7 +118,9 @@ impl Model {
         without.commitments.retain(|id, _| !all.contains(id));
         let capacity = without.check_capacity_for(self.booker(), to, &[], false);
         let is_known = !matches!(capacity, Err(Rejection::UnknownAgenda | Rejection::UnknownSlot));
-        if matches!(to, Place::Bed(_)) || (is_known && self.is_remote(to) != self.is_remote(from)) {
+        if matches!(to, Place::Bed(_))
+            || (is_known && self.is_teleconsultation(to) != self.is_teleconsultation(from))
+        {
             return Err(Rejection::WrongKind);
         }
         capacity?;
@@ -155,7 +158,9 @@ impl Model {
             self.check_capacity_for(self.booker(), to, &[], false),
         );
         let is_known = !matches!(capacity, Err(Rejection::UnknownAgenda | Rejection::UnknownSlot));
-        if matches!(to, Place::Bed(_)) || (is_known && self.is_remote(to) != self.is_remote(from)) {
+        if matches!(to, Place::Bed(_))
+            || (is_known && self.is_teleconsultation(to) != self.is_teleconsultation(from))
+        {
             return Err(Rejection::WrongKind);
         }
         capacity?;

@@ -69,7 +69,7 @@ impl Model {
                 ),
                 None => Ok(None),
             };
-            let (at, basis) = self.first_available(&item.candidates, |place| {
+            let (at, basis) = self.first_available_place(&item.candidates, |place| {
                 self.check_capacity_for(booker, place, &places, overcapacity)?;
                 if !overcapacity {
                     let triage = operation.triage.filter(|_| self.author.is_some());
@@ -174,13 +174,13 @@ impl Model {
         if !requests.is_empty() {
             let (request, deadline) = self.request_consent(person, &requests)?;
             answer_by = Some(deadline);
-            set_references(bases, BasisKind::ConsentRequest, request.0);
+            set_basis_references(bases, BasisKind::ConsentRequest, request.0);
         }
         let emergency = bases.iter().any(|basis| has_kind(basis, BasisKind::Emergency));
         if let Some(declarer) = declarer.filter(|_| emergency) {
             let justification =
                 self.require_justification(person, CommitmentId(self.next_commitment), declarer);
-            set_references(bases, BasisKind::Emergency, justification.0);
+            set_basis_references(bases, BasisKind::Emergency, justification.0);
         }
         Ok(answer_by)
     }
@@ -224,7 +224,7 @@ impl Model {
     pub(super) fn confirm(&mut self, operation: &Confirm) -> Result<Done, Rejection> {
         let hold = self.live_hold(operation.commitment, operation.fencing)?;
         let together = hold.group(operation.commitment);
-        let bases = self.recheck_bases(&together, Action::Book)?;
+        let bases = self.recheck_legal_bases(&together, Action::Book)?;
         for (member, basis) in together.iter().copied().zip(bases) {
             self.set_basis(member, basis);
             let held = &self.commitments[&member];
@@ -240,7 +240,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    fn recheck_bases(
+    fn recheck_legal_bases(
         &self,
         all: &[CommitmentId],
         action: Action,
@@ -269,7 +269,7 @@ impl Model {
         let stays = self.has_mutant(ModelMutant::FencingStays);
         let fencing = if stays { hold.fencing } else { self.revision };
         let together = hold.group(operation.commitment);
-        let bases = self.recheck_bases(&together, Action::Hold)?;
+        let bases = self.recheck_legal_bases(&together, Action::Hold)?;
         for (member, basis) in together.iter().zip(bases) {
             self.set_basis(*member, basis);
             self.change_commitment(*member, |held| {
@@ -329,7 +329,7 @@ impl Model {
             }
             moving => moving?,
         };
-        let granted = self.move_single(operation, &booking, self.booker())?;
+        let granted = self.move_single_booking(operation, &booking, self.booker())?;
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);
         }
@@ -337,7 +337,7 @@ impl Model {
         Ok(Done::Granted(granted))
     }
 
-    pub(super) fn move_single(
+    pub(super) fn move_single_booking(
         &mut self,
         operation: &Transfer,
         booking: &Commitment,
@@ -366,12 +366,12 @@ impl Model {
         let (choice, basis) = if self.has_mutant(ModelMutant::TransferFreesFirst) {
             let mut without = self.clone();
             without.end_commitment(operation.commitment, Ending::Transferred);
-            without.first_available(&operation.candidates, |place| {
+            without.first_available_place(&operation.candidates, |place| {
                 without.check_capacity_for(booker, place, &[], false)?;
                 lawful(place)
             })?
         } else {
-            self.first_available(&operation.candidates, |place| {
+            self.first_available_place(&operation.candidates, |place| {
                 self.check_capacity_for_move(booker, place, operation.commitment)?;
                 let emergency = current_basis.filter(|basis| basis.kind == BasisKind::Emergency);
                 let triage = emergency.map(|_| Triage::Red);
@@ -389,7 +389,7 @@ impl Model {
         self.check_basis_change(booking.extras.basis, basis)?;
 
         let place = operation.candidates[usize::from(choice)];
-        let moved = self.moved_booking(operation, booking, place, patient, basis);
+        let moved = self.build_moved_booking(operation, booking, place, patient, basis);
         let first = self.insert_commitment(moved);
         self.on_transferred(operation.commitment, first);
         self.end_commitment(operation.commitment, Ending::Transferred);
@@ -402,7 +402,7 @@ impl Model {
     }
 
     /// Builds the booking that replaces `booking` at its new place.
-    fn moved_booking(
+    fn build_moved_booking(
         &self,
         operation: &Transfer,
         booking: &Commitment,
@@ -436,7 +436,7 @@ impl Model {
 
 /// Sets `reference` (the ID of the consent request or justification) on every legal basis of this
 /// `kind` in `bases`.
-fn set_references(bases: &mut [Option<Basis>], kind: BasisKind, reference: u64) {
+fn set_basis_references(bases: &mut [Option<Basis>], kind: BasisKind, reference: u64) {
     bases.iter_mut().flatten().filter(|basis| basis.kind == kind).for_each(|basis| {
         basis.reference = reference;
     });

@@ -83,15 +83,17 @@ impl Model {
                 self.commitments[&commitment].clone(),
             );
             let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
-            after.move_single(&transfer, &booking, booker).map_err(|reason| match reason {
-                Rejection::Taken
-                | Rejection::Blocked
-                | Rejection::SlotBegun
-                | Rejection::OtherQuota
-                | Rejection::PractitionerBusy
-                | Rejection::SlotTwice { .. } => Rejection::SeriesBroken { starts },
-                reason => reason,
-            })?;
+            after.move_single_booking(&transfer, &booking, booker).map_err(
+                |reason| match reason {
+                    Rejection::Taken
+                    | Rejection::Blocked
+                    | Rejection::SlotBegun
+                    | Rejection::OtherQuota
+                    | Rejection::PractitionerBusy
+                    | Rejection::SlotTwice { .. } => Rejection::SeriesBroken { starts },
+                    reason => reason,
+                },
+            )?;
         }
         visits.iter().for_each(|(_, place)| after.offer_freed_slot(*place));
         let first = CommitmentId(self.next_commitment);

@@ -1,6 +1,6 @@
 //! Consents and consent requests.
 
-use super::evidence::sole_attestation;
+use super::evidence::unconfirmed_staff_statement;
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::limits::{
@@ -58,9 +58,9 @@ impl Model {
             evictable.retain(|id| {
                 let dispute = self.consents[id].dispute.0;
                 dispute.is_none_or(|dispute| dispute.closed.is_some())
-                    && self.dependants_of(BasisKind::Consent, id.0).is_empty()
+                    && self.commitments_on_basis(BasisKind::Consent, id.0).is_empty()
             });
-            let statement = |id: &ConsentId| sole_attestation(&self.consents[id]);
+            let statement = |id: &ConsentId| unconfirmed_staff_statement(&self.consents[id]);
             let is_spent = |id: &&ConsentId| {
                 let existing = &self.consents[*id];
                 let ended = existing.revoked != Moment::ZERO || existing.scope.until <= self.moment;
@@ -90,7 +90,7 @@ impl Model {
             // The person is at the limit of open consent requests, so make room by evicting one
             // that no hold depends on any more.
             let idle = |id: &&ConsentRequestId| {
-                self.dependants_of(BasisKind::ConsentRequest, id.0).is_empty()
+                self.commitments_on_basis(BasisKind::ConsentRequest, id.0).is_empty()
             };
             let evicted = waiting.iter().find(idle).copied();
             let evicted =
@@ -119,7 +119,7 @@ impl Model {
         Ok((id, deadline))
     }
 
-    pub(crate) fn answer_request(
+    pub(crate) fn answer_consent_request(
         &mut self,
         operation: &AnswerConsentRequest,
     ) -> Result<Done, Rejection> {
@@ -127,7 +127,7 @@ impl Model {
         let pending = self.consent_requests.get(&operation.request).cloned();
         let pending = pending.filter(|pending| pending.deadline > self.moment);
         let pending = pending.ok_or(Rejection::UnknownConsentRequest)?;
-        let dependants = self.dependants_of(BasisKind::ConsentRequest, operation.request.0);
+        let dependants = self.commitments_on_basis(BasisKind::ConsentRequest, operation.request.0);
         self.check_acts_for(Some(pending.person), &dependants)?;
         let until = match operation.answer {
             ConsentAnswer::Yes { until } => until,

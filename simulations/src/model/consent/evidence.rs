@@ -12,13 +12,13 @@ use ledger::{Done, Rejection};
 
 /// Returns the consent's attestation (the record of its evidence) if the only evidence is one staff
 /// member's statement that the patient consented, which no second person has countersigned.
-pub(crate) fn sole_attestation(consent: &Consent) -> Option<Attestation> {
+pub(crate) fn unconfirmed_staff_statement(consent: &Consent) -> Option<Attestation> {
     let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
 }
 
 /// Returns whether the action is for a commitment that already depends on this consent.
-pub(crate) fn already_relies_on(access: &AccessRequest, id: ConsentId) -> bool {
+pub(crate) fn already_relies_on_consent(access: &AccessRequest, id: ConsentId) -> bool {
     access.current_basis.map(|basis| (basis.kind, basis.reference))
         == Some((BasisKind::Consent, id.0))
 }
@@ -46,15 +46,15 @@ impl Model {
         let rules = self.policies.last().and_then(|policy| policy.evidence.0);
         let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
         let alone = rules.map_or(books, |rules| rules.staff_statement.has(access.purpose));
-        let Some(statement) = sole_attestation(consent) else {
+        let Some(statement) = unconfirmed_staff_statement(consent) else {
             return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));
         };
-        let dependents = self.dependants_of(BasisKind::Consent, id.0);
+        let dependents = self.commitments_on_basis(BasisKind::Consent, id.0);
         let has_booking =
             dependents.iter().any(|id| self.commitments[id].fencing <= self.completed_revision);
         let is_second =
             has_booking && (access.action == Action::Hold || access.action == Action::Book);
-        alone && (already_relies_on(access, id) || !statement.used && !is_second)
+        alone && (already_relies_on_consent(access, id) || !statement.used && !is_second)
     }
 
     /// Once a visit based on a consent is over, marks that consent as used if its evidence is a
@@ -64,7 +64,7 @@ impl Model {
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);
         let consent = basis.and_then(|basis| self.consents.get_mut(&ConsentId(basis.reference)));
         if let Some(consent) = consent
-            && let Some(statement) = sole_attestation(consent)
+            && let Some(statement) = unconfirmed_staff_statement(consent)
         {
             consent.attestation.0 = Some(Attestation { used: true, ..statement });
         }
@@ -80,7 +80,7 @@ impl Model {
         if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
             return Err(Rejection::ConsentOver);
         }
-        if let Some(statement) = sole_attestation(consent) {
+        if let Some(statement) = unconfirmed_staff_statement(consent) {
             if self.may_be_same_person(statement.recorded_by, signer) {
                 return Err(Rejection::SameOfficer);
             }

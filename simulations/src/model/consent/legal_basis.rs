@@ -1,6 +1,6 @@
 //! The legal basis for cross-institution care, found by evaluating each policy rule in order.
 
-use super::evidence::{already_relies_on, sole_attestation};
+use super::evidence::{already_relies_on_consent, unconfirmed_staff_statement};
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_LEAD_SECONDS_MAX};
 use ledger::model::{
@@ -90,7 +90,11 @@ impl Model {
 
     /// Builds the access request for a commitment. A teleconsultation whose modality is `InPerson`
     /// has the purpose `Booking`, like an ordinary visit.
-    pub(crate) fn access_request_of(&self, id: CommitmentId, action: Action) -> AccessRequest {
+    pub(crate) fn commitment_access_request(
+        &self,
+        id: CommitmentId,
+        action: Action,
+    ) -> AccessRequest {
         let commitment = &self.commitments[&id];
         let access = self.access_request(commitment.place, action, commitment.arrival_seconds);
         let visits = commitment.extras.modality.0 == Some(Modality::InPerson);
@@ -174,8 +178,8 @@ impl Model {
     fn find_basis(&self, id: PersonId, kind: BasisKind, access: &AccessRequest) -> BasisLookup {
         let current = access.current_basis.filter(|basis| basis.kind == kind);
         match kind {
-            BasisKind::Consent => self.consent_for(id, access),
-            BasisKind::JudicialOrder => self.order_for(id, access),
+            BasisKind::Consent => self.find_valid_consent(id, access),
+            BasisKind::JudicialOrder => self.find_valid_order(id, access),
             // A visit more than a day away is not an emergency.
             BasisKind::Emergency
                 if access.starts_at > self.moment.plus_seconds(EMERGENCY_LEAD_SECONDS_MAX) =>
@@ -196,7 +200,7 @@ impl Model {
         }
     }
 
-    fn consent_for(&self, id: PersonId, access: &AccessRequest) -> BasisLookup {
+    fn find_valid_consent(&self, id: PersonId, access: &AccessRequest) -> BasisLookup {
         let own = self.consents.iter().filter(|(_, consent)| consent.person == id);
         let is_active = |revoked: Moment| {
             revoked == Moment::ZERO || self.has_mutant(ModelMutant::RevokedConsentCounts)
@@ -208,21 +212,28 @@ impl Model {
         // statement. 1: a consent with only such a statement that this commitment already depends
         // on. 2: any other consent with only such a statement.
         let rank = |id, consent| {
-            sole_attestation(consent).map_or(0, |_| 2 - u8::from(already_relies_on(access, id)))
+            unconfirmed_staff_statement(consent)
+                .map_or(0, |_| 2 - u8::from(already_relies_on_consent(access, id)))
         };
         let up_to = |last| {
             let ranked = usable.iter().filter(|(id, consent)| rank(**id, consent) <= last);
-            self.newest_covering(ranked.map(|(number, consent)| (number.0, &consent.scope)), access)
+            self.newest_covering_basis(
+                ranked.map(|(number, consent)| (number.0, &consent.scope)),
+                access,
+            )
         };
         up_to(0).or_else(|_| up_to(1)).or_else(|_| up_to(2))
     }
 
-    fn order_for(&self, id: PersonId, access: &AccessRequest) -> BasisLookup {
+    fn find_valid_order(&self, id: PersonId, access: &AccessRequest) -> BasisLookup {
         let about = |signed: bool| {
             let about = self.orders.iter().filter(move |(_, order)| order.person == id);
             let about = about.filter(|(_, order)| order.ended == Moment::ZERO);
             let about = about.filter(move |(_, order)| order.countersigned_by.is_some() == signed);
-            self.newest_covering(about.map(|(number, order)| (number.0, &order.scope)), access)
+            self.newest_covering_basis(
+                about.map(|(number, order)| (number.0, &order.scope)),
+                access,
+            )
         };
         let signed = about(true);
         match (&signed, about(false)) {
@@ -241,7 +252,7 @@ impl Model {
     /// institution and purpose of `access` and stays valid beyond `access.valid_beyond`. If all
     /// that cover it expire too early, the error is `PermissionTooShort` with the latest of their
     /// expiry times.
-    fn newest_covering<'a>(
+    fn newest_covering_basis<'a>(
         &self,
         scopes: impl Iterator<Item = (u64, &'a Scope)>,
         access: &AccessRequest,
@@ -250,7 +261,7 @@ impl Model {
             && self.has_mutant(ModelMutant::ExpiredCountsAtArrival);
         let now = self.moment;
         let covering: Vec<_> = scopes
-            .filter(|(_, scope)| covers(scope, access))
+            .filter(|(_, scope)| scope_covers(scope, access))
             .filter(|(_, scope)| scope.from <= now && (now < scope.until || late))
             .collect();
         let lasting =
@@ -292,7 +303,7 @@ impl Model {
         }
         match self.patient_to_check(commitment.person) {
             Ok(Some(person)) => {
-                let access = self.access_request_of(id, action);
+                let access = self.commitment_access_request(id, action);
                 let access = AccessRequest { current_basis, ..access };
                 let until = commitment.extras.decision_deadline;
                 let decision_deadline =
@@ -331,7 +342,7 @@ impl Model {
     /// without exceeding `COMMITMENTS_PER_BASIS_MAX`.
     pub(crate) fn check_basis_limit(&self, basis: &Basis, more: usize) -> Result<(), Rejection> {
         let counted = matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder);
-        let dependants = self.dependants_of(basis.kind, basis.reference).len();
+        let dependants = self.commitments_on_basis(basis.kind, basis.reference).len();
         if counted && dependants + more > COMMITMENTS_PER_BASIS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::PerBasis });
         }
@@ -359,7 +370,7 @@ fn rule_applies(rule: &Rule, access: &AccessRequest) -> bool {
     rule.actions.0 & access.action as u8 > 0 && rule.purposes.0 & access.purpose as u8 > 0
 }
 
-fn covers(scope: &Scope, access: &AccessRequest) -> bool {
+fn scope_covers(scope: &Scope, access: &AccessRequest) -> bool {
     let everywhere = scope.institutions.is_empty();
     let here = everywhere || scope.institutions.contains(&access.institution);
     here && scope.purposes.0 & access.purpose as u8 > 0

@@ -7,7 +7,7 @@ use ledger::operations::{CountersignOrder, EndOrder, EnterOrder};
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    fn require_officer(&self) -> Result<Author, Rejection> {
+    fn require_order_officer(&self) -> Result<Author, Rejection> {
         let roles = self.policies.last().map_or(0, |policy| policy.order_roles.0);
         let officer = self.author.filter(|author| roles >> author.role as u8 & 1 == 1);
         officer.ok_or(Rejection::RoleMissing)
@@ -17,8 +17,11 @@ impl Model {
         order.ended != Moment::ZERO || order.scope.until <= self.moment
     }
 
-    pub(crate) fn enter_order(&mut self, operation: &EnterOrder) -> Result<Done, Rejection> {
-        let entered_by = self.require_officer()?;
+    pub(crate) fn enter_judicial_order(
+        &mut self,
+        operation: &EnterOrder,
+    ) -> Result<Done, Rejection> {
+        let entered_by = self.require_order_officer()?;
         if operation.issuer.is_empty() || operation.case.is_empty() {
             return Err(Rejection::ReasonMissing);
         }
@@ -47,7 +50,7 @@ impl Model {
 
     /// Returns the calling officer and an order that has not ended.
     fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Rejection> {
-        let officer = self.require_officer()?;
+        let officer = self.require_order_officer()?;
         let order = self.orders.get(&id).ok_or(Rejection::UnknownOrder)?;
         if self.has_order_ended(order) { Err(Rejection::OrderOver) } else { Ok((officer, order)) }
     }
@@ -68,7 +71,7 @@ impl Model {
     }
 
     pub(crate) fn end_order(&mut self, operation: &EndOrder) -> Result<Done, Rejection> {
-        self.require_officer()?;
+        self.require_order_officer()?;
         let order = self.orders.get_mut(&operation.order).ok_or(Rejection::UnknownOrder)?;
         let erased = self.people[&order.person].status == PersonStatus::Erased;
         let ended = order.ended != Moment::ZERO;

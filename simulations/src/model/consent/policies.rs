@@ -36,7 +36,10 @@ impl Model {
         Ok(Done::Policy(PolicyVersion(current.map_or(0, |version| version.0) + 1)))
     }
 
-    pub(crate) fn raise_level(&mut self, operation: &RaiseLevel) -> Result<Done, Rejection> {
+    pub(crate) fn raise_feature_level(
+        &mut self,
+        operation: &RaiseLevel,
+    ) -> Result<Done, Rejection> {
         if self.author.map(|author| author.role) != Some(Role::Operator) {
             return Err(Rejection::RoleMissing);
         }
@@ -95,13 +98,15 @@ fn policy_violation(policy: &Policy) -> Option<Limit> {
         let details =
             policy.details_days.0.filter(|days| *days < 1 || *days > DETAILS_RETENTION_DAYS_MAX);
         let days = days.or(details.map(|_| Limit::DetailsDays));
-        days.or_else(|| are_times_invalid(&policy.referral).then_some(Limit::ReferralTimes))
+        days.or_else(|| {
+            are_referral_times_invalid(&policy.referral).then_some(Limit::ReferralTimes)
+        })
     }
 }
 
 /// Returns whether referral time limits are invalid: a less urgent level has a shorter target, an
 /// answer may take longer than a hold lasts, or a stage would never end.
-fn are_times_invalid(times: &ReferralTimes) -> bool {
+fn are_referral_times_invalid(times: &ReferralTimes) -> bool {
     let is_misordered = |within: &ByTriage| {
         within.0.windows(2).any(|pair| pair[0] > pair[1])
             || within.0.iter().any(|seconds| *seconds > POLICY_TIMEOUT_SECONDS_MAX)

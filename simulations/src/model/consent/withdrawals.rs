@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 impl Model {
     /// Returns the live commitments that depend on a legal basis, oldest first.
     #[must_use]
-    pub fn dependants_of(&self, kind: BasisKind, reference: u64) -> Vec<CommitmentId> {
+    pub fn commitments_on_basis(&self, kind: BasisKind, reference: u64) -> Vec<CommitmentId> {
         let same = |basis: Basis| basis.kind == kind && basis.reference == reference;
         let live = self.commitments.iter().filter(|(_, c)| c.status.is_live());
         live.filter(|(_, c)| c.extras.basis.is_some_and(same)).map(|(id, _)| *id).collect()
@@ -68,7 +68,7 @@ impl Model {
         reference: u64,
         disposition: Option<Disposition>,
     ) -> Done {
-        let dependants = self.dependants_of(kind, reference);
+        let dependants = self.commitments_on_basis(kind, reference);
         let mut released = 0;
         for id in &dependants {
             let booked = match self.commitments[id].status {
@@ -87,7 +87,7 @@ impl Model {
             match (self.recheck_basis_from(*id, action, None), disposition) {
                 (Ok(other), _) => self.set_basis(*id, other),
                 (Err(_), Some(Disposition::Keep)) if booked => self.keep_booking(*id),
-                (Err(_), None) if booked => self.await_decision(*id),
+                (Err(_), None) if booked => self.await_patient_decision(*id),
                 (Err(_), _) => released += self.withdraw_group(*id),
             }
         }
@@ -100,7 +100,7 @@ impl Model {
 
     /// Marks a booking that lacks a legal basis as awaiting the patient's decision to keep or
     /// release it, until the policy's deadline.
-    fn await_decision(&mut self, id: CommitmentId) {
+    fn await_patient_decision(&mut self, id: CommitmentId) {
         let seconds = self.policies.last().map_or(0, |policy| policy.decide_seconds);
         let until = self.moment.plus_seconds(u64::from(seconds));
         self.change_commitment(id, |booking| booking.extras.decision_deadline = Some(until));
@@ -112,7 +112,7 @@ impl Model {
         let booking = &self.commitments[&id];
         let then = Self { moment: self.start_time(booking.place), ..self.clone() };
         let Ok(Some(person)) = then.patient_to_check(booking.person) else { return Ok(None) };
-        match then.authorise(person, &then.access_request_of(id, Action::Receive))? {
+        match then.authorise(person, &then.commitment_access_request(id, Action::Receive))? {
             Some(found) => self.check_basis_limit(&found, 1).map(|()| Some(found)),
             None => Ok(None),
         }
@@ -139,7 +139,7 @@ impl Model {
         match self.basis_at_start(operation.commitment) {
             Ok(None) => return Err(Rejection::NothingToDecide),
             Ok(found) => self.set_basis(operation.commitment, found),
-            Err(_) => self.await_decision(operation.commitment),
+            Err(_) => self.await_patient_decision(operation.commitment),
         }
         Ok(Done::Plain)
     }
@@ -163,7 +163,7 @@ impl Model {
         self.check_channel(operation.channel, operation.witness)?;
         let now = self.moment;
         let person = self.consents.get(&operation.consent).map(|consent| consent.person);
-        let dependants = self.dependants_of(BasisKind::Consent, operation.consent.0);
+        let dependants = self.commitments_on_basis(BasisKind::Consent, operation.consent.0);
         self.check_acts_for(Some(person.ok_or(Rejection::UnknownConsent)?), &dependants)?;
         let consent = self.consents.get_mut(&operation.consent).ok_or(Rejection::UnknownConsent)?;
         if consent.revoked != Moment::ZERO {

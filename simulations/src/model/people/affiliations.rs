@@ -99,7 +99,7 @@ impl Model {
     /// default.
     #[must_use]
     pub fn covering_institutions(&self, id: PersonId) -> Vec<InstitutionCode> {
-        let today = Day::of(self.moment);
+        let today = Day::from_moment(self.moment);
         let affiliations = self.people[&id].affiliations.values();
         let own: Vec<_> =
             affiliations.filter(|a| is_active_on(a, today)).map(|a| a.institution).collect();

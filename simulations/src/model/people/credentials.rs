@@ -30,7 +30,7 @@ impl Model {
             return Err(Rejection::CredentialIs { status });
         }
         if let CredentialChange::Issue { born } = operation.change {
-            self.may_enrol(born)?;
+            self.check_may_enrol(born)?;
         }
         let next = match operation.change {
             CredentialChange::Suspend => CredentialStatus::Suspended,
@@ -47,7 +47,7 @@ impl Model {
             self.revoked_credentials.insert((current.until, id, current.generation));
         }
         let days = self.policies.last().map_or(0, |policy| policy.credential_days);
-        let until = u32::from(Day::of(self.moment).0) + u32::from(days);
+        let until = u32::from(Day::from_moment(self.moment).0) + u32::from(days);
         let credential = Credential {
             generation: current.map_or(1, |current| current.generation + 1),
             until: Day(until.min(u32::from(u16::MAX) - 1) as u16),
@@ -78,11 +78,11 @@ impl Model {
     /// Returns the credentials that today's revocation list must contain.
     #[must_use]
     pub fn revocation_list(&self) -> BTreeSet<(Day, PersonId, u16)> {
-        let today = Day::of(self.moment);
+        let today = Day::from_moment(self.moment);
         self.revoked_credentials.iter().filter(|(until, _, _)| today < *until).copied().collect()
     }
 
-    fn may_enrol(&self, born: u16) -> Result<(), Rejection> {
+    fn check_may_enrol(&self, born: u16) -> Result<(), Rejection> {
         let cohorts = self.policies.last().map_or(&[][..], |policy| &policy.cohorts);
         let matching = cohorts.iter().filter(|c| c.born_from <= born && born <= c.born_through);
         let opens = matching.map(|cohort| cohort.opens).min().unwrap_or(Moment::MAX);

@@ -136,7 +136,7 @@ impl Model {
         self.summaries.retain(|_, summary| !summary.person.is_some_and(|id| ids.contains(&id)));
     }
 
-    fn is_active(&self, person: PersonId) -> bool {
+    fn has_ongoing_care(&self, person: PersonId) -> bool {
         let live = self.commitments.values().filter(|commitment| commitment.status.is_live());
         let waiting = self.services.values().flat_map(|service| &service.waiting_list);
         let mut patients = live.filter_map(|one| one.person).chain(waiting.map(|one| one.person));
@@ -148,11 +148,11 @@ impl Model {
         let pairs = self.valid_representations().into_iter();
         let pairs = pairs.map(|entry| [entry.person, entry.representative]);
         let relatives = pairs.filter(|pair| pair.contains(&person)).flatten();
-        relatives.chain([person]).any(|id| self.is_active(id))
+        relatives.chain([person]).any(|id| self.has_ongoing_care(id))
     }
 
     /// Returns the time at which details or summaries are next due to be destroyed.
-    pub(crate) fn next_details_due(&self) -> Option<Moment> {
+    pub(crate) fn next_details_expiry(&self) -> Option<Moment> {
         let oldest = self.details.values().map(|details| details.last_used).min();
         match self.retention_days() {
             Ok(days) => oldest.map(|at| at.plus_seconds(u64::from(days) * 86_400)),
@@ -162,7 +162,7 @@ impl Model {
 
     pub(crate) fn expire_details(&mut self) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
-            if self.next_details_due().is_none_or(|due| due > self.moment) {
+            if self.next_details_expiry().is_none_or(|due| due > self.moment) {
                 return;
             }
             match self.details.iter().map(|(id, details)| (details.last_used, *id)).min() {

@@ -247,7 +247,7 @@ impl Model {
             .chain(orders.map(|number| (BasisKind::JudicialOrder, number)))
             .chain(requests.map(|number| (BasisKind::ConsentRequest, number)));
         let dependants: Vec<_> =
-            bases.flat_map(|(kind, number)| self.dependants_of(kind, number)).collect();
+            bases.flat_map(|(kind, number)| self.commitments_on_basis(kind, number)).collect();
         reject_if_live(&dependants)?;
 
         self.calendars.remove(&CalendarOwner::OfPerson { person: id });

@@ -27,7 +27,7 @@ impl Model {
 
     /// Returns whether the caller is a desk that is attending this person, at a facility of an
     /// institution that covers the person. Always false without a policy.
-    pub(crate) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+    pub(crate) fn is_desk_attending(&self, person: Option<PersonId>) -> bool {
         let desk = self.author.is_some_and(|author| author.role == Role::Desk);
         let is_present = self.caller.person.0.is_some() && !self.acts_for_another(person);
         let caller_facility = self.caller.facility.0.and_then(|id| self.facilities.get(&id));

@@ -19,7 +19,7 @@ impl Model {
             self.resolve_person(item.representative).ok()?,
         ];
         let live = both.iter().all(|id| !self.people[id].dead);
-        let is_valid = live && both[0] != both[1] && Day::of(self.moment) < item.until;
+        let is_valid = live && both[0] != both[1] && Day::from_moment(self.moment) < item.until;
         is_valid.then_some(Representation { person: both[0], representative: both[1], ..*item })
     }
 
@@ -35,7 +35,10 @@ impl Model {
         self.representations = all;
     }
 
-    pub(crate) fn represent(&mut self, operation: &Representation) -> Result<Done, Rejection> {
+    pub(crate) fn add_representative(
+        &mut self,
+        operation: &Representation,
+    ) -> Result<Done, Rejection> {
         let role = self.author.map(|author| author.role);
         if !matches!(role, Some(Role::Desk | Role::Facility | Role::Operator)) {
             return Err(Rejection::RoleMissing);
@@ -44,7 +47,7 @@ impl Model {
             self.resolve_person(operation.person)?,
             self.resolve_person(operation.representative)?,
         ];
-        let today = Day::of(self.moment);
+        let today = Day::from_moment(self.moment);
         let mut others = self.valid_representations();
         others.retain(|item| [item.person, item.representative] != pair);
         if pair[0] == pair[1] {

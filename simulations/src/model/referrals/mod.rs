@@ -20,7 +20,7 @@ use ledger::{Done, Limit, Rejection};
 pub(super) const ACTING_ROLES: [Role; 4] =
     [Role::Desk, Role::Facility, Role::Citizen, Role::Operator];
 /// The staff roles: `ACTING_ROLES` without citizens.
-pub(super) const STAFF: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
+pub(super) const STAFF_ROLES: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
 
 impl Model {
     /// Returns the author if they have one of these roles.
@@ -149,7 +149,7 @@ impl Model {
         &mut self,
         operation: &TriageReferral,
     ) -> Result<Done, Rejection> {
-        let author = self.require_role(&STAFF)?;
+        let author = self.require_role(&STAFF_ROLES)?;
         let mut referral = self.require_open_referral(operation.referral)?;
         let stage = referral.stage;
         if matches!(stage, Stage::Arrived | Stage::Admitted | Stage::ReturnOwed | Stage::Returned) {

@@ -39,14 +39,14 @@ impl Model {
             }
         };
         if accepted.as_ref().is_err_and(|cause| *cause != Rejection::ReasonMissing) {
-            self.record_agreement(operation.referral, operation.offer);
+            self.record_pending_acceptance(operation.referral, operation.offer);
         }
         accepted.map(|()| self.referral_result(operation.referral))
     }
 
     /// Records that a facility tried to accept an offer, so that the offer does not count as
     /// unanswered even though the acceptance failed.
-    fn record_agreement(&mut self, id: ReferralId, number: u32) {
+    fn record_pending_acceptance(&mut self, id: ReferralId, number: u32) {
         if self.level.0 >= 2 && !self.has_mutant(ModelMutant::FailedAcceptanceIgnored) {
             self.change_referral(id, |referral| {
                 let offers = referral.offers.iter_mut().filter(|offer| offer.number == number);

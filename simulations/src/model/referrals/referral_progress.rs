@@ -88,7 +88,7 @@ impl Model {
         &mut self,
         operation: &ReturnReferral,
     ) -> Result<Done, Rejection> {
-        self.require_role(&super::STAFF)?;
+        self.require_role(&super::STAFF_ROLES)?;
         if let Return::Visit { candidates } = &operation.method
             && (candidates.is_empty() || candidates.len() > OFFER_CANDIDATES_MAX)
         {
@@ -239,7 +239,7 @@ impl Model {
             _ if self.has_mutant(ModelMutant::LostPlaceCloses) => {
                 self.close_referral(named, CloseReason::Expired);
             }
-            _ => self.search_again(named, was, ending),
+            _ => self.restart_search(named, was, ending),
         }
     }
 
@@ -268,7 +268,7 @@ impl Model {
         let mut offers = referral.offers.iter();
         let offer = offers.find(|o| o.kind == OfferKind::Held(hold) && held(o.answer)).copied();
         let Some(offer) = offer else { return };
-        if is_declined(was, ending) {
+        if is_consent_declined(was, ending) {
             self.end_offer(id, offer.number, OfferAnswer::Declined);
         } else if ending == Ending::Expired && offer.answer == OfferAnswer::Open {
             self.mark_unanswered(id, &offer, true);
@@ -280,7 +280,7 @@ impl Model {
     /// Reopens the search after a place was lost before the patient arrived. A service whose
     /// booking was cancelled is excluded from the rest of the search. It also loses reliability if
     /// the facility itself cancelled a place that was not over capacity.
-    fn search_again(&mut self, id: ReferralId, was: &Commitment, ending: Ending) {
+    fn restart_search(&mut self, id: ReferralId, was: &Commitment, ending: Ending) {
         let was_cancelled = ending == Ending::Cancelled || ending == Ending::NoShow;
         let unbound = ending == Ending::Withdrawn && was.extras.basis.is_none();
         if let Some(service) = self.service_of(was.place).filter(|_| unbound) {
@@ -294,7 +294,7 @@ impl Model {
             }
         }
         let now = self.moment;
-        let declined = is_declined(was, ending);
+        let declined = is_consent_declined(was, ending);
         let answer = if declined { OfferAnswer::Declined } else { OfferAnswer::Ended };
         self.change_referral(id, |referral| {
             let accepted = referral.offers.iter_mut();
@@ -348,7 +348,7 @@ const fn is_in_transit(stage: Stage) -> bool {
 }
 
 /// Returns whether a place was given up because the patient did not consent.
-fn is_declined(was: &Commitment, ending: Ending) -> bool {
+fn is_consent_declined(was: &Commitment, ending: Ending) -> bool {
     let Some(basis) = was.extras.basis else { return false };
     match basis.kind {
         BasisKind::ConsentRequest => matches!(ending, Ending::Withdrawn | Ending::Expired),

@@ -128,7 +128,7 @@ impl Model {
         });
         let mut offers: Vec<_> = offers.collect();
         if offering.mode == OfferMode::Invited {
-            offers = self.lawful_invitations(referral, offers)?;
+            offers = self.filter_lawful_offers(referral, offers)?;
         } else if !offers.is_empty() {
             self.check_no_competing_place(id, referral)?;
             offers = vec![self.hold_first_offer(id, offering, &offers, seconds)?];
@@ -158,7 +158,7 @@ impl Model {
 
     /// Returns the offers for which the patient has a legal basis or needs none, and records the
     /// basis in each. Fails with the first rejection if that leaves none of the offers.
-    fn lawful_invitations(
+    fn filter_lawful_offers(
         &self,
         referral: &Referral,
         offers: Vec<Offer>,

@@ -40,7 +40,7 @@ impl Agenda {
     /// ledger. Bookings in those rows that have no reported outcome end at that time too.
     #[must_use]
     pub fn eviction_time(&self) -> Moment {
-        last_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })
+        last_slot_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })
             .plus_seconds(OUTCOME_WINDOW_SECONDS)
     }
 
@@ -56,7 +56,7 @@ impl Agenda {
 
     /// Returns whether any of its slots overlaps a slot of `other`.
     fn overlaps(&self, other: &AgendaShape) -> bool {
-        if last_end(&self.shape) <= other.start || last_end(other) <= self.shape.start {
+        if last_slot_end(&self.shape) <= other.start || last_slot_end(other) <= self.shape.start {
             return false;
         }
         let others: Vec<_> = (0..slot_count(other)).map(|index| slot_span(other, index)).collect();
@@ -128,7 +128,7 @@ impl Model {
             Some(Limit::RowLength)
         } else if !(1..=SLOT_CAPACITY_MAX).contains(&shape.capacity) {
             Some(Limit::SlotCapacity)
-        } else if last_end(shape) <= self.moment || last_end(shape) > latest {
+        } else if last_slot_end(shape) <= self.moment || last_slot_end(shape) > latest {
             Some(Limit::AgendaTime)
         } else {
             None
@@ -196,6 +196,6 @@ pub(crate) fn slot_span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
     (begins, begins.plus_seconds(u64::from(shape.length_seconds)))
 }
 
-pub(crate) fn last_end(shape: &AgendaShape) -> Moment {
+pub(crate) fn last_slot_end(shape: &AgendaShape) -> Moment {
     slot_span(shape, slot_count(shape) - 1).1
 }

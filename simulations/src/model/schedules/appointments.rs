@@ -17,7 +17,7 @@ use ledger::operations::{
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    pub(crate) fn attend(&mut self, operation: &Attend) -> Result<Done, Rejection> {
+    pub(crate) fn confirm_attendance(&mut self, operation: &Attend) -> Result<Done, Rejection> {
         let confirmed_at = self
             .upcoming_booking(operation.commitment)?
             .extras
@@ -71,7 +71,7 @@ impl Model {
         }
     }
 
-    pub(crate) fn join_waiting(&mut self, operation: &JoinWaiting) -> Result<Done, Rejection> {
+    pub(crate) fn join_waiting_list(&mut self, operation: &JoinWaiting) -> Result<Done, Rejection> {
         let (JoinWaiting { service, person, earliest, latest }, since) =
             (operation.clone(), self.moment);
         let author =
@@ -101,14 +101,17 @@ impl Model {
         }
         list[position].earliest = earliest;
         list[position].latest = latest.min(since.plus_seconds(WAITING_SECONDS_MAX));
-        if list[position].latest <= list[position].earliest_offer(since) {
+        if list[position].latest <= list[position].earliest_offer_start(since) {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }
         *self.waiting_list_mut(service) = list;
         Ok(Done::Plain)
     }
 
-    pub(crate) fn leave_waiting(&mut self, operation: &LeaveWaiting) -> Result<Done, Rejection> {
+    pub(crate) fn leave_waiting_list(
+        &mut self,
+        operation: &LeaveWaiting,
+    ) -> Result<Done, Rejection> {
         let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
         self.check_named_person(Some(operation.person))?;
         let position = self
@@ -123,7 +126,8 @@ impl Model {
         let denial = patient.and_then(|patient| self.authorise(patient, &access).err());
         let lawful = self.level.0 < 6 || !denial.as_ref().is_some_and(lacks_legal_basis);
         let wants = !entry.is_exhausted(self.moment)
-            && entry.earliest_offer(self.moment) < self.offer_start_limit(operation.service, entry);
+            && entry.earliest_offer_start(self.moment)
+                < self.offer_start_limit(operation.service, entry);
         if hold.is_some() || (is_active && lawful && service.open && wants) {
             self.check_entry_owner(operation.service, entry)?;
         }
@@ -141,7 +145,7 @@ impl Model {
         let position =
             self.waiting_position(service, operation.person).ok_or(Rejection::NotWaiting)?;
         let entry = &self.services[&service].waiting_list[position];
-        if begins < entry.earliest_offer(self.moment)
+        if begins < entry.earliest_offer_start(self.moment)
             || begins >= self.offer_start_limit(service, entry)
             || entry.is_exhausted(self.moment)
             || entry.offered.contains(&operation.place)

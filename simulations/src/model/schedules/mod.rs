@@ -110,7 +110,7 @@ impl Model {
     }
 
     /// Returns whether a slot was closed manually.
-    fn is_closed(&self, SlotId { agenda, index }: SlotId) -> bool {
+    fn is_slot_closed(&self, SlotId { agenda, index }: SlotId) -> bool {
         let existing = &self.agendas[&agenda];
         let marks =
             if existing.dropped.contains(&index) { &existing.closed } else { &existing.blocked };
@@ -180,15 +180,16 @@ impl Model {
             let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
             slot.start <= self.moment || slot.start >= replaced || attended
         };
-        let closed =
-            |item| slots.iter().any(|(id, slot)| overlap(item, *slot) && self.is_closed(*id));
+        let closed = |item| {
+            slots.iter().any(|(id, slot)| slots_overlap(item, *slot) && self.is_slot_closed(*id))
+        };
         for (id, slot) in slots.iter().filter(|item| stays(item) && !dropped(&item.0)) {
             let own = self.practitioner(Place::Slot(*id));
             let competing = required
                 .iter_mut()
                 .filter(|(owner, _)| own.is_none() || owner.is_none() || **owner == own);
             let wanted = competing.flat_map(|(_, (wanted, _))| wanted);
-            wanted.filter(|item| overlap(**item, *slot)).for_each(|item| item.capacity = 0);
+            wanted.filter(|item| slots_overlap(**item, *slot)).for_each(|item| item.capacity = 0);
         }
         let mut open: Vec<_> = slots.iter().filter(|item| !stays(item)).copied().collect();
         open.sort_by_cached_key(|(id, _)| (!booked(id), dropped(id)));
@@ -197,8 +198,8 @@ impl Model {
             let agenda = after.agendas.get_mut(&id.agenda).expect("the slot's agenda exists");
             agenda.closed.remove(&id.index);
             let mut wanted = required.values().flat_map(|(wanted, _)| wanted);
-            let left = self.level.0 >= 6 && !wanted.any(|item| overlap(*item, *slot));
-            agenda.closed.extend((left && self.is_closed(*id)).then_some(id.index));
+            let left = self.level.0 >= 6 && !wanted.any(|item| slots_overlap(*item, *slot));
+            agenda.closed.extend((left && self.is_slot_closed(*id)).then_some(id.index));
             if let Some(practitioner) = retained.get(id) {
                 agenda.practitioners.remove(&id.index);
                 agenda.practitioners.extend(practitioner.map(|number| (id.index, number)));
@@ -365,6 +366,6 @@ fn group_into_rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaS
     rows
 }
 
-fn overlap(item: PlannedSlot, other: PlannedSlot) -> bool {
+fn slots_overlap(item: PlannedSlot, other: PlannedSlot) -> bool {
     item.start < other.end && other.start < item.end
 }

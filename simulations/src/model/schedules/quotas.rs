@@ -1,6 +1,6 @@
 //! Slot quotas, booking at the facility's desk, and overbooking.
 
-use super::agendas::{last_end, slot_span};
+use super::agendas::{last_slot_end, slot_span};
 use crate::model::{Agenda, Model};
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{
@@ -159,7 +159,7 @@ impl Model {
         };
         let overbooked: Vec<_> = slots.filter(overbooked).collect();
         for (id, agenda) in &mut self.agendas {
-            let (end, is_new) = (last_end(&agenda.shape), id.0 >= first);
+            let (end, is_new) = (last_slot_end(&agenda.shape), id.0 >= first);
             let mut own = given.cloned().unwrap_or_default();
             own.list.retain(|item| item.from < end && agenda.shape.start < item.until);
             own.list = agenda.filter_sessions(own.list, given);

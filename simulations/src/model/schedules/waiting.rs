@@ -83,7 +83,7 @@ impl Model {
             return;
         }
         let is_single = booking.group_position.count == 1 && booking.extras.series.0.is_none();
-        let keeps_waiting = is_single && start > entry.earliest_offer(self.moment);
+        let keeps_waiting = is_single && start > entry.earliest_offer_start(self.moment);
         if !keeps_waiting {
             self.waiting_list_mut(service).remove(position);
             self.touch_details(Some(entry.person));

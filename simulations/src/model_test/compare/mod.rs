@@ -36,7 +36,7 @@ pub fn compare_free_places(ledger: &Ledger, model: &Model) -> Result<(), Differe
     let mut wards = free.beds.iter();
     for (id, service) in ledger.services_from(ServiceId(0)) {
         let Some(ward) = &service.ward else { continue };
-        let counted = (id, (ward.available(), ward.overcommitted()));
+        let counted = (id, (ward.available(), ward.overcommitted_beds()));
         let expected = wards.next().map(|(id, count)| (*id, *count));
         expect_equal("free beds and overcommitment", &Some(counted), &expected)?;
     }
@@ -59,9 +59,9 @@ pub fn compare_free_places(ledger: &Ledger, model: &Model) -> Result<(), Differe
         }
     }
     expect_equal("extra agendas in the model", &None, &agendas.next())?;
-    expect_equal("next timer", &ledger.next_due(), &model.next_due())?;
+    expect_equal("next timer", &ledger.next_timer_deadline(), &model.next_timer_deadline())?;
     let live = model.commitments.values().filter(|c| c.status.is_live()).count() as u64;
-    expect_equal("live commitments", &ledger.live_count(), &live)
+    expect_equal("live commitments", &ledger.live_commitment_count(), &live)
 }
 
 /// Compares all records and counters.

@@ -83,7 +83,7 @@ fn compare_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         })
         .collect();
     expect_equal("feeds", &feeds, &model.feeds)?;
-    let today = Day::of(model.moment);
+    let today = Day::from_moment(model.moment);
     let revoked = ledger.revoked_credentials().filter(|(until, _, _)| today < *until).collect();
     expect_equal("revoked credentials", &revoked, &model.revocation_list())
 }
@@ -136,9 +136,9 @@ fn compare_authorisations(ledger: &Ledger, model: &Model) -> Result<(), Differen
     let consents = model.consents.keys().map(|id| (BasisKind::Consent, id.0));
     let orders = model.orders.keys().map(|id| (BasisKind::JudicialOrder, id.0));
     for (kind, number) in consents.chain(orders) {
-        let dependants: Vec<_> = ledger.dependents_of(kind, number).collect();
+        let dependants: Vec<_> = ledger.commitments_with_basis(kind, number).collect();
         let subject = format!("dependants of {kind:?} {number}");
-        expect_equal(&subject, &dependants, &model.dependants_of(kind, number))?;
+        expect_equal(&subject, &dependants, &model.commitments_on_basis(kind, number))?;
     }
     let own = model.people.iter().filter(|(_, person)| person.merged_into.is_none());
     let own = own.filter(|(_, person)| person.status != PersonStatus::Erased);

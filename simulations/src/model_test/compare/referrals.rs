@@ -42,12 +42,12 @@ pub fn compare_referrals(ledger: &Ledger, model: &Model) -> Result<(), Differenc
             &model.blocking_referral(*id, referral),
         )?;
     }
-    model.services.keys().try_for_each(|service| compare_at_service(ledger, model, *service))
+    model.services.keys().try_for_each(|service| compare_service_referrals(ledger, model, *service))
 }
 
 /// Compares the ledger with the model on the referrals that have an open offer to a service, and on
 /// those queued for a place there.
-fn compare_at_service(
+fn compare_service_referrals(
     ledger: &Ledger,
     model: &Model,
     service: ServiceId,
@@ -62,7 +62,7 @@ fn compare_at_service(
         &ids(ledger.referrals_offered_to(service)),
         &offered,
     )?;
-    let queue = ids(ledger.queue_for(service, usize::MAX));
+    let queue = ids(ledger.referral_queue_for(service, usize::MAX));
     expect_equal(&format!("the queue for {service}"), &queue, &model.referrals_queued_for(service))
 }
 

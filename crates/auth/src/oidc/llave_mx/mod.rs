@@ -23,7 +23,7 @@ const CURP_SEX_INDEX: usize = 10;
 /// The Llave MX settings file.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct LlaveMx {
+pub(crate) struct LlaveMxSettings {
     /// The URL of the sign-in page.
     #[serde(default = "default_login_url")]
     pub login: String,
@@ -37,11 +37,11 @@ pub(crate) struct LlaveMx {
     pub redirect: String,
     /// The app's client id.
     pub client: String,
-    /// The secret for [`LlaveMx::client`].
+    /// The secret for [`LlaveMxSettings::client`].
     pub secret: String,
     /// The user name for HTTP basic authentication with the Llave MX web service.
     pub user: String,
-    /// The password for [`LlaveMx::user`].
+    /// The password for [`LlaveMxSettings::user`].
     pub password: String,
     /// The names of the response fields.
     #[serde(default)]
@@ -143,14 +143,14 @@ pub enum CitizenSignInError {
     NoCurp,
 }
 
-impl Drop for LlaveMx {
+impl Drop for LlaveMxSettings {
     fn drop(&mut self) {
         self.secret.zeroize();
         self.password.zeroize();
     }
 }
 
-impl fmt::Debug for LlaveMx {
+impl fmt::Debug for LlaveMxSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("LlaveMx").field("token", &self.token).finish_non_exhaustive()
     }
@@ -162,7 +162,7 @@ impl fmt::Debug for Account {
     }
 }
 
-impl LlaveMx {
+impl LlaveMxSettings {
     /// Returns the sign-in URL, which redirects back with a code and this `state`.
     pub fn sign_in_url(&self, state: &str) -> String {
         let parts = [

@@ -17,7 +17,7 @@ fn start_mock_provider(responses: &'static [(u16, &'static str)]) -> (String, Re
         let respond = |(status, body): &(u16, &str)| {
             let (mut stream, _) = listener.accept().expect("accept a connection");
             let mut received = Vec::new();
-            while !is_complete(&received) {
+            while !is_request_complete(&received) {
                 let mut part = [0; 1_024];
                 let length = stream.read(&mut part).expect("read the request");
                 received.extend_from_slice(&part[..length]);
@@ -32,7 +32,7 @@ fn start_mock_provider(responses: &'static [(u16, &'static str)]) -> (String, Re
     (address, requests)
 }
 
-fn is_complete(received: &[u8]) -> bool {
+fn is_request_complete(received: &[u8]) -> bool {
     let text = String::from_utf8_lossy(received).to_lowercase();
     let Some((head, body)) = text.split_once("\r\n\r\n") else { return false };
     let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
@@ -49,7 +49,7 @@ fn sign_in(
          redirect = \"https://app.example/back\"\nclient = \"7\"\nsecret = \"s\"\n\
          user = \"u\"\npassword = \"p\"\n[fields]\nverified = \"level\"\nverified_as = \"full\"\n"
     );
-    let llave: LlaveMx = toml::from_str(&settings).expect("valid settings");
+    let llave: LlaveMxSettings = toml::from_str(&settings).expect("valid settings");
     let limits = Agent::config_builder().timeout_global(Some(Duration::from_secs(5)));
     let agent = limits.http_status_as_error(false).build().new_agent();
     (llave.sign_in(&agent, code), requests)

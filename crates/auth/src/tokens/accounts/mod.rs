@@ -17,7 +17,7 @@ use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::limits::{
     CONCURRENT_HASHES_MAX, PASSWORD_ITERATIONS, PASSWORD_ITERATIONS_DEFAULT, PENDING_HASHES_MAX,
 };
-use crate::tls::files::secret_text;
+use crate::tls::files::read_secret_text;
 use crate::tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims, random_bytes};
 use i18n::{Texts, t};
 use keys::AccountKeys;
@@ -88,7 +88,7 @@ pub struct StaffAccounts {
 
 impl StaffAccounts {
     pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
-        let text = secret_text(&settings.keys).map_err(|error| error.texts())?;
+        let text = read_secret_text(&settings.keys).map_err(|error| error.texts())?;
         let issuer = BuiltInIssuer::parse(&text).map_err(|error| error.texts())?.for_accounts();
         if !(1..=24).contains(&settings.hours) {
             return Err(t!("auth-hours-must-1-24").into());
@@ -133,7 +133,7 @@ impl StaffAccounts {
 
     /// Whether a link's secret belongs to this invitation of its account.
     #[must_use]
-    pub fn is_invitation(&self, secret: &InvitationSecret, invitation: Revision) -> bool {
+    pub fn verify_invitation(&self, secret: &InvitationSecret, invitation: Revision) -> bool {
         self.keys.verify_invitation(secret, invitation)
     }
 
@@ -153,7 +153,7 @@ impl StaffAccounts {
 
     /// Whether stored credentials use an older key, or a hashing cost other than the current one.
     #[must_use]
-    pub fn is_outdated(&self, secrets: &Encrypted, plain: &Credentials) -> bool {
+    pub fn needs_upgrade(&self, secrets: &Encrypted, plain: &Credentials) -> bool {
         secrets.key_version() != self.keys.newest_version()
             || plain.password.iterations != self.iterations
     }

@@ -81,23 +81,26 @@ async fn credentials_and_links_survive_a_key_rotation() {
     let link = old.invitation_link(ACCOUNT, Revision(9));
     let secret = link.split_once('=').and_then(|(_, secret)| InvitationSecret::parse(secret));
     let secret = secret.expect("the link has a secret");
-    assert!(!old.is_outdated(&secrets, &plain));
-    assert!(accounts(&keys, 20_000).is_outdated(&secrets, &plain));
+    assert!(!old.needs_upgrade(&secrets, &plain));
+    assert!(accounts(&keys, 20_000).needs_upgrade(&secrets, &plain));
 
     let new = accounts(&keys.rotated().expect("a second key"), 10_000);
     let decrypted = new.decrypt(ACCOUNT, &secrets).expect("the old key is still in the file");
-    assert!(new.is_outdated(&secrets, &decrypted));
+    assert!(new.needs_upgrade(&secrets, &decrypted));
     assert_eq!(decrypted.authenticator.to_text(), plain.authenticator.to_text());
     for (typed, expected) in [("man\u{303}ana hay nopales", true), ("manana hay nopales", false)] {
         let verified = new.verify(Password::new(typed), Some(decrypted.password.clone())).await;
         assert_eq!(verified, Ok(expected), "{typed}");
     }
-    assert!(new.is_invitation(&secret, Revision(9)) && !new.is_invitation(&secret, Revision(10)));
+    assert!(
+        new.verify_invitation(&secret, Revision(9))
+            && !new.verify_invitation(&secret, Revision(10))
+    );
 
     assert!(new.decrypt(AccountId(ACCOUNT.0 + 1), &secrets).is_none(), "bound to the account");
     let unrelated = accounts(&new_keys(), 10_000);
     assert!(unrelated.decrypt(ACCOUNT, &secrets).is_none());
-    assert!(!unrelated.is_invitation(&secret, Revision(9)));
+    assert!(!unrelated.verify_invitation(&secret, Revision(9)));
 }
 
 #[tokio::test]

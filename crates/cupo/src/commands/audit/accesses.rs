@@ -60,7 +60,7 @@ pub struct ScopeArgs {
     #[arg(long, value_parser = choices::role, value_name = "desk|facility|operator|auditor",
         help = localize(t!("staff-help-role")))]
     role: Option<i32>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     facility: Option<Clues>,
 }
@@ -70,11 +70,11 @@ pub struct ScopeArgs {
 pub struct FilterArgs {
     #[command(flatten)]
     scope: ScopeArgs,
-    #[arg(long, value_parser = enum_code_parser(&accesses::BASES, accesses::basis),
+    #[arg(long, value_parser = enum_code_parser(&accesses::LEGAL_BASES, accesses::basis),
           value_name = "BASIS",
         help = localize(t!("staff-help-basis")))]
     basis: Option<i32>,
-    #[arg(long, value_parser = enum_code_parser(&accesses::KINDS, accesses::kind),
+    #[arg(long, value_parser = enum_code_parser(&accesses::ACCESS_KINDS, accesses::kind),
           value_name = "KIND",
         help = localize(t!("staff-help-kind")))]
     kind: Option<i32>,
@@ -100,7 +100,7 @@ fn enum_code_parser(
 }
 
 impl ScopeArgs {
-    fn message(&self) -> v1::AccessFilter {
+    fn to_message(&self) -> v1::AccessFilter {
         v1::AccessFilter {
             first_day: self.from.map(|day| day.to_string()).unwrap_or_default(),
             last_day: self.until.map(|day| day.to_string()).unwrap_or_default(),
@@ -112,9 +112,9 @@ impl ScopeArgs {
 }
 
 impl FilterArgs {
-    fn message(&self) -> v1::AccessFilter {
+    fn to_message(&self) -> v1::AccessFilter {
         let (basis, kind) = (self.basis.unwrap_or_default(), self.kind.unwrap_or_default());
-        v1::AccessFilter { basis, kind, viewer: self.by, ..self.scope.message() }
+        v1::AccessFilter { basis, kind, viewer: self.by, ..self.scope.to_message() }
     }
 }
 
@@ -129,14 +129,14 @@ pub async fn run(context: &Context, command: ReportCommand) -> Result<Exit, Comm
     let (coverage, omitted) = match command {
         ReportCommand::Summary(filter) => {
             let request =
-                v1::GetAccessSummaryRequest { filter: Some(filter.message()), export, author };
+                v1::GetAccessSummaryRequest { filter: Some(filter.to_message()), export, author };
             let summary = request!(context, read, AuditServiceClient::get_access_summary, request)?;
             context.print_rows(&accesses::summary_rows(&summary))?;
             context.print_list_footer(summary.viewers.len(), String::new());
             (summary.coverage, summary.viewer_count as usize > summary.viewers.len())
         }
         ReportCommand::Accesses { filter, page: PageArgs { page_size, page_token } } => {
-            let filter = Some(filter.message());
+            let filter = Some(filter.to_message());
             let request = v1::ListAccessesRequest { filter, export, page_size, page_token, author };
             let page = request!(context, read, AuditServiceClient::list_accesses, request)?;
             context.print_rows(&accesses::access_rows(&page))?;
@@ -144,7 +144,7 @@ pub async fn run(context: &Context, command: ReportCommand) -> Result<Exit, Comm
             (page.coverage, false)
         }
         ReportCommand::Findings { scope, all } => {
-            let request = v1::GetFindingsRequest { filter: Some(scope.message()), author };
+            let request = v1::GetFindingsRequest { filter: Some(scope.to_message()), author };
             let found = request!(context, read, AuditServiceClient::get_findings, request)?;
             let shown = found.findings.iter().filter(|finding| all || finding.open);
             let rows = accesses::FINDING.with_rows(shown.map(accesses::finding));

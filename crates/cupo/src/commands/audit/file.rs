@@ -28,7 +28,7 @@ pub struct ExportArgs {
     #[arg(long, value_name = "N", help = localize(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
-        value_parser = values::jurisdiction, value_name = "MX",
+        value_parser = values::parse_jurisdiction, value_name = "MX",
         help = localize(t!("help-country-where-stored")))]
     pub to: Jurisdiction,
 }

@@ -73,7 +73,7 @@ pub enum AuditCommand {
     Verify {
         #[arg(value_name = "FILE", help = localize(t!("help-file")))]
         file: PathBuf,
-        #[arg(long = "key", value_parser = values::public_key, value_name = "HEX",
+        #[arg(long = "key", value_parser = values::parse_public_key, value_name = "HEX",
             help = localize(t!("help-audit-verify-keys")))]
         keys: Vec<[u8; 32]>,
     },
@@ -83,7 +83,7 @@ pub enum AuditCommand {
 #[derive(Clone, Debug, Args)]
 #[group(required = true, multiple = false)]
 pub struct EventFilter {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",

@@ -23,7 +23,7 @@ pub struct TailArgs {
     pub from: u64,
     #[arg(short, long, help = localize(t!("help-audit-tail-follow")))]
     pub follow: bool,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",

@@ -33,10 +33,10 @@ pub enum AppointmentCommand {
         /// The service and the patient.
         #[command(flatten)]
         on: WaitingListArgs,
-        #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-booking-wait-first-date")))]
         first_date: Option<LocalDate>,
-        #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-booking-wait-last-date")))]
         last_date: Option<LocalDate>,
         #[arg(long, conflicts_with_all = ["first_date", "last_date"],
@@ -163,7 +163,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
             Ok(Exit::Success)
         }
         AppointmentCommand::Series(args) => book_series(context, args).await,
-        AppointmentCommand::Connect(of) => connect(context, &of).await,
+        AppointmentCommand::Connect(of) => print_connection(context, &of).await,
         AppointmentCommand::Modality { of, modality } => {
             let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
             let request =
@@ -174,7 +174,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
     }
 }
 
-async fn connect(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
+async fn print_connection(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
     let consistency =
         Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
     let request = v1::GetBookingRequest { name: format!("bookings/{}", args.booking), consistency };

@@ -44,7 +44,7 @@ struct ListedBooking {
 }
 
 /// The result of looking up a booking in the cluster.
-enum Lookup {
+enum LookupResult {
     NotFound,
     /// The booking ended and has been evicted from the ledger.
     Evicted,
@@ -72,17 +72,17 @@ pub async fn run(context: &Context, file: &Path) -> Result<Exit, CommandError> {
 }
 
 impl Context {
-    async fn look_up(&self, listed: &ListedBooking) -> Result<Lookup, ClientError> {
+    async fn look_up(&self, listed: &ListedBooking) -> Result<LookupResult, ClientError> {
         let number = match listed.number {
             Some(number) => Some(number),
             None => self.booking_for_request(&listed.request).await?,
         };
-        let Some(number) = number else { return Ok(Lookup::NotFound) };
+        let Some(number) = number else { return Ok(LookupResult::NotFound) };
         match self.get_commitment(&format!("bookings/{number}"), None).await {
-            Ok(commitment) => Ok(Lookup::Found(Box::new(commitment))),
+            Ok(commitment) => Ok(LookupResult::Found(Box::new(commitment))),
             Err(error) => match error.reason() {
-                Some(ErrorReason::UnknownCommitment) => Ok(Lookup::NotFound),
-                Some(ErrorReason::Forgotten) => Ok(Lookup::Evicted),
+                Some(ErrorReason::UnknownCommitment) => Ok(LookupResult::NotFound),
+                Some(ErrorReason::Forgotten) => Ok(LookupResult::Evicted),
                 _ => Err(error),
             },
         }
@@ -102,17 +102,17 @@ impl Context {
 
 /// Returns a table row if the listed booking is missing from the cluster or differs from the
 /// cluster's record.
-fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERENCE>> {
+fn difference_row(listed: &ListedBooking, lookup: &LookupResult) -> Option<Row<DIFFERENCE>> {
     let (mut status, mut place) = (Cell::Empty, Cell::Empty);
     let finding = match lookup {
-        Lookup::NotFound => MISSING,
-        Lookup::Evicted => {
+        LookupResult::NotFound => MISSING_LABEL,
+        LookupResult::Evicted => {
             // The ledger evicts only bookings that have ended, so this one differs only if the
             // client's list shows it as still active.
             let live = ["held", "booked", "arrived"].contains(&listed.status_code.as_str());
-            live.then_some(ENDED)?
+            live.then_some(ENDED_LABEL)?
         }
-        Lookup::Found(commitment) => {
+        LookupResult::Found(commitment) => {
             let (actual_status, actual_place) = (
                 tables::labels::commitment_status(commitment.status),
                 Cell::text(&commitment.place),
@@ -123,15 +123,15 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
             (differs(&listed.status_code, &actual_status) || differs(&listed.place, &actual_place))
                 .then_some(())?;
             (status, place) = (actual_status, actual_place);
-            DIFFERS
+            DIFFERS_LABEL
         }
     };
     Some(difference(listed, finding, status, place))
 }
 
-const MISSING: Cell = Cell::Label { code: "missing", names: t!("cli-missing") };
-const ENDED: Cell = Cell::Label { code: "ended", names: t!("cli-ended") };
-const DIFFERS: Cell = Cell::Label { code: "otherwise", names: t!("cli-differs") };
+const MISSING_LABEL: Cell = Cell::Label { code: "missing", names: t!("cli-missing") };
+const ENDED_LABEL: Cell = Cell::Label { code: "ended", names: t!("cli-ended") };
+const DIFFERS_LABEL: Cell = Cell::Label { code: "otherwise", names: t!("cli-differs") };
 
 /// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
@@ -141,7 +141,7 @@ fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Tex
     let records = parse_json_records(&table::encoding::decode(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
-        !ListColumn::is_informational(key)
+        !ListColumn::is_output_only(key)
             && ListColumn::HEADINGS.iter().all(|(name, _)| name.0 != *key)
     });
     warnings.add_unread_columns(&keys.into_iter().map(String::from).collect::<Vec<_>>());

@@ -79,7 +79,7 @@ pub async fn list_by_day(
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn get_evicted(context: &Context, id: u64) -> Result<Commitment, ClientError> {
+pub async fn fetch_evicted_booking(context: &Context, id: u64) -> Result<Commitment, ClientError> {
     let page = PageArgs { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
     let response = fetch_history(context, By::Name(format!("bookings/{id}")), &page).await?;
     Ok(response.histories.first().map(replay).unwrap_or_default())

@@ -17,15 +17,15 @@ use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 /// Arguments of `cupo booking list`.
 #[derive(Clone, Debug, Args)]
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
-pub struct BookingList {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+pub struct BookingListArgs {
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-only-person")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-booking-list-day")), requires = "facility")]
     pub day: Option<LocalDate>,
     #[arg(long, value_parser = shifts::parse_number::<1>, value_name = "N", requires = "facility",
@@ -42,7 +42,7 @@ pub struct BookingList {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, args: &BookingList) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &BookingListArgs) -> Result<Exit, CommandError> {
     match (args.facility, args.person, args.day) {
         (Some(clues), _, day) if let Some(practitioner) = args.practitioner => {
             list_practitioner_day(context, clues, practitioner, day).await

@@ -11,7 +11,7 @@ pub(crate) mod stranded;
 use super::booking::appointment::AppointmentCommand;
 use super::booking::change::BookingChange;
 use super::booking::get::BookingArg;
-use super::booking::list::BookingList;
+use super::booking::list::BookingListArgs;
 use super::place::take;
 use super::place::take::{ReservationArgs, TransferArgs};
 use super::{CommandError, Context};
@@ -37,10 +37,10 @@ pub enum BookingCommand {
         to: PathBuf,
     },
     #[command(about = localize(t!("help-booking-list")))]
-    List(BookingList),
+    List(BookingListArgs),
     #[command(about = localize(t!("help-booking-stranded")))]
     Stranded {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(long = "move", help = localize(t!("help-booking-stranded-moves")))]

@@ -56,7 +56,7 @@ pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandErr
         return Err(rejection.into());
     }
     let members = membership(&replies);
-    let unqueried = members.iter().filter(|member| reply_of(member, &replies).is_none());
+    let unqueried = members.iter().filter(|member| member_reply(member, &replies).is_none());
     let unqueried: Vec<_> = unqueried.map(|member| member.address.clone()).collect();
     if !unqueried.is_empty() {
         replies.extend(query_all(&context.session.with_servers(unqueried)?).await);
@@ -87,7 +87,7 @@ fn membership(replies: &[Reply]) -> Vec<Member> {
 }
 
 /// Returns a member's response, or else the error from its address.
-fn reply_of<'a>(member: &Member, replies: &'a [Reply]) -> Option<&'a Reply> {
+fn member_reply<'a>(member: &Member, replies: &'a [Reply]) -> Option<&'a Reply> {
     let is_response = |(_, reply): &&Reply| reply.as_ref().is_ok_and(|it| it.node_id == member.id);
     let is_error = |(address, reply): &&Reply| reply.is_err() && *address == member.address;
     replies.iter().find(is_response).or_else(|| replies.iter().find(is_error))
@@ -99,7 +99,7 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
     let nodes: Vec<(Option<u64>, &str, _)> = if members.is_empty() {
         replies.iter().map(|(address, reply)| (None, address.as_str(), Some(reply))).collect()
     } else {
-        let reply = |member| reply_of(member, replies).map(|(_, reply)| reply);
+        let reply = |member| member_reply(member, replies).map(|(_, reply)| reply);
         members.iter().map(|it| (Some(it.id), it.address.as_str(), reply(it))).collect()
     };
     let (mut problems, mut may_have_leader) = (Vec::new(), false);
@@ -115,24 +115,26 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
                 if status.code() == Code::Unimplemented =>
             {
                 may_have_leader = true;
-                problems.push(node_not_checked(node_id, language));
+                problems.push(unchecked_node_problem(node_id, language));
             }
             Some(Err(error)) => {
                 let error = error.summary().into_language(language);
-                problems.push(node_down(node_id, address, &error, language));
+                problems.push(node_down_problem(node_id, address, &error, language));
             }
             None => {
                 let error = t!(language, "health-other-node-responds");
-                problems.push(node_down(node_id, address, error, language));
+                problems.push(node_down_problem(node_id, address, error, language));
             }
         }
     }
     // If no node responds, the fault may as well be in the caller's network.
     if !may_have_leader && replies.iter().any(|(_, reply)| reply.is_ok()) {
-        problems.push(quorum_lost(language));
+        problems.push(quorum_lost_problem(language));
     }
-    problems.extend(non_members(members, replies, language));
-    problems.extend(members.iter().filter(|it| it.drained).map(|it| node_drained(it.id, language)));
+    problems.extend(non_member_warnings(members, replies, language));
+    problems.extend(
+        members.iter().filter(|it| it.drained).map(|it| node_drained_problem(it.id, language)),
+    );
     // Every node reports the problems of the whole cluster, so keep only one of each.
     let key = |it: &HealthProblem| {
         (Reverse(it.severity), it.node_id, it.condition.clone(), it.subject.clone())
@@ -142,7 +144,11 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
 }
 
 /// Returns a warning for each server that responds but is not a member, as after a restore.
-fn non_members(members: &[Member], replies: &[Reply], language: Language) -> Vec<HealthProblem> {
+fn non_member_warnings(
+    members: &[Member],
+    replies: &[Reply],
+    language: Language,
+) -> Vec<HealthProblem> {
     // Without members, there is no cluster to join.
     if members.is_empty() {
         return Vec::new();
@@ -161,7 +167,7 @@ fn non_members(members: &[Member], replies: &[Reply], language: Language) -> Vec
     warnings.collect()
 }
 
-fn node_drained(node: u64, language: Language) -> HealthProblem {
+fn node_drained_problem(node: u64, language: Language) -> HealthProblem {
     HealthProblem {
         condition: NODE_DRAINED.to_owned(),
         severity: HealthSeverity::Notice.into(),
@@ -172,7 +178,7 @@ fn node_drained(node: u64, language: Language) -> HealthProblem {
     }
 }
 
-fn node_down(
+fn node_down_problem(
     node_id: Option<u64>,
     address: &str,
     error: &str,
@@ -188,7 +194,7 @@ fn node_down(
     }
 }
 
-fn node_not_checked(node_id: Option<u64>, language: Language) -> HealthProblem {
+fn unchecked_node_problem(node_id: Option<u64>, language: Language) -> HealthProblem {
     HealthProblem {
         condition: NODE_NOT_CHECKED.to_owned(),
         severity: HealthSeverity::Notice.into(),
@@ -199,7 +205,7 @@ fn node_not_checked(node_id: Option<u64>, language: Language) -> HealthProblem {
     }
 }
 
-fn quorum_lost(language: Language) -> HealthProblem {
+fn quorum_lost_problem(language: Language) -> HealthProblem {
     HealthProblem {
         condition: QUORUM_LOST.to_owned(),
         severity: HealthSeverity::Critical.into(),
@@ -241,12 +247,12 @@ mod tests {
         (format!("h:{id}"), Ok(health))
     }
 
-    fn down(id: u64) -> Reply {
+    fn down_reply(id: u64) -> Reply {
         let error = ClientError::Unreachable { servers: Vec::new(), request: Uuid::nil() };
         (format!("h:{id}"), Err(error))
     }
 
-    fn older_release(id: u64) -> Reply {
+    fn old_release_reply(id: u64) -> Reply {
         let status = Box::new(tonic::Status::unimplemented(""));
         (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
     }
@@ -263,15 +269,15 @@ mod tests {
         }
         let healthy = |id| response(id, true, &[]);
         // Address 4 belongs to a node that was removed.
-        check(&[healthy(1), healthy(2), healthy(3), down(4)], &[], [Exit::Success; 2]);
-        check(&[healthy(1), down(2), healthy(3)], &["CupoNodeDown 2"], [Exit::Other; 2]);
+        check(&[healthy(1), healthy(2), healthy(3), down_reply(4)], &[], [Exit::Success; 2]);
+        check(&[healthy(1), down_reply(2), healthy(3)], &["CupoNodeDown 2"], [Exit::Other; 2]);
         let shared = [warning("Wards", None), warning("Disk", Some(2))];
         let replies = [1, 2, 3].map(|id| response(id, true, &shared));
         check(&replies, &["Wards 0", "Disk 2"], [Exit::Other, Exit::Success]);
         let lost = ["CupoQuorumLost 0", "CupoNodeDown 2", "CupoNodeDown 3"];
-        check(&[response(1, false, &[]), down(2), down(3)], &lost, [Exit::NoQuorum; 2]);
-        check(&[down(1), down(2)], &["CupoNodeDown 0"; 2], [Exit::Other; 2]);
-        let replies = [healthy(1), older_release(2), healthy(3)];
+        check(&[response(1, false, &[]), down_reply(2), down_reply(3)], &lost, [Exit::NoQuorum; 2]);
+        check(&[down_reply(1), down_reply(2)], &["CupoNodeDown 0"; 2], [Exit::Other; 2]);
+        let replies = [healthy(1), old_release_reply(2), healthy(3)];
         check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
         let replies = [1, 2, 3, 4].map(healthy);
         check(&replies, &["CupoNodeNotMember 4"], [Exit::Other, Exit::Success]);

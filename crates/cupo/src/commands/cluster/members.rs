@@ -20,7 +20,7 @@ pub enum ClusterChange {
     #[command(about = localize(t!("help-cluster-change-join")))]
     Join(NewNode),
     #[command(about = localize(t!("help-cluster-change-replace")))]
-    Replace(Replacement),
+    Replace(ReplaceArgs),
     #[command(about = localize(t!("help-cluster-change-remove")))]
     Remove(ExistingNode),
     #[command(about = localize(t!("member-help-add-replica")))]
@@ -60,7 +60,7 @@ pub struct NewNode {
 
 /// Arguments of `cupo cluster replace`.
 #[derive(Clone, Debug, Args)]
-pub struct Replacement {
+pub struct ReplaceArgs {
     #[arg(long, value_name = "N",
         help = localize(t!("help-cluster-replacement-dead")),
         value_parser = clap::value_parser!(u64).range(1..))]
@@ -104,7 +104,7 @@ fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
         ClusterChange::Join(new)
         | ClusterChange::AddReplica(new)
-        | ClusterChange::Replace(Replacement { new, .. }) => {
+        | ClusterChange::Replace(ReplaceArgs { new, .. }) => {
             vec![(new.node, new.address.clone())]
         }
         _ => Vec::new(),
@@ -124,7 +124,7 @@ async fn send(
         ClusterChange::Join(new) => {
             client.join(attempt.request(JoinRequest { member: member(new) })).await
         }
-        ClusterChange::Replace(Replacement { dead, new }) => {
+        ClusterChange::Replace(ReplaceArgs { dead, new }) => {
             let request = ReplaceRequest { dead_id: *dead, member: member(new) };
             client.replace(attempt.request(request)).await
         }

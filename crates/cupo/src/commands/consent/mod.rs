@@ -94,7 +94,7 @@ pub enum ConsentCommand {
 #[derive(Clone, Debug, Args)]
 #[group(id = "yes_or_no", required = true, multiple = false)]
 pub struct AnswerArgs {
-    #[arg(long, value_parser = time::range_end_mexico_city, value_name = "TIME",
+    #[arg(long, value_parser = time::parse_end_mexico_city, value_name = "TIME",
         help = localize(t!("help-consent-answer-yes-until")))]
     pub yes_until: Option<Moment>,
     #[arg(long, help = localize(t!("help-consent-answer-no")))]
@@ -112,10 +112,10 @@ pub struct Scope {
         value_name = "IMS",
         help = localize(t!("help-consent-scope-institutions")))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = time::range_start_mexico_city, value_name = "TIME",
+    #[arg(long, value_parser = time::parse_start_mexico_city, value_name = "TIME",
         help = localize(t!("help-consent-scope-from")))]
     pub from: Option<Moment>,
-    #[arg(long, value_parser = time::range_end_mexico_city, value_name = "TIME",
+    #[arg(long, value_parser = time::parse_end_mexico_city, value_name = "TIME",
         help = localize(t!("help-consent-scope-until")))]
     pub until: Moment,
 }

@@ -31,7 +31,7 @@ use wire::v1::{GetPersonRequest, ListVoidCredentialsRequest, VoidCredential};
 
 /// Arguments of `cupo credential verify`.
 #[derive(Clone, Debug, Args)]
-pub struct CredentialVerify {
+pub struct VerifyArgs {
     #[arg(value_name = "FILE|-", help = localize(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     #[arg(long, value_name = "FILE",
@@ -47,7 +47,7 @@ pub struct CredentialVerify {
 
 /// Arguments of `cupo credential sign`.
 #[derive(Clone, Debug, Args)]
-pub struct CredentialSign {
+pub struct SignArgs {
     #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
     pub key: PathBuf,
     #[arg(value_name = "JSON",
@@ -65,17 +65,17 @@ pub struct CredentialSign {
 
 /// Arguments of `cupo credential picture`.
 #[derive(Clone, Debug, Args)]
-pub struct CredentialPicture {
+pub struct PictureArgs {
     #[arg(value_name = "FILE|-", help = localize(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     /// The output files.
     #[command(flatten)]
-    pub to: CredentialPictures,
+    pub to: PictureFiles,
 }
 
 /// Subcommands for signing keys.
 #[derive(Clone, Debug, Subcommand)]
-pub enum CredentialKey {
+pub enum SigningKeyCommand {
     #[command(about = localize(t!("help-credential-key-new")))]
     New {
         #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
@@ -103,7 +103,7 @@ pub enum CredentialKey {
 /// The output file of each image format. At least one is required.
 #[derive(Clone, Debug, Args)]
 #[group(id = "pictures", required = true, multiple = true)]
-pub struct CredentialPictures {
+pub struct PictureFiles {
     #[arg(long, value_name = "FILE", help = localize(t!("help-credential-pictures-svg")))]
     pub svg: Option<PathBuf>,
     #[arg(long, value_name = "FILE", help = localize(t!("help-credential-pictures-png")))]
@@ -114,7 +114,7 @@ pub struct CredentialPictures {
 }
 
 /// Maximum size of the JSON output of `credential issue`, in bytes.
-const ISSUED_BYTES_MAX: usize = 16 << 10;
+const ISSUED_JSON_BYTES_MAX: usize = 16 << 10;
 
 /// The side of one QR module (square dot) in pixels, enough for screens and for printing at 300
 /// dpi.
@@ -146,14 +146,14 @@ sheet! {
 }
 
 /// Generates a signing key, or publishes its public key.
-pub(crate) fn run_key_command(command: &CredentialKey) -> Result<Exit, CommandError> {
+pub(crate) fn run_key_command(command: &SigningKeyCommand) -> Result<Exit, CommandError> {
     match command {
-        CredentialKey::New { to } => {
+        SigningKeyCommand::New { to } => {
             let issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
             files::write_secret(to, issuer.to_text().as_bytes())?;
             writeln!(std::io::stdout(), "{}", issuer.key_id())?;
         }
-        CredentialKey::Publish { key, with, from, until, honoured_until } => {
+        SigningKeyCommand::Publish { key, with, from, until, honoured_until } => {
             let issuer = read_issuer(key)?;
             let mut keys: Vec<PublishedKey> = match with {
                 Some(file) => read_published_keys(file)?.iter().cloned().collect(),
@@ -171,7 +171,7 @@ pub(crate) fn run_key_command(command: &CredentialKey) -> Result<Exit, CommandEr
 }
 
 /// Signs an issued credential, read from the output of `credential issue` or from the registry.
-pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exit, CommandError> {
+pub(crate) async fn sign(context: &Context, args: &SignArgs) -> Result<Exit, CommandError> {
     let issuer = read_issuer(&args.key)?;
     let (number, generation, until) = match &args.issued {
         Some(file) => read_issued_credential(file)?,
@@ -202,7 +202,7 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
 
 /// Reads the person's ID, the generation and the end date from the output of `issue -o json`.
 fn read_issued_credential(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
-    let text = files::read_text(file, ISSUED_BYTES_MAX)?;
+    let text = files::read_text(file, ISSUED_JSON_BYTES_MAX)?;
     let parsed = || {
         let json: serde_json::Value = serde_json::from_str(&text).ok()?;
         let number = Uuid::parse_str(json["number"].as_str()?).ok()?;
@@ -215,7 +215,7 @@ fn read_issued_credential(file: &Path) -> Result<(Bytes, u32, String), LocalErro
 }
 
 /// Verifies a credential offline.
-pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit, CommandError> {
+pub(crate) fn verify(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     let mut verifier = Verifier::new(read_published_keys(&args.keys)?);
     if let Some(file) = &args.list {
         let bytes = files::read_bytes(file, REVOCATION_LIST_BYTES_MAX)?;
@@ -241,7 +241,7 @@ pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit,
 }
 
 /// Renders a credential to the requested image files.
-pub(crate) fn write_pictures(args: &CredentialPicture) -> Result<Exit, CommandError> {
+pub(crate) fn write_pictures(args: &PictureArgs) -> Result<Exit, CommandError> {
     let signed = read_signed_credential(&args.text)?;
     let invalid = |error: PictureError| files::invalid_file_error(&args.text, error.texts());
     if let Some(file) = &args.to.svg {
@@ -314,7 +314,7 @@ fn read_signed_credential(file: &Path) -> Result<SignedCredential, LocalError> {
 
 /// Returns today's date in central Mexico, by the local system clock.
 fn today() -> Day {
-    ledger::model::Day::of(output::tables::now()).into()
+    ledger::model::Day::from_moment(output::tables::now()).into()
 }
 
 fn to_day_number(date: LocalDate) -> Result<Day, LocalError> {

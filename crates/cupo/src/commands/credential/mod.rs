@@ -2,9 +2,7 @@
 
 pub(crate) mod files;
 
-use super::credential::files::{
-    CredentialKey, CredentialPicture, CredentialSign, CredentialVerify,
-};
+use super::credential::files::{PictureArgs, SignArgs, SigningKeyCommand, VerifyArgs};
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use clap::Subcommand;
@@ -26,20 +24,20 @@ pub enum CredentialCommand {
     Change(CredentialChange),
     #[command(subcommand,
         about = localize(t!("help-credential-key")))]
-    Key(CredentialKey),
+    Key(SigningKeyCommand),
     #[command(about = localize(t!("help-credential-sign")))]
-    Sign(CredentialSign),
+    Sign(SignArgs),
     #[command(about = localize(t!("help-credential-verify")))]
-    Verify(CredentialVerify),
+    Verify(VerifyArgs),
     #[command(about = localize(t!("help-credential-picture")))]
-    Picture(CredentialPicture),
+    Picture(PictureArgs),
     #[command(about = localize(t!("help-credential-list")))]
     List {
         #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
         key: PathBuf,
         #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
         to: PathBuf,
-        #[arg(long, value_parser = values::duration, default_value = "24h", value_name = "24h",
+        #[arg(long, value_parser = values::parse_duration, default_value = "24h", value_name = "24h",
             help = localize(t!("help-credential-list-next")))]
         next: Duration,
     },

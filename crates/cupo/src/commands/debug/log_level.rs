@@ -19,7 +19,7 @@ pub struct LogLevelArgs {
     #[arg(value_name = "FILTER", value_parser = NonEmptyStringValueParser::new(),
         help = localize(t!("debug-help-filter")))]
     filter: Option<String>,
-    #[arg(long = "for", value_parser = values::duration, value_name = "10m", requires = "filter",
+    #[arg(long = "for", value_parser = values::parse_duration, value_name = "10m", requires = "filter",
         help = localize(t!("debug-help-for")))]
     duration: Option<Duration>,
     #[arg(long, conflicts_with_all = ["filter", "duration"],

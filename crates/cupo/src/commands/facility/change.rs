@@ -23,7 +23,7 @@ use wire::v1::{
 /// Arguments that identify a facility or one of its services.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityOrService {
-    #[arg(value_parser = values::clues, value_name = "CLUES",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-facility-current-former")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
@@ -35,7 +35,7 @@ pub struct FacilityOrService {
 #[derive(Clone, Debug, Args)]
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
-    #[arg(value_parser = values::clues, value_name = "CLUES",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-facility-current-former")))]
     clues: Clues,
     #[arg(value_name = "CODE",

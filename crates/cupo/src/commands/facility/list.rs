@@ -14,7 +14,7 @@ use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 
 /// Arguments of `cupo facility list`.
 #[derive(Clone, Debug, Args)]
-pub struct FacilityList {
+pub struct FacilityListArgs {
     #[arg(long, value_name = "OC", value_parser = parse_state_filter,
         help = localize(t!("help-only-state-first-two")))]
     pub state: Option<String>,
@@ -41,7 +41,7 @@ fn parse_state_filter(text: &str) -> Result<String, ValueError> {
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn run(context: &Context, args: &FacilityList) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &FacilityListArgs) -> Result<Exit, CommandError> {
     let offers = match args.kind {
         None => ServiceFilter::Unspecified,
         Some(Kind::Bed) => ServiceFilter::Bed,

@@ -8,7 +8,7 @@ mod template;
 
 use super::facility::change::{FacilityOrService, NewService};
 use super::facility::import::Import;
-use super::facility::list::FacilityList;
+use super::facility::list::FacilityListArgs;
 use super::{CommandError, Context, watch};
 use clap::Subcommand;
 use errors::Exit;
@@ -31,16 +31,16 @@ pub enum FacilityCommand {
         file: PathBuf,
     },
     #[command(about = localize(t!("help-facility-list")))]
-    List(FacilityList),
+    List(FacilityListArgs),
     #[command(about = localize(t!("help-facility-get")))]
     Get {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
     },
     #[command(about = localize(t!("help-facility-watch")))]
     Watch {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
@@ -50,7 +50,7 @@ pub enum FacilityCommand {
     Add(NewService),
     #[command(about = localize(t!("help-facility-confirm")))]
     Confirm {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
@@ -61,10 +61,10 @@ pub enum FacilityCommand {
     },
     #[command(about = localize(t!("help-facility-merge")))]
     Merge {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-merge-duplicate")))]
         duplicate: Clues,
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-merge-into")))]
         into: Clues,
     },
@@ -74,7 +74,7 @@ pub enum FacilityCommand {
     Reopen(FacilityOrService),
     #[command(about = localize(t!("help-facility-intake")))]
     Intake {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]

@@ -44,10 +44,10 @@ pub struct NeedArgs {
     #[arg(long, value_name = "LAT,LON", value_parser = input::location::parse_position,
         help = localize(t!("help-need-needed-near")), allow_hyphen_values = true)]
     pub near: Option<Location>,
-    #[arg(long, value_name = "TIME", value_parser = time::range_start,
+    #[arg(long, value_name = "TIME", value_parser = time::parse_range_start,
         help = localize(t!("help-need-needed-from")))]
     pub from: Option<TimeInput>,
-    #[arg(long, value_name = "TIME", value_parser = time::range_end,
+    #[arg(long, value_name = "TIME", value_parser = time::parse_range_end,
         help = localize(t!("help-need-needed-until")))]
     pub until: Option<TimeInput>,
     #[arg(long, value_parser = choices::level, value_name = "first|second|third",

@@ -69,5 +69,5 @@ pub(crate) fn reference_by_id(number: Uuid) -> PersonReference {
 /// Reads and validates the CURP in a file.
 pub(crate) fn read_curp(file: &Path) -> Result<String, LocalError> {
     let text = files::read_file_or_line(file, CURP_FILE_BYTES_MAX)?;
-    values::curp(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
+    values::parse_curp(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }

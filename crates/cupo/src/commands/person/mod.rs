@@ -3,7 +3,7 @@
 mod details;
 
 use super::options::person_args::{PersonArgs, person_reference, reference_by_id};
-use super::verify::PersonVerify;
+use super::verify::PersonVerifyArgs;
 use super::{CommandError, Context, verify};
 use crate::messages::Notice;
 use calendar::LocalDate;
@@ -66,7 +66,7 @@ pub enum PersonCommand {
         mistake: Option<String>,
     },
     #[command(about = localize(t!("help-person-verify")))]
-    Verify(PersonVerify),
+    Verify(PersonVerifyArgs),
     #[command(about = localize(t!("help-person-represent")))]
     Represent(RepresentArgs),
     #[command(subcommand, about = localize(t!("details-help-about")))]

@@ -24,7 +24,7 @@ use wire::v1::{
 
 /// Arguments of `cupo place find`.
 #[derive(Clone, Debug, Args)]
-pub struct PlaceFind {
+pub struct FindArgs {
     /// The care need.
     #[command(flatten)]
     pub need: NeedArgs,
@@ -57,7 +57,7 @@ pub struct PlaceFind {
     #[arg(long, requires = "person",
         help = localize(t!("help-place-find-ask-person")))]
     pub ask_person: bool,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-place-find-known-at")))]
     pub known_at: Option<Clues>,
     #[arg(long, help = localize(t!("help-place-find-explain")))]
@@ -73,7 +73,7 @@ pub struct PlaceFind {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &FindArgs) -> Result<Exit, CommandError> {
     let mut request = search_request(context, args);
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
         (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
@@ -180,7 +180,7 @@ fn print_supplement<T>(
     Ok(())
 }
 
-fn search_request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
+fn search_request(context: &Context, args: &FindArgs) -> SearchPlacesRequest {
     let person = args.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
     let known_at = args.known_at.map(|clues| format!("facilities/{clues}"));
     SearchPlacesRequest {
@@ -199,7 +199,7 @@ fn search_request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
     }
 }
 
-fn need_from_args(args: &PlaceFind) -> Need {
+fn need_from_args(args: &FindArgs) -> Need {
     let institutions = args.institutions.iter();
     Need {
         radius_metres: args.within.unwrap_or_default(),

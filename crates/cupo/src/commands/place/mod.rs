@@ -6,9 +6,9 @@ pub(crate) mod sheet;
 pub(crate) mod slots;
 pub(crate) mod take;
 
-use super::place::find::PlaceFind;
-use super::place::sheet::PlaceSheet;
-use super::place::slots::PlaceSlots;
+use super::place::find::FindArgs;
+use super::place::sheet::SheetArgs;
+use super::place::slots::SlotsArgs;
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
@@ -18,11 +18,11 @@ use i18n::{localize, t};
 #[derive(Debug, Subcommand)]
 pub enum PlaceCommand {
     #[command(about = localize(t!("help-place-find")))]
-    Find(Box<PlaceFind>),
+    Find(Box<FindArgs>),
     #[command(about = localize(t!("help-place-slots")))]
-    Slots(PlaceSlots),
+    Slots(SlotsArgs),
     #[command(about = localize(t!("help-place-sheet")))]
-    Sheet(PlaceSheet),
+    Sheet(SheetArgs),
 }
 
 /// Runs `cupo place`.

@@ -23,7 +23,7 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// Arguments of `cupo place sheet`.
 #[derive(Clone, Debug, Args)]
-pub struct PlaceSheet {
+pub struct SheetArgs {
     #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
         value_parser = values::parse_state,
         help = localize(t!("help-place-sheet-states")))]
@@ -35,7 +35,7 @@ pub struct PlaceSheet {
     #[arg(long, value_name = "FILE.html",
         help = localize(t!("help-place-sheet-to")))]
     pub to: PathBuf,
-    #[arg(long, value_name = "60s", value_parser = values::duration,
+    #[arg(long, value_name = "60s", value_parser = values::parse_duration,
         help = localize(t!("help-place-sheet-every")))]
     pub every: Option<Duration>,
 }
@@ -64,7 +64,7 @@ pub enum SheetError {
 ///
 /// # Errors
 /// Fails only if the first list cannot be written.
-pub async fn run(context: &Context, args: &PlaceSheet) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &SheetArgs) -> Result<Exit, CommandError> {
     refresh(context, args).await?;
     let Some(interval) = args.every else { return Ok(Exit::Success) };
     let file = args.to.display().to_string();
@@ -77,7 +77,7 @@ pub async fn run(context: &Context, args: &PlaceSheet) -> Result<Exit, CommandEr
     }
 }
 
-async fn refresh(context: &Context, args: &PlaceSheet) -> Result<(), CommandError> {
+async fn refresh(context: &Context, args: &SheetArgs) -> Result<(), CommandError> {
     let list = read(context, args).await?;
     write(&args.to, &list.html(context.language))
         .map_err(|error| SheetError::WriteFailed { file: args.to.display().to_string(), error })?;
@@ -96,7 +96,7 @@ fn write(file: &Path, page: &str) -> std::io::Result<()> {
     std::fs::rename(&partial, file)
 }
 
-async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, CommandError> {
+async fn read(context: &Context, args: &SheetArgs) -> Result<RegionalBedList, CommandError> {
     let mut data = RegionData::default();
     for state in &args.states {
         data.fetch_facilities(context, state).await?;
@@ -212,7 +212,7 @@ impl RegionData {
     fn ward_row(
         &self,
         context: &Context,
-        args: &PlaceSheet,
+        args: &SheetArgs,
         beds: &v1::Capacity,
         kind: &v1::BedType,
     ) -> Option<Ward> {

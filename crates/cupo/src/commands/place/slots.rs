@@ -43,11 +43,11 @@ impl HoursFilter {
 
 /// Arguments of `cupo place slots`.
 #[derive(Clone, Debug, Args)]
-pub struct PlaceSlots {
+pub struct SlotsArgs {
     #[arg(value_name = "PLACE", value_parser = parse_place,
         help = localize(t!("help-place-slots-place")))]
     pub place: (Clues, String),
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-place-slots-day")))]
     pub day: Option<LocalDate>,
     /// The acceptable days and hours.
@@ -61,7 +61,7 @@ pub struct PlaceSlots {
 /// Parses a place name, returning it with its facility's CLUES.
 fn parse_place(text: &str) -> Result<(Clues, String), values::ValueError> {
     let code = text.strip_prefix("facilities/").and_then(|rest| rest.split('/').next());
-    let clues = values::clues(code.unwrap_or(text))?;
+    let clues = values::parse_clues(code.unwrap_or(text))?;
     Ok((clues, text.to_owned()))
 }
 
@@ -69,7 +69,7 @@ fn parse_place(text: &str) -> Result<(Clues, String), values::ValueError> {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandError> {
     let (clues, parent) = args.place.clone();
     let mut request = ListSlotsRequest {
         parent,

@@ -49,7 +49,7 @@ pub struct ReservationArgs {
 
 /// Arguments of `cupo hold create`.
 #[derive(Clone, Debug, Args)]
-pub struct HoldCreate {
+pub struct HoldCreateArgs {
     /// The places and the patient.
     #[command(flatten)]
     pub taking: ReservationArgs,
@@ -105,7 +105,7 @@ pub struct TransferArgs {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn hold(context: &Context, args: &HoldCreate) -> Result<Exit, CommandError> {
+pub async fn hold(context: &Context, args: &HoldCreateArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = CreateHoldRequest {
         legs: booking_items(&args.taking),

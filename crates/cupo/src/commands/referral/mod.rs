@@ -66,7 +66,7 @@ pub enum ReferralCommand {
         to: PathBuf,
     },
     #[command(about = localize(t!("help-referral-list")))]
-    List(ReferralList),
+    List(ReferralListArgs),
     #[command(about = localize(t!("help-referral-answer")))]
     Answer(OfferReply),
     #[command(about = localize(t!("help-referral-advance")))]
@@ -107,7 +107,7 @@ pub enum ReferralCommand {
     },
     #[command(about = localize(t!("help-referral-offers")))]
     Offers {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         /// Pagination options.
@@ -116,10 +116,10 @@ pub enum ReferralCommand {
     },
     #[command(about = localize(t!("help-referral-returns")))]
     Returns {
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-referral-returns-by")))]
         by: Option<Clues>,
-        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-clues-referring-facility")))]
         origin: Option<Clues>,
         /// Pagination options.
@@ -134,13 +134,13 @@ pub struct ReferralRequest {
     /// The care need.
     #[command(flatten)]
     pub need: NeedArgs,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-clues-referring-facility")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-referral-request-known-at")))]
     pub known_at: Option<Clues>,
     #[arg(long, value_name = "PLACE", requires = "triage",
@@ -155,11 +155,11 @@ pub struct ReferralRequest {
 
 /// Arguments of `cupo referral list`.
 #[derive(Clone, Debug, Args)]
-pub struct ReferralList {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+pub struct ReferralListArgs {
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-clues-referring-facility")))]
     pub origin: Option<Clues>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-referral-list-asked")))]
     pub asked: Option<Clues>,
     #[arg(long, value_parser = choices::stage, value_name = "requested|searching|offered|…",
@@ -412,7 +412,7 @@ async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
     Ok(Exit::Success)
 }
 
-async fn list(context: &Context, args: &ReferralList) -> Result<Exit, CommandError> {
+async fn list(context: &Context, args: &ReferralListArgs) -> Result<Exit, CommandError> {
     let request = v1::ListReferralsRequest {
         origin: facility_name_or_empty(args.origin),
         asked: facility_name_or_empty(args.asked),

@@ -1,7 +1,7 @@
 //! The options that choose a delivery channel.
 
 use crate::commands::CommandError;
-use auth::secret_text;
+use auth::read_secret_text;
 use clap::Args;
 use client::ClientError;
 use errors::LocalError;
@@ -49,12 +49,12 @@ impl Destination {
             }
             Self { to: Some(file), .. } => Ok(Channel::File(file.clone())),
             Self { webhook: Some(address), secret: Some(file), .. } => {
-                let secret = secret_text(file).map_err(ClientError::from)?;
+                let secret = read_secret_text(file).map_err(ClientError::from)?;
                 let webhook = Webhook::new(address, &secret).map_err(LocalError::impossible)?;
                 Ok(Channel::Webhook(Box::new(webhook)))
             }
             Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
-                let login = self.secret.as_deref().map(secret_text).transpose();
+                let login = self.secret.as_deref().map(read_secret_text).transpose();
                 let login = login.map_err(ClientError::from)?;
                 let mail = mail_channel(server, login.as_ref().map(|text| text.as_str()), from, to);
                 Ok(mail.map_err(LocalError::impossible)?)

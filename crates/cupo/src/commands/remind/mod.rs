@@ -15,7 +15,7 @@ use ledger::model::{Clues, Moment};
 use notifications::channels::{Channel, DeliveryError};
 use notifications::outbox::Outbox;
 use notifications::plan::Options;
-use notifications::round::{DeliveryCounts, Environment};
+use notifications::round::{DeliveryCounts, RoundIo};
 use notifications::text::Reminder;
 use notifications::timing::QuietHours;
 use output::{Cell, print_stderr, sheet, tables};
@@ -36,7 +36,7 @@ pub struct Remind {
     outbox: PathBuf,
     #[command(flatten)]
     destination: Destination,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+    #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
@@ -51,7 +51,7 @@ pub struct Remind {
     #[arg(long, value_name = "PESOS", value_parser = clap::value_parser!(u32).range(1..=99_999),
         help = localize(t!("help-remind-cost")))]
     cost: Option<u32>,
-    #[arg(long, value_parser = values::duration, value_name = "60s",
+    #[arg(long, value_parser = values::parse_duration, value_name = "60s",
         help = localize(t!("help-remind-every")))]
     every: Option<Duration>,
 }
@@ -117,7 +117,7 @@ async fn run_round(
     let options =
         Options { hours_before: &args.before, quiet: args.quiet, no_show_cost: args.cost };
     let DeliveryCounts { sent, unsent } =
-        notifications::round::run(&RealEnvironment { context, channel }, options, outbox).await?;
+        notifications::round::run(&RealRoundIo { context, channel }, options, outbox).await?;
     if args.every.is_none() || sent + unsent > 0 {
         context.print_record(&ROUND, &round_row(sent, unsent, outbox))?;
     }
@@ -125,12 +125,12 @@ async fn run_round(
 }
 
 /// The system clock, the real cluster and the configured channel.
-struct RealEnvironment<'a> {
+struct RealRoundIo<'a> {
     context: &'a Context,
     channel: &'a Channel,
 }
 
-impl Environment for RealEnvironment<'_> {
+impl RoundIo for RealRoundIo<'_> {
     fn now(&self) -> Moment {
         tables::now()
     }
@@ -159,7 +159,7 @@ impl Environment for RealEnvironment<'_> {
         let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
         match request!(self.context, read, BookingServiceClient::get_booking, request) {
             Err(error) if error.explain().exit == Exit::NotFound => {
-                let commitment = Some(history::get_evicted(self.context, id).await?);
+                let commitment = Some(history::fetch_evicted_booking(self.context, id).await?);
                 Ok(GetBookingResponse { commitment, ..Default::default() })
             }
             response => Ok(response?),

@@ -30,7 +30,7 @@ pub enum CalendarCommand {
     },
     #[command(about = localize(t!("help-schedule-calendar-recompute")))]
     Recompute {
-        #[arg(value_parser = values::clues, value_name = "CLUES",
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,

@@ -47,15 +47,15 @@ pub enum ScheduleCommand {
 /// A time window of a service, in its facility's local time.
 #[derive(Clone, Debug, Args)]
 pub struct WindowArgs {
-    #[arg(value_parser = values::clues, value_name = "CLUES",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-facility-current-former")))]
     pub clues: Clues,
     #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
     pub service: String,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-hours-day")))]
     pub day: LocalDate,
-    #[arg(long, value_parser = time::time_of_day, value_name = "9:00",
+    #[arg(long, value_parser = time::parse_time_of_day, value_name = "9:00",
         help = localize(t!("help-schedule-hours-from")))]
     pub from: Option<LocalTime>,
     #[arg(long, value_parser = parse_end_time, value_name = "12:00",
@@ -115,10 +115,10 @@ impl WindowArgs {
     fn start_and_end(&self, zone: &str) -> Option<(Moment, Moment)> {
         let zone = Zone::parse(zone).ok()?;
         let midnight = LocalTime::new(0, 0, 0).ok()?;
-        let start = zone.moment_or_next(self.day, self.from.unwrap_or(midnight)).ok()?;
+        let start = zone.to_moment_lenient(self.day, self.from.unwrap_or(midnight)).ok()?;
         let end = match self.to.and_then(|EndTime(to)| to) {
-            Some(to) => zone.moment_or_next(self.day, to),
-            None => zone.moment_or_next(self.day.plus_days(1)?, midnight),
+            Some(to) => zone.to_moment_lenient(self.day, to),
+            None => zone.to_moment_lenient(self.day.plus_days(1)?, midnight),
         };
         Some((start, end.ok()?))
     }
@@ -129,7 +129,7 @@ impl WindowArgs {
 pub struct EndTime(Option<LocalTime>);
 
 fn parse_end_time(text: &str) -> Result<EndTime, values::ValueError> {
-    (text.trim() != "24:00").then(|| time::time_of_day(text)).transpose().map(EndTime)
+    (text.trim() != "24:00").then(|| time::parse_time_of_day(text)).transpose().map(EndTime)
 }
 
 #[cfg(test)]
@@ -139,10 +139,10 @@ mod tests {
     #[test]
     fn window_is_in_the_facilitys_local_time() {
         let hours = |from: Option<&str>, to: Option<&str>| WindowArgs {
-            clues: values::clues("BCSSA000015").expect("a code"),
+            clues: values::parse_clues("BCSSA000015").expect("a code"),
             service: "consulta".to_owned(),
             day: values::parse_day("2027-03-14").expect("a day"),
-            from: from.map(|text| time::time_of_day(text).expect("an hour")),
+            from: from.map(|text| time::parse_time_of_day(text).expect("an hour")),
             to: to.map(|text| parse_end_time(text).expect("an hour")),
         };
         let length = |hours: WindowArgs| {

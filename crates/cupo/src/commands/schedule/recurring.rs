@@ -42,7 +42,7 @@ pub enum RecurringCommand {
 /// Selects one service of a facility, or all that have a schedule.
 #[derive(Debug, Args)]
 pub struct ServiceSelection {
-    #[arg(value_parser = values::clues, value_name = "CLUES",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-facility-current-former")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
@@ -64,7 +64,7 @@ pub struct ImpactOptions {
 /// Arguments of `cupo schedule publish`: one shift, or a table of shifts.
 #[derive(Debug, Args)]
 pub struct PublishArgs {
-    #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES", required_unless_present = "file",
         help = localize(t!("help-facility-current-former")))]
     clues: Option<Clues>,
     #[arg(value_name = "CODE", required_unless_present = "file",
@@ -105,10 +105,10 @@ pub struct PublishArgs {
     #[arg(long, value_parser = shifts::parse_month_weeks, value_name = "1,3,last",
         help = localize(t!("help-schedule-publish-month-weeks")))]
     month_weeks: Option<shifts::WeeksOfMonth>,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-publish-first-date")))]
     first_date: Option<LocalDate>,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-publish-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long,
@@ -143,10 +143,10 @@ pub struct PublishArgs {
 pub struct ExceptionArgs {
     #[command(flatten)]
     of: ServiceSelection,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-except-day")))]
     day: LocalDate,
-    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-except-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long, value_parser = shifts::parse_minute_of_day, value_name = "9:00",

@@ -1,7 +1,7 @@
 //! The certificates of a set-up. The CA's key is opened only to issue or revoke one, so it can be
 //! kept offline in between.
 
-use super::folder::{Folder, unwritable};
+use super::folder::{Folder, unwritable_error};
 use super::members::Member;
 use crate::commands::CommandError;
 use crate::commands::certificate::parse_subject;
@@ -12,16 +12,16 @@ use std::fs;
 /// Creates the CA, unless it exists. It is built under another name first, so that an interrupted
 /// run leaves no incomplete CA.
 pub(super) fn create_authority(folder: &Folder, cluster: &str) -> Result<(), CommandError> {
-    let directory = folder.certificates();
+    let directory = folder.certificates_dir();
     if directory.exists() {
         return Ok(());
     }
     let unfinished = directory.with_extension("unfinished");
     if unfinished.exists() {
-        fs::remove_dir_all(&unfinished).map_err(unwritable(&unfinished))?;
+        fs::remove_dir_all(&unfinished).map_err(unwritable_error(&unfinished))?;
     }
     Authority::create(&unfinished, cluster).map_err(ClientError::from)?;
-    Ok(fs::rename(&unfinished, &directory).map_err(unwritable(&directory))?)
+    Ok(fs::rename(&unfinished, &directory).map_err(unwritable_error(&directory))?)
 }
 
 /// Issues the missing certificates of the members and the operator, or with `renew` all of them.
@@ -30,7 +30,7 @@ pub(super) fn issue(folder: &Folder, members: &[Member], renew: bool) -> Result<
     for member in members {
         subjects.push((format!("node:{}", member.node), vec![member.address.host().to_owned()]));
     }
-    let directory = folder.certificates();
+    let directory = folder.certificates_dir();
     for (name, addresses) in subjects {
         if renew || !directory.join(format!("{}.pem", name.replace(':', "-"))).exists() {
             let authority = Authority::open(&directory).map_err(ClientError::from)?;
@@ -44,7 +44,7 @@ pub(super) fn issue(folder: &Folder, members: &[Member], renew: bool) -> Result<
 
 /// Revokes a node's certificates, unless they are already revoked or expired.
 pub(super) fn revoke_node(folder: &Folder, node: u64) -> Result<(), ClientError> {
-    let directory = folder.certificates();
+    let directory = folder.certificates_dir();
     let authority = Authority::open(&directory)?;
     let subject = parse_subject(&authority, &format!("node:{node}"), &directory)?;
     let issued = authority.list_issued()?;

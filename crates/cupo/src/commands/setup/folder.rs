@@ -47,36 +47,36 @@ impl Folder {
         let is_created = !root.exists();
         create_directory(&root)?;
         let lock = File::open(&root).and_then(|file| file.lock().map(|()| file));
-        Ok(Self { _lock: lock.map_err(unwritable(&root))?, is_created, root })
+        Ok(Self { _lock: lock.map_err(unwritable_error(&root))?, is_created, root })
     }
 
     pub fn root(&self) -> &Path {
         &self.root
     }
 
-    pub fn operator(&self) -> PathBuf {
+    pub fn operator_dir(&self) -> PathBuf {
         self.root.join("operator")
     }
 
-    pub fn certificates(&self) -> PathBuf {
-        self.operator().join("certificates")
+    pub fn certificates_dir(&self) -> PathBuf {
+        self.operator_dir().join("certificates")
     }
 
     pub fn cluster_file(&self) -> PathBuf {
-        self.operator().join(CLUSTER_FILE)
+        self.operator_dir().join(CLUSTER_FILE)
     }
 
     pub fn node(&self, node: u64) -> PathBuf {
         self.root.join(format!("node-{node}"))
     }
 
-    fn removed_node(&self, node: u64) -> PathBuf {
+    fn removed_node_dir(&self, node: u64) -> PathBuf {
         self.root.join(format!("removed-node-{node}"))
     }
 
     /// Returns whether a removed node's folder shows that the node had this address.
     pub fn had_address(&self, node: u64, address: &Address) -> bool {
-        let directory = self.removed_node(node);
+        let directory = self.removed_node_dir(node);
         let read = |name: &str| fs::read_to_string(directory.join(name)).unwrap_or_default();
         let port = format!(":{}\"", address.port());
         let has_port = |line: &str| line.starts_with("listen") && line.contains(&port);
@@ -96,7 +96,7 @@ impl Folder {
         if !file.exists() && !node_ids_in_directory(&self.root, "")?.iter().any(has_node_file) {
             return Ok(None);
         }
-        let originals = SHARED_FILES.map(|name| self.operator().join(name));
+        let originals = SHARED_FILES.map(|name| self.operator_dir().join(name));
         if let Some(missing) = originals.iter().find(|original| !original.exists()) {
             let problem = t!("setup-original-missing", file = missing.display());
             return Err(LocalError::impossible(problem).into());
@@ -106,8 +106,8 @@ impl Folder {
     }
 
     /// Returns the IDs of all nodes that ever had a certificate.
-    pub fn certified_nodes(&self) -> Result<BTreeSet<u64>, LocalError> {
-        node_ids_in_directory(&self.certificates(), ".pem")
+    pub fn nodes_with_certificates(&self) -> Result<BTreeSet<u64>, LocalError> {
+        node_ids_in_directory(&self.certificates_dir(), ".pem")
     }
 
     /// Checks a cluster file as a node would, without installing it.
@@ -115,13 +115,13 @@ impl Folder {
         let draft = self.root.join("cluster.draft.toml");
         files::write_private(&draft, cluster.text.as_bytes())?;
         let checked = configuration::read_cluster(&draft);
-        fs::remove_file(&draft).map_err(unwritable(&draft))?;
+        fs::remove_file(&draft).map_err(unwritable_error(&draft))?;
         Ok(checked.map(drop)?)
     }
 
     /// Creates the keys and the callers file of a new cluster.
-    pub fn create_originals(&self, cluster: &str) -> Result<(), LocalError> {
-        let operator = self.operator();
+    pub fn create_keys_and_callers(&self, cluster: &str) -> Result<(), LocalError> {
+        let operator = self.operator_dir();
         create_directory(&operator)?;
         let issuer = || {
             let generated = BuiltInIssuer::generate(cluster);
@@ -131,45 +131,45 @@ impl Folder {
         create(&operator.join("backup.key"), &random_key()?)?;
         create(&operator.join(ISSUER_FILE), &issuer()?)?;
         create(&operator.join("accounts.toml"), &issuer()?)?;
-        create(&operator.join("callers.toml"), &templates::callers(cluster))
+        create(&operator.join("callers.toml"), &templates::callers_toml(cluster))
     }
 
     pub fn write_cluster_file(&self, cluster: &ClusterFile) -> Result<(), LocalError> {
-        update(&self.cluster_file(), cluster.text.as_bytes())
+        write_if_changed(&self.cluster_file(), cluster.text.as_bytes())
     }
 
     /// Renames a removed node's folder instead of deleting it, because it may hold the data of a
     /// trial cluster.
     pub fn retire_node(&self, node: u64) -> Result<(), LocalError> {
-        let (from, to) = (self.node(node), self.removed_node(node));
-        if from.exists() { fs::rename(from, &to).map_err(unwritable(&to)) } else { Ok(()) }
+        let (from, to) = (self.node(node), self.removed_node_dir(node));
+        if from.exists() { fs::rename(from, &to).map_err(unwritable_error(&to)) } else { Ok(()) }
     }
 
     /// Writes the operator's generated files: the scripts, and the public keys of the token issuer
     /// unless its key is kept elsewhere.
     pub fn write_operator_files(&self, cluster: &str) -> Result<(), LocalError> {
-        let (operator, issuer_file) = (self.operator(), self.operator().join(ISSUER_FILE));
+        let (operator, issuer_file) = (self.operator_dir(), self.operator_dir().join(ISSUER_FILE));
         if issuer_file.exists() {
             let text = Zeroizing::new(files::read_text(&issuer_file, SETUP_FILE_BYTES_MAX)?);
             let issuer = BuiltInIssuer::parse(&text)
                 .map_err(|error| invalid_file_error(&issuer_file, error.texts()))?;
-            update(&operator.join("callers-keys.json"), issuer.public_keys().as_bytes())?;
+            write_if_changed(&operator.join("callers-keys.json"), issuer.public_keys().as_bytes())?;
         }
         let absolute = fs::canonicalize(&operator).map_err(|e| unreadable_error(&operator, e))?;
-        update(&operator.join("env"), templates::environment(&absolute).as_bytes())?;
+        write_if_changed(&operator.join("env"), templates::env_script(&absolute).as_bytes())?;
         update_script(&self.root.join("deploy"), &templates::deploy_script(cluster))?;
-        update_script(&self.root.join("on"), &templates::on_script())
+        update_script(&self.root.join("on"), &templates::run_on_node_script())
     }
 
     /// Creates or refreshes a node's folder, and checks its settings.
     pub fn write_node(&self, member: &Member, cluster: &ClusterFile) -> Result<(), CommandError> {
-        let (directory, certificates) = (self.node(member.node), self.certificates());
+        let (directory, certificates) = (self.node(member.node), self.certificates_dir());
         let node_file = directory.join("node.toml");
         create_directory(&directory)?;
         create(&directory.join("host"), &format!("{}\n", member.address.host()))?;
         create(&node_file, &templates::node(member))?;
         for name in self.files_for_node(&node_file)? {
-            copy(&self.operator().join(&name), &directory.join(&name))?;
+            copy(&self.operator_dir().join(&name), &directory.join(&name))?;
         }
         for name in ["authority.pem", "revoked.pem"] {
             copy(&certificates.join(name), &directory.join(name))?;
@@ -181,7 +181,7 @@ impl Folder {
             copy(&key.with_extension("pem"), &directory.join("node.pem"))?;
         }
         let config = configuration::read(&node_file, None, &NodeFlags::default())?;
-        update(&directory.join("cupo@.service"), templates::UNIT.as_bytes())?;
+        write_if_changed(&directory.join("cupo@.service"), templates::SYSTEMD_UNIT.as_bytes())?;
         Ok(update_script(&directory.join("install"), &templates::install_script(&config, cluster))?)
     }
 
@@ -189,7 +189,7 @@ impl Folder {
     /// a setting names, such as a mail server's login.
     fn files_for_node(&self, node_file: &Path) -> Result<BTreeSet<String>, LocalError> {
         let (operator, mut names) =
-            (self.operator(), BTreeSet::from(SHARED_FILES.map(String::from)));
+            (self.operator_dir(), BTreeSet::from(SHARED_FILES.map(String::from)));
         for file in [node_file, &self.cluster_file(), &operator.join("callers.toml")] {
             let text = files::read_text(file, SETUP_FILE_BYTES_MAX)?;
             let table = toml::from_str::<toml::Table>(&text).map_err(|error| {
@@ -240,32 +240,39 @@ fn random_key() -> Result<Zeroizing<String>, LocalError> {
 }
 
 fn create_directory(directory: &Path) -> Result<(), LocalError> {
-    DirBuilder::new().recursive(true).mode(0o700).create(directory).map_err(unwritable(directory))
+    DirBuilder::new()
+        .recursive(true)
+        .mode(0o700)
+        .create(directory)
+        .map_err(unwritable_error(directory))
 }
 
 /// Writes an owner-only file, unless it exists.
 fn create(file: &Path, text: &str) -> Result<(), LocalError> {
-    if file.exists() { Ok(()) } else { update(file, text.as_bytes()) }
+    if file.exists() { Ok(()) } else { write_if_changed(file, text.as_bytes()) }
 }
 
 /// Atomically replaces an owner-only file, unless it already has these contents.
-fn update(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+fn write_if_changed(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
     if fs::read(file).is_ok_and(|current| *Zeroizing::new(current) == bytes) {
         return Ok(());
     }
-    files::replace(file, bytes).map_err(unwritable(file))
+    files::replace(file, bytes).map_err(unwritable_error(file))
 }
 
 fn update_script(file: &Path, text: &str) -> Result<(), LocalError> {
-    update(file, text.as_bytes())?;
-    fs::set_permissions(file, Permissions::from_mode(0o700)).map_err(unwritable(file))
+    write_if_changed(file, text.as_bytes())?;
+    fs::set_permissions(file, Permissions::from_mode(0o700)).map_err(unwritable_error(file))
 }
 
 fn copy(from: &Path, to: &Path) -> Result<(), LocalError> {
-    update(to, &Zeroizing::new(fs::read(from).map_err(|error| unreadable_error(from, error))?))
+    write_if_changed(
+        to,
+        &Zeroizing::new(fs::read(from).map_err(|error| unreadable_error(from, error))?),
+    )
 }
 
-pub(super) fn unwritable(file: &Path) -> impl FnOnce(io::Error) -> LocalError {
+pub(super) fn unwritable_error(file: &Path) -> impl FnOnce(io::Error) -> LocalError {
     let file = file.display().to_string();
     |error| LocalError::Unwritable { file, error }
 }

@@ -62,7 +62,7 @@ impl ClusterFile {
 
     /// Removes the nodes of `--remove`, then adds each `--machine` that is not yet a member.
     pub fn change_members(&mut self, folder: &Folder, args: &Setup) -> Result<Change, LocalError> {
-        let mut used_ids = folder.certified_nodes()?;
+        let mut used_ids = folder.nodes_with_certificates()?;
         used_ids.extend(self.members.iter().map(|member| member.node));
         for node in &args.remove {
             if !used_ids.contains(node) {

@@ -89,7 +89,7 @@ fn plan(folder: &Folder, args: &Setup) -> Result<(ClusterFile, Change), CommandE
     let is_new = existing.is_none();
     let mut cluster = match existing {
         Some(cluster) => cluster,
-        None => ClusterFile::parse(templates::cluster(args), &folder.cluster_file())?,
+        None => ClusterFile::parse(templates::cluster_toml(args), &folder.cluster_file())?,
     };
     if cluster.name != args.name {
         let problem =
@@ -110,7 +110,7 @@ fn write(
     change: &Change,
 ) -> Result<(), CommandError> {
     if change.is_new {
-        folder.create_originals(&args.name)?;
+        folder.create_keys_and_callers(&args.name)?;
         certificates::create_authority(folder, &args.name)?;
     }
     folder.write_cluster_file(cluster)?;

@@ -9,13 +9,13 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 /// The systemd unit, which the Debian package also installs.
-pub(super) const UNIT: &str = include_str!("../../../package/cupo@.service");
+pub(super) const SYSTEMD_UNIT: &str = include_str!("../../../package/cupo@.service");
 
 /// The offset from a node's client port to its metrics port. Its peer port lies in between.
 const METRICS_PORT_OFFSET: u16 = 200;
 
 /// Returns a `cluster.toml` without members.
-pub(super) fn cluster(args: &Setup) -> String {
+pub(super) fn cluster_toml(args: &Setup) -> String {
     let name = &args.name;
     format!(
         r#"# The settings that all nodes share. Edit operator/cluster.toml, not a node's copy.
@@ -28,7 +28,7 @@ incarnation = 1
     )
 }
 
-pub(super) fn callers(cluster: &str) -> String {
+pub(super) fn callers_toml(cluster: &str) -> String {
     format!(
         r#"# The trusted token issuers. Edit operator/callers.toml, not a node's copy.
 
@@ -79,7 +79,7 @@ revoked = "revoked.pem"
 }
 
 /// Returns the shell commands that connect `cupo` to the cluster, given the operator's folder.
-pub(super) fn environment(operator: &Path) -> String {
+pub(super) fn env_script(operator: &Path) -> String {
     let path = |name: &str| quote(&operator.join(name).to_string_lossy());
     format!(
         "# Written by `cupo setup`. Run it again after you move this folder.\n\
@@ -103,7 +103,7 @@ pub(super) fn deploy_script(cluster: &str) -> String {
     fill_script_template(include_str!("scripts/deploy.sh"), &variables)
 }
 
-pub(super) fn on_script() -> String {
+pub(super) fn run_on_node_script() -> String {
     let usage = t!(process::current(), "setup-script-on-usage");
     fill_script_template(include_str!("scripts/on.sh"), &[("text_usage", usage)])
 }

@@ -14,7 +14,7 @@ use wire::v1::backup_service_client::BackupServiceClient;
 
 /// Arguments of `cupo snapshot drill`.
 #[derive(Clone, Debug, Args)]
-pub struct SnapshotDrill {
+pub struct DrillArgs {
     /// The configuration files of any node.
     #[command(flatten)]
     pub files: NodeFiles,
@@ -44,7 +44,7 @@ sheet! {
 }
 
 /// Runs the drill and prints its outcome. Returns whether it passed.
-pub(super) async fn run(context: &Context, args: &SnapshotDrill) -> Result<bool, CommandError> {
+pub(super) async fn run(context: &Context, args: &DrillArgs) -> Result<bool, CommandError> {
     let configuration = config::read(&args.files)?;
     let parent = args.parent.clone().unwrap_or_else(std::env::temp_dir);
     let report = node::drill::run(&configuration, &parent)?;

@@ -6,8 +6,8 @@ mod drill;
 pub(crate) mod restore;
 
 use super::snapshot::backup::BackupDirectory;
-use super::snapshot::drill::SnapshotDrill;
-use super::snapshot::restore::SnapshotRestore;
+use super::snapshot::drill::DrillArgs;
+use super::snapshot::restore::RestoreArgs;
 use super::{CommandError, Context};
 use crate::messages::Notice;
 use audit::Jurisdiction;
@@ -30,7 +30,7 @@ pub enum SnapshotCommand {
             help = localize(t!("help-snapshot-save-to")))]
         to: Option<PathBuf>,
         #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
-            value_parser = values::jurisdiction, value_name = "MX", requires = "to",
+            value_parser = values::parse_jurisdiction, value_name = "MX", requires = "to",
             help = localize(t!("help-country-where-stored")))]
         jurisdiction: Jurisdiction,
     },
@@ -41,7 +41,7 @@ pub enum SnapshotCommand {
         of: Option<PathBuf>,
     },
     #[command(about = localize(t!("help-snapshot-restore")))]
-    Restore(SnapshotRestore),
+    Restore(RestoreArgs),
     #[command(about = localize(t!("backup-help-status")))]
     Status,
     #[command(about = localize(t!("backup-help-list")))]
@@ -50,7 +50,7 @@ pub enum SnapshotCommand {
         config: Option<PathBuf>,
     },
     #[command(about = localize(t!("backup-help-drill")))]
-    Drill(SnapshotDrill),
+    Drill(DrillArgs),
 }
 
 /// Runs `cupo snapshot`: saves a checkpoint or verifies the state on each server independently, or

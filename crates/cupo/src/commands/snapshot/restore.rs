@@ -22,7 +22,7 @@ use tokio::net::TcpStream;
 
 /// Arguments of `cupo snapshot restore`.
 #[derive(Clone, Debug, Args)]
-pub struct SnapshotRestore {
+pub struct RestoreArgs {
     /// The configuration files of the restored cluster's first node.
     #[command(flatten)]
     pub files: NodeFiles,
@@ -77,7 +77,7 @@ sheet! {
         "first_number" t!("column-restored-first-number") => Cell::Number(*first_number);
         "undone_until_time" t!("backup-column-undone-until") =>
             time_cell(recovered.undone_until.and_then(wire::time::timestamp));
-        "reapplied" t!("backup-column-reapplied") => reapplied_cell(restored);
+        "reapplied" t!("backup-column-reapplied") => withdrawals_cell(restored);
     }
 }
 
@@ -98,7 +98,7 @@ const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
 }
 
 /// Returns the withdrawals that are applied again, as a list of `KIND=COUNT`.
-fn reapplied_cell(restored: &RestoreSummary) -> Cell {
+fn withdrawals_cell(restored: &RestoreSummary) -> Cell {
     let counts = restored.recovered.reapplied.iter();
     let cells =
         counts.map(|(kind, count)| Cell::Text(format!("{}={count}", withdrawal_label(*kind).0)));
@@ -131,7 +131,7 @@ pub enum RestoreRejection {
 /// # Errors
 /// Fails if the old cluster still has a leader, nothing can be restored, or the loss is not
 /// accepted.
-pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandError> {
     let configuration = config::read(&args.files)?;
     ensure_no_leader(context, &configuration).await?;
     let known_curp = args.known_curp.as_deref().map(person_args::read_curp).transpose()?;

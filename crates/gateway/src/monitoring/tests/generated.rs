@@ -52,7 +52,7 @@ fn subject_label(condition: &Condition) -> Option<&'static str> {
 }
 
 /// Translates a condition to PromQL.
-fn expression(condition: &Condition) -> String {
+fn to_promql(condition: &Condition) -> String {
     let select = |Metric { name, labels, .. }: &Metric| match condition.subjects {
         [] if name.starts_with("cupo_") => (*name).to_owned(),
         [] => format!("{name}{JOB_SELECTOR}"),
@@ -112,7 +112,7 @@ fn rule(condition: &Condition) -> String {
           runbook: cluster/docs/runbook.md#{}
 ",
         condition.name,
-        expression(condition),
+        to_promql(condition),
         pending.unwrap_or_default(),
         severity(condition).to_lowercase(),
         condition.name.to_lowercase(),
@@ -151,7 +151,7 @@ fn runbook_has_an_entry_for_each_condition() {
         };
         assert_eq!(heading, condition.name, "the entries follow the order of the conditions");
         let pending = pending_time(condition).map(|time| format!(" for {time}"));
-        let (severity, expression) = (severity(condition), expression(condition));
+        let (severity, expression) = (severity(condition), to_promql(condition));
         let rule = format!("**{severity}** when `{expression}`{}.", pending.unwrap_or_default());
         write!(expected, "\n### {heading}\n\n{rule}\n\n{steps}").expect("a String accepts text");
     }

@@ -23,7 +23,7 @@ use wire::v1::ErrorReason;
 
 const NOW: u64 = 1_800_000_000;
 
-fn causes(samples: &Samples, earlier: &Samples) -> Vec<String> {
+fn problem_causes(samples: &Samples, earlier: &Samples) -> Vec<String> {
     let report = Report::evaluate(samples, earlier, Moment::from_seconds(NOW));
     let problems = report.problems(NodeId(1), Language::En).into_iter();
     problems.map(|problem| format!("{}: {}", problem.condition, problem.cause)).collect()
@@ -37,7 +37,7 @@ fn gauges_are_problems_only_beyond_their_thresholds() {
             let mut samples = Samples::default();
             samples.add(gauge, labels, value);
             samples.set(metric::MAX_FDS, 100_u32);
-            causes(&samples, &Samples::default())
+            problem_causes(&samples, &Samples::default())
         };
         assert_eq!(causes_at(good), [""; 0]);
         let found = causes_at(bad);
@@ -57,7 +57,11 @@ fn gauges_are_problems_only_beyond_their_thresholds() {
 
     let mut samples = Samples::default();
     samples.add(metric::REFERRALS_OVERDUE, &["green"], 5_u32);
-    assert_eq!(causes(&samples, &Samples::default()), [""; 0], "only urgent referrals count");
+    assert_eq!(
+        problem_causes(&samples, &Samples::default()),
+        [""; 0],
+        "only urgent referrals count"
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -74,10 +78,10 @@ async fn counted_events_are_problems_until_they_leave_the_window() {
     ];
     for _ in 0..2 {
         timeline.record_counters(&samples);
-        assert_eq!(causes(&samples, &timeline.window_start()), expected);
+        assert_eq!(problem_causes(&samples, &timeline.window_start_counters()), expected);
         tokio::time::advance(HEALTH_WINDOW / 2).await;
     }
-    assert_eq!(causes(&samples, &timeline.window_start()), [""; 0]);
+    assert_eq!(problem_causes(&samples, &timeline.window_start_counters()), [""; 0]);
 }
 
 #[test]

@@ -82,7 +82,7 @@ pub(crate) struct CareParties {
 
 impl CareParties {
     /// Returns the parties that may change a booking.
-    pub fn booking(view: &View, record: &Commitment) -> Self {
+    pub fn for_booking(view: &View, record: &Commitment) -> Self {
         let referral = record.referral().and_then(|id| view.referral(id));
         let facility = view.service_of(record.place).map(|(_, service)| service.facility);
         Self {
@@ -94,7 +94,7 @@ impl CareParties {
     }
 
     /// Returns the parties that may change a referral.
-    pub fn referral(view: &View, record: &Referral) -> Self {
+    pub fn for_referral(view: &View, record: &Referral) -> Self {
         let facilities =
             record.origin.into_iter().chain(referral_message::receiving_facility(view, record));
         Self {
@@ -106,7 +106,7 @@ impl CareParties {
     }
 
     /// Returns the parties to a consent, including the caller who recorded it and their facility.
-    pub fn consent(consent: &Consent) -> Self {
+    pub fn for_consent(consent: &Consent) -> Self {
         let attestation = consent.attestation.0;
         let witness = consent.witness.map(|principal| Author { principal, role: Role::Desk });
         Self {
@@ -156,7 +156,8 @@ fn is_provisional(view: &View, person: PersonId) -> bool {
 /// list of the people it covers). Uploads are restricted because listing a person gives the
 /// institution's staff access to that person's records.
 fn check_may_upload_feed(view: &View, author: Author) -> Result<(), ApiError> {
-    let is_listed = view.policy().is_some_and(|(_, policy)| policy.feeders().contains(&author));
+    let is_listed =
+        view.policy().is_some_and(|(_, policy)| policy.feed_senders().contains(&author));
     // Until the cluster's feature level supports `AffiliationFeeders`, a policy cannot list who may
     // upload feeds. Allow every upload until then, so that existing feeds keep working.
     if is_listed || !view.level().supports(Feature::AffiliationFeeders) {

@@ -81,7 +81,7 @@ fn sample_view() -> View {
         apply(Some(author(1, Role::Operator)), Operation::RegisterPerson(registration));
     }
     for (institution, number) in [("IMB", 1), ("IMS", 2)] {
-        let (from, until) = (Day::of(NOW), Day(u16::MAX));
+        let (from, until) = (Day::from_moment(NOW), Day(u16::MAX));
         let (person, link, coverage) = (person(number), None, Coverage::Active);
         let lines = vec![AffiliationLine { person, link, coverage, from, until }];
         let feed = FeedAffiliations { institution: code(institution), sequence: 1, lines };
@@ -124,7 +124,7 @@ fn sample_view() -> View {
 }
 
 /// Returns the context of an authenticated caller on a method that reads records.
-fn authenticated(
+fn caller_identity(
     principal: u64,
     role: Role,
     facility: Option<&str>,
@@ -152,15 +152,15 @@ fn authenticated(
 
 fn callers() -> [(&'static str, CallerIdentity); 9] {
     [
-        ("desk 17", authenticated(17, Role::Desk, None, None, None)),
-        ("clerk of the first", authenticated(21, Role::Desk, Some(FACILITIES[0]), None, None)),
-        ("desk of IMB", authenticated(22, Role::Desk, None, Some("IMB"), None)),
-        ("the first", authenticated(31, Role::Facility, Some(FACILITIES[0]), None, None)),
-        ("system of IMB", authenticated(32, Role::Facility, None, Some("IMB"), None)),
-        ("Ana", authenticated(8, Role::Citizen, None, None, Some(1))),
-        ("citizen 9", authenticated(9, Role::Citizen, None, None, None)),
-        ("operator", authenticated(1, Role::Operator, None, None, None)),
-        ("auditor of IMS", authenticated(2, Role::Auditor, None, Some("IMS"), None)),
+        ("desk 17", caller_identity(17, Role::Desk, None, None, None)),
+        ("clerk of the first", caller_identity(21, Role::Desk, Some(FACILITIES[0]), None, None)),
+        ("desk of IMB", caller_identity(22, Role::Desk, None, Some("IMB"), None)),
+        ("the first", caller_identity(31, Role::Facility, Some(FACILITIES[0]), None, None)),
+        ("system of IMB", caller_identity(32, Role::Facility, None, Some("IMB"), None)),
+        ("Ana", caller_identity(8, Role::Citizen, None, None, Some(1))),
+        ("citizen 9", caller_identity(9, Role::Citizen, None, None, None)),
+        ("operator", caller_identity(1, Role::Operator, None, None, None)),
+        ("auditor of IMS", caller_identity(2, Role::Auditor, None, Some("IMS"), None)),
     ]
 }
 
@@ -190,11 +190,11 @@ fn each_role_can_access_only_its_own_resources() {
     let view = sample_view();
     let booking = |id| {
         let record = view.commitment(CommitmentId(id)).expect("the booking exists");
-        Resource::CareParties(CareParties::booking(&view, record))
+        Resource::CareParties(CareParties::for_booking(&view, record))
     };
     let referral = |id| {
         let record = view.referral(ReferralId(id)).expect("the referral exists");
-        Resource::CareParties(CareParties::referral(&view, record))
+        Resource::CareParties(CareParties::for_referral(&view, record))
     };
     let [first, second, third] = [0, 1, 2].map(FacilityId);
     // Each character of `expected` is the verdict for one caller, in this order: desk 17, clerk of
@@ -277,7 +277,7 @@ fn identity_headers_must_agree_with_credentials() {
     let for_beto = read(Caller { expires_at: 1, ..of(ana) }, &[beto])
         .expect("a citizen may claim to be a representative");
     let validity =
-        for_beto.check_valid(&view, Moment::ZERO).expect_err("she is not his representative");
+        for_beto.check_credentials(&view, Moment::ZERO).expect_err("she is not his representative");
     assert_eq!(validity.reason(), Why::NotYourself);
     assert_eq!(rejection(of(clerk), &[("x-cupo-author", "desk:17")]), Why::OtherAuthor);
     assert_eq!(rejection(of(clerk), &[("x-cupo-facility", FACILITIES[1])]), Why::NotYourFacility);
@@ -295,7 +295,7 @@ fn naming_a_person_of_another_institution_gives_no_access() {
     let view = sample_view();
     let [_, (_, clerk), ..] = callers();
     let with_beto = CallerIdentity { person: Some(person(2)), ..clerk };
-    let booking = CareParties::booking(
+    let booking = CareParties::for_booking(
         &view,
         view.commitment(CommitmentId(1)).expect("Beto's booking exists"),
     );
@@ -311,8 +311,8 @@ fn naming_a_person_of_another_institution_gives_no_access() {
 #[test]
 fn token_cannot_claim_a_facility_of_another_institution() {
     let holds = |of| {
-        authenticated(5, Role::Desk, Some(FACILITIES[1]), Some(of), None)
-            .check_valid(&sample_view(), NOW)
+        caller_identity(5, Role::Desk, Some(FACILITIES[1]), Some(of), None)
+            .check_credentials(&sample_view(), NOW)
     };
     assert_eq!(holds("IMS"), Ok(()));
     assert!(holds("IMB").is_err());
@@ -321,16 +321,18 @@ fn token_cannot_claim_a_facility_of_another_institution() {
 #[test]
 fn unverified_account_accesses_only_its_own_bookings() {
     let view = sample_view();
-    let ana = authenticated(8, Role::Citizen, None, None, Some(1));
+    let ana = caller_identity(8, Role::Citizen, None, None, Some(1));
     let caller =
         Caller { verified: false, ..*ana.authentication.caller().expect("Ana is authenticated") };
     let unverified = CallerIdentity { authentication: Authentication::Token(caller), ..ana };
-    let by_desk = CareParties::booking(
+    let by_desk = CareParties::for_booking(
         &view,
         view.commitment(CommitmentId(0)).expect("Ana's booking exists"),
     );
-    let own_person =
-        CareParties::referral(&view, view.referral(ReferralId(1)).expect("Ana's referral exists"));
+    let own_person = CareParties::for_referral(
+        &view,
+        view.referral(ReferralId(1)).expect("Ana's referral exists"),
+    );
     assert!(unverified.authorize(&view, &Resource::CareParties(by_desk)).is_err());
     assert_eq!(unverified.authorize(&view, &Resource::CareParties(own_person)), Ok(()));
 }

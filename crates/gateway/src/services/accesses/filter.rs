@@ -33,7 +33,7 @@ impl Filter {
             "" => Ok(default),
             text => time::parse_day(field, text),
         };
-        let last_day = day("filter.last_day", &input.last_day, Day::of(now))?;
+        let last_day = day("filter.last_day", &input.last_day, Day::from_moment(now))?;
         let default = Day(last_day.0.saturating_sub(ACCESS_DAYS_DEFAULT - 1));
         let first_day = day("filter.first_day", &input.first_day, default)?;
         let inconsistent = |field, texts| FieldError::new(field, Problem::Inconsistent(texts));
@@ -68,14 +68,14 @@ impl Filter {
 
     /// Returns the narrowest audit trail (index of access events) that contains every matching
     /// access: the login's, else the facility's, else the whole cluster's.
-    pub fn trail(&self) -> AuditTrailKey {
+    pub fn audit_trail(&self) -> AuditTrailKey {
         let of_facility = self.facility.map(AuditTrailKey::Facility);
         self.viewer.map(AuditTrailKey::Author).or(of_facility).unwrap_or(AuditTrailKey::Accesses)
     }
 
     /// Returns the access that `event` records, if it matches the filter. The event must come from
-    /// [`Filter::trail`].
-    pub fn select(&self, event: &Event) -> Option<Access> {
+    /// [`Filter::audit_trail`].
+    pub fn matching_access(&self, event: &Event) -> Option<Access> {
         let access = Access::from_event(event)?;
         let matches = |wanted: i32, actual: i32| wanted == 0 || wanted == actual;
         let is_at = |id| [event.facility, event.caller_facility.0].contains(&Some(id));

@@ -28,7 +28,7 @@ struct FindingCollector {
 
 impl Collector for FindingCollector {
     fn add(&mut self, event: &Event) {
-        if let Some(access) = self.filter.select(event) {
+        if let Some(access) = self.filter.matching_access(event) {
             self.counts.add(event, &access, || rules::is_at_night(&self.view, event));
         }
     }
@@ -55,7 +55,7 @@ async fn find(
 ) -> Result<(Vec<Finding>, ScanProgress), ApiError> {
     let counter =
         FindingCollector { view: gateway.replica.view(), filter, counts: RuleCounts::default() };
-    let (counter, scanned) = scan::scan(gateway, filter.trail(), range, counter).await?;
+    let (counter, scanned) = scan::scan(gateway, filter.audit_trail(), range, counter).await?;
     Ok((counter.counts.findings(), scanned))
 }
 

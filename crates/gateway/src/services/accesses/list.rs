@@ -20,7 +20,7 @@ struct Page {
 
 impl Collector for Page {
     fn add(&mut self, event: &Event) {
-        self.events.extend(self.filter.select(event).map(|_| event.clone()));
+        self.events.extend(self.filter.matching_access(event).map(|_| event.clone()));
     }
 
     fn is_full(&self) -> bool {
@@ -43,7 +43,7 @@ pub(crate) async fn list(
     range.last = token.map_or(range.last, |token| range.last.min(Revision(token.key)));
     scan::record_report_read(gateway, call, input.author.as_ref(), &range, input.export).await?;
     let page = Page { filter, size, events: Vec::new() };
-    let (page, scanned) = scan::scan(gateway, filter.trail(), range, page).await?;
+    let (page, scanned) = scan::scan(gateway, filter.audit_trail(), range, page).await?;
     let revision = scanned.revision.min(view.revision());
     let next = scanned.stopped_at.map(|(next, _)| PageToken::new(revision, next.0, fingerprint));
     let named = page.events.iter().filter_map(|event| {

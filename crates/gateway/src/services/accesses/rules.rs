@@ -49,7 +49,7 @@ impl RuleCounts {
     pub fn add(&mut self, event: &Event, access: &Access, is_at_night: impl FnOnce() -> bool) {
         let Some(person) = access.person else { return };
         let mut count = |rule, item| {
-            let id = FindingId { day: Day::of(event.moment), login: access.viewer, rule };
+            let id = FindingId { day: Day::from_moment(event.moment), login: access.viewer, rule };
             let count = self.0.entry(id).or_default();
             count.facility = count.facility.or(event.caller_facility.0);
             count.items.insert(item, event.revision);

@@ -90,7 +90,8 @@ fn find_range(
     end: Moment,
     newest: Revision,
 ) -> Result<JournalRange, HistoryError> {
-    let oldest = tree.leaf_of(tree.first_retained())?.map_or(tree.size(), |leaf| leaf.number);
+    let oldest =
+        tree.leaf_containing(tree.first_retained())?.map_or(tree.size(), |leaf| leaf.number);
     let missing_until = tree.head_at(oldest)?.map(|head| head.moment).filter(|at| *at >= start);
     let (mut low, mut high) = (oldest, tree.size());
     while low < high {

@@ -33,7 +33,7 @@ struct Totals {
 
 impl Collector for Summary {
     fn add(&mut self, event: &Event) {
-        let Some(access) = self.filter.select(event) else { return };
+        let Some(access) = self.filter.matching_access(event) else { return };
         let totals = self.viewers.entry(access.viewer).or_default();
         totals.facility = totals.facility.or(event.caller_facility.0);
         totals.people.extend(access.person);
@@ -73,7 +73,7 @@ pub(crate) async fn get(
     let range = scan::journal_range(gateway, &filter).await?;
     scan::record_report_read(gateway, call, input.author.as_ref(), &range, input.export).await?;
     let summary = Summary { filter, viewers: BTreeMap::new() };
-    let (summary, scanned) = scan::scan(gateway, filter.trail(), range, summary).await?;
+    let (summary, scanned) = scan::scan(gateway, filter.audit_trail(), range, summary).await?;
     let mut all = Vec::from_iter(summary.viewers);
     all.sort_by_key(|(_, totals)| Reverse((totals.people.len(), totals.accesses)));
     let people: BTreeSet<_> = all.iter().flat_map(|(_, totals)| &totals.people).collect();

@@ -42,7 +42,7 @@ impl AccountManager {
     }
 
     /// Parses and checks one account of a request.
-    fn parse(
+    fn parse_account(
         self,
         view: &View,
         request: u128,
@@ -69,13 +69,13 @@ impl AccountManager {
             name,
         };
         view.check_invitation(&invite, self.author, self.facility)
-            .map_err(|rejection| rejection_for(&invite.profile.username, rejection))?;
+            .map_err(|rejection| account_error(&invite.profile.username, rejection))?;
         Ok(invite)
     }
 }
 
 /// Names the account in a rejection, because a request can have many.
-fn rejection_for(username: &Username, rejection: Rejection) -> ApiError {
+fn account_error(username: &Username, rejection: Rejection) -> ApiError {
     let reason = match rejection {
         Rejection::UsernameTaken => ErrorReason::UsernameTaken,
         Rejection::NotAccountManager => ErrorReason::NotAccountManager,
@@ -91,7 +91,7 @@ async fn require_manager(
 ) -> Result<(AccountManager, Arc<View>), ApiError> {
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     // This node may have admitted the call before it learned that the caller was revoked.
-    call.caller.check_valid(&view, gateway.now(&view))?;
+    call.caller.check_credentials(&view, gateway.now(&view))?;
     let manager = AccountManager::from_caller(&call.caller, &view);
     Ok((manager.ok_or(Rejection::NotAccountManager)?, view))
 }
@@ -121,7 +121,7 @@ pub(super) async fn invite(
     };
     let (mut commands, mut usernames, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (index, account) in input.accounts.iter().enumerate() {
-        let invite = manager.parse(&view, request, (index, account))?;
+        let invite = manager.parse_account(&view, request, (index, account))?;
         let username = invite.profile.username.clone();
         if !seen.insert(username.clone()) {
             let problem = Problem::Inconsistent(t!("account-username-repeated", username));
@@ -136,7 +136,7 @@ pub(super) async fn invite(
     for (applied, username) in results.into_iter().zip(&usernames) {
         let applied = applied?;
         if let Outcome::Rejected(rejection) = applied.outcome {
-            return Err(rejection_for(username, rejection));
+            return Err(account_error(username, rejection));
         }
         revision = revision.max(applied.revision);
     }

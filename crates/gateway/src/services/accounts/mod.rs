@@ -14,9 +14,9 @@ use wire::v1::ErrorReason;
 use wire::v1::account_service_server::AccountService;
 
 /// The account service.
-pub(crate) struct Accounts(pub Arc<GatewayState>);
+pub(crate) struct AccountHandler(pub Arc<GatewayState>);
 
-impl AccountService for Accounts {
+impl AccountService for AccountHandler {
     unary! {
         invite_accounts(&InviteAccountsRequest) -> InviteAccountsResponse = manage::invite;
         reinvite_account(&ReinviteAccountRequest) -> AccountResponse = manage::reinvite;

@@ -51,9 +51,10 @@ pub(super) async fn accept_invitation(
     let authenticator = parse_authenticator_key(&input.authenticator_key)?;
     let password = Password::new(&input.password);
     let strength = password.check_strength(&account.profile.username);
-    strength.map_err(|problem| malformed("password", problem))?;
+    strength.map_err(|problem| malformed_field("password", problem))?;
     let step = authenticator.check(&input.code, gateway.clock.now().seconds());
-    let step = step.ok_or_else(|| malformed("code", t!("account-first-code-wrong").into()))?;
+    let step =
+        step.ok_or_else(|| malformed_field("code", t!("account-first-code-wrong").into()))?;
 
     let credentials = Credentials { authenticator, password: accounts.hash(password).await? };
     let (invitation, secrets) = (account.invitation, accounts.encrypt(id, &credentials)?);
@@ -98,7 +99,7 @@ pub(super) async fn sign_in(
             }
         };
     let mut secrets = None;
-    if account.secrets.as_ref().is_some_and(|stored| accounts.is_outdated(stored, &credentials)) {
+    if account.secrets.as_ref().is_some_and(|stored| accounts.needs_upgrade(stored, &credentials)) {
         credentials.password = accounts.hash(password).await?;
         secrets = Some(accounts.encrypt(id, &credentials)?);
     }
@@ -115,7 +116,7 @@ fn find_invitation<'a>(
 ) -> Result<(AccountId, &'a Account), Rejection> {
     let secret = InvitationSecret::parse(secret).ok_or(Rejection::InvitationInvalid)?;
     let is_valid = |account: &&Account| {
-        accounts.is_invitation(&secret, account.invitation)
+        accounts.verify_invitation(&secret, account.invitation)
             && account.status(gateway.now(view)) == AccountStatus::Invited
     };
     let account = view.account(secret.account).filter(is_valid);
@@ -177,11 +178,11 @@ async fn commit(
 
 fn parse_authenticator_key(text: &str) -> Result<AuthenticatorKey, FieldError> {
     AuthenticatorKey::parse(text).ok_or_else(|| {
-        malformed("authenticator_key", t!("account-authenticator-key-format").into())
+        malformed_field("authenticator_key", t!("account-authenticator-key-format").into())
     })
 }
 
-fn malformed(field: &str, problem: Texts<String>) -> FieldError {
+fn malformed_field(field: &str, problem: Texts<String>) -> FieldError {
     FieldError::new(field, Problem::MalformedValue(problem))
 }
 

@@ -26,7 +26,7 @@ pub(crate) async fn find(
         InputError::unknown("name", &input.name, view.missing_commitment_error(id))
     })?;
     let referral = booking.referral().and_then(|id| view.referral(id));
-    let care = CareParties::booking(&view, booking).with_readers(&view, referral);
+    let care = CareParties::for_booking(&view, booking).with_readers(&view, referral);
     gateway.check_ownership(call, &view, &Resource::CareParties(care))?;
     gateway.record_disclosure_async(call, booking.person, None, Purpose::Booking);
     let commitment = Some(commitment::message(&view, id, booking));
@@ -82,7 +82,7 @@ pub(crate) async fn list_live(
 }
 
 /// Lists one practitioner's live holds and bookings on one day, by time.
-pub(crate) async fn practitioner_day(
+pub(crate) async fn list_practitioner_day(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetPractitionerDayRequest,

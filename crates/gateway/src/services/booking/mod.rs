@@ -27,20 +27,20 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, MutatingRequest, names, outcome, time, v1};
 
 /// The booking service.
-pub(crate) struct Booking(pub Arc<GatewayState>);
+pub(crate) struct BookingHandler(pub Arc<GatewayState>);
 
-impl BookingService for Booking {
+impl BookingService for BookingHandler {
     type StreamBookingsStream = BookingResponses;
 
     unary! {
-        exchange_bookings(&ExchangeBookingsRequest) -> ChangeResponse = appointments::exchange;
+        exchange_bookings(&ExchangeBookingsRequest) -> ChangeResponse = appointments::exchange_places;
         set_modality(&SetModalityRequest) -> ChangeResponse = teleconsultations::set_modality;
         book_series(&BookSeriesRequest) -> BookSeriesResponse = series::book;
         cancel_series(&CancelSeriesRequest) -> SeriesResponse = series::cancel;
         transfer_series(&TransferSeriesRequest) -> SeriesResponse = series::transfer;
         correct_booking(&CorrectBookingRequest) -> ChangeResponse = correct_booking;
         get_practitioner_day(&GetPractitionerDayRequest) -> GetPractitionerDayResponse =
-            list::practitioner_day;
+            list::list_practitioner_day;
         confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse =
             appointments::confirm_attendance;
         join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse =
@@ -90,7 +90,7 @@ impl BookingService for Booking {
             let mut response = grant_response(&view, &changed, Stands::Held, requested_place)?;
             response.expire_time = hold_expiry(&view, &changed.done).and_then(time::timestamp);
             response.in_the_way =
-                self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
+                self.0.find_conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(response)
         };
         call.respond(held.await)
@@ -112,7 +112,8 @@ impl BookingService for Booking {
             let response = self.0.replica.with_latest_view(|view| {
                 grant_response(view, &changed, Stands::Booked, requested_place)
             })?;
-            let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
+            let in_the_way =
+                self.0.find_conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(v1::GrantResponse { in_the_way, ..response })
         };
         call.respond(booked.await)
@@ -130,7 +131,7 @@ impl BookingService for Booking {
                 Ok(Operation::Confirm(Confirm { commitment, fencing }))
             };
             let changed = self.0.change(&call, &input, operation).await?;
-            let in_the_way = self.0.conflicts(&call, &changed, [commitment]).await;
+            let in_the_way = self.0.find_conflicts(&call, &changed, [commitment]).await;
             let revision = changed.revision.0;
             Ok(v1::ChangeResponse { revision, in_the_way, ..Default::default() })
         };
@@ -272,7 +273,8 @@ impl BookingService for Booking {
                     .iter_mut()
                     .for_each(|participant| set_current_place(view.as_deref(), participant));
             }
-            let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
+            let in_the_way =
+                self.0.find_conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(v1::GrantResponse { in_the_way, ..response })
         };
         call.respond(moved.await)
@@ -300,7 +302,7 @@ impl BookingService for Booking {
     }
 }
 
-impl Booking {
+impl BookingHandler {
     /// Applies a change to one commitment, and responds with only the revision.
     async fn change_commitment<T: MutatingRequest + Send + Sync>(
         &self,
@@ -423,7 +425,7 @@ async fn look_up_request(
         gateway.check_ownership(
             call,
             &view,
-            &Resource::CareParties(CareParties::booking(&view, record)),
+            &Resource::CareParties(CareParties::for_booking(&view, record)),
         )?;
     }
     let applied = ledger::Applied { revision: receipt.revision, outcome: receipt.outcome.clone() };

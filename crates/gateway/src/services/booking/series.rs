@@ -3,7 +3,7 @@
 use super::visit_problem::RequestedVisits;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::search::slots::{booker_for_caller, zone_of};
+use crate::search::slots::{booker_for_caller, service_zone};
 use crate::services::appointments::patient_or_caller;
 use crate::state::GatewayState;
 use ledger::limits::SERIES_VISITS_MAX;
@@ -29,7 +29,7 @@ pub(super) async fn book(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let place = resolve_slot(&view, &input.place)?;
     let (service, service_record) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
-    let (zone, first_start) = (zone_of(&view, service_record)?, view.start_of(place));
+    let (zone, first_start) = (service_zone(&view, service_record)?, view.slot_start_of(place));
     let starts = calendar::schedule::series_start_times(zone, first_start, weekdays, every_weeks);
     let starts = starts.take(count.into()).collect();
     let (best_effort, practitioner) = (input.best_effort, AddedField(view.practitioner(place)));
@@ -99,8 +99,8 @@ pub(super) async fn transfer(
     let series = RequestedVisits {
         view: &view,
         service,
-        zone: zone_of(&view, service)?,
-        first_start: view.start_of(place),
+        zone: service_zone(&view, service)?,
+        first_start: view.slot_start_of(place),
         person: view.commitment(commitment).and_then(|visit| visit.person),
         booker: booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?),
         now: gateway.now(&view),
@@ -121,17 +121,17 @@ pub(super) async fn transfer(
     Ok(v1::SeriesResponse {
         bookings: visit_messages(&after, moved.clone().collect()),
         revision: changed.revision.0,
-        in_the_way: gateway.conflicts(call, &changed, moved).await,
+        in_the_way: gateway.find_conflicts(call, &changed, moved).await,
     })
 }
 
 /// Returns the recently cancelled visits of a booking's series, from that booking's time on.
 pub(super) fn cancelled_visits_from(view: &View, id: CommitmentId) -> Vec<CommitmentId> {
     let Some(booking) = view.commitment(id) else { return Vec::new() };
-    let visits = booking.series().into_iter().flat_map(|series| view.visits_of(series));
+    let visits = booking.series().into_iter().flat_map(|series| view.series_visits(series));
     let cancelled = visits.filter(|(_, visit)| {
         visit.status == Status::Ended(Ending::Cancelled)
-            && view.start_of(visit.place) >= view.start_of(booking.place)
+            && view.slot_start_of(visit.place) >= view.slot_start_of(booking.place)
     });
     cancelled.map(|(id, _)| id).collect()
 }
@@ -148,7 +148,7 @@ fn resolve_slot(view: &View, name: &str) -> Result<Place, ApiError> {
 /// Converts visits to messages, sorted by time. The patient id is omitted, because returning it
 /// would need an audit record.
 fn visit_messages(view: &View, mut ids: Vec<CommitmentId>) -> Vec<v1::Commitment> {
-    ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.start_of(visit.place)));
+    ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.slot_start_of(visit.place)));
     let message = |id: CommitmentId| match view.commitment(id) {
         Some(visit) => {
             v1::Commitment { person: Bytes::new(), ..commitment::message(view, id, visit) }

@@ -9,7 +9,7 @@ use crate::limits::{
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::ownership::resources;
-use crate::search::slots::zone_of;
+use crate::search::slots::service_zone;
 use crate::services::capacity::SlotFilter;
 use crate::state::GatewayState;
 use calendar::{LocalDate, Zone};
@@ -120,7 +120,7 @@ fn commitments_in_blocks(
             |(id, _)| {
                 let booking_record = view.commitment(*id)?;
                 let is_pending = matches!(booking_record.status, Status::Held | Status::Booked);
-                is_pending.then_some((view.start_of(booking_record.place), *id))
+                is_pending.then_some((view.slot_start_of(booking_record.place), *id))
             },
         ));
     }
@@ -199,16 +199,16 @@ fn selected_bookings(
         gateway.check_ownership(
             call,
             view,
-            &Resource::CareParties(CareParties::booking(view, booking_record)),
+            &Resource::CareParties(CareParties::for_booking(view, booking_record)),
         )?;
-        return Ok(vec![(view.start_of(booking_record.place), id)]);
+        return Ok(vec![(view.slot_start_of(booking_record.place), id)]);
     }
     let facility = names::facility(view, "parent", parent)?;
     gateway.check_ownership(call, view, &Resource::Facility(facility))?;
     let live = live_commitments(view, facility);
     let stranded = live.into_iter().filter_map(|id| {
         let booking_record = view.commitment(id).filter(|_| view.is_stranded(id))?;
-        Some((view.start_of(booking_record.place), id))
+        Some((view.slot_start_of(booking_record.place), id))
     });
     Ok(stranded.collect())
 }
@@ -259,7 +259,7 @@ impl Rescheduling<'_> {
     fn allowed_periods(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, booking_record, now, suggested, .. } = *self;
         let Some(target) = view.service(service) else { return Vec::new() };
-        let zone = zone_of(view, target).unwrap_or(Zone::MEXICO_CITY);
+        let zone = service_zone(view, target).unwrap_or(Zone::MEXICO_CITY);
         let owned = booking_record
             .person
             .into_iter()
@@ -276,15 +276,16 @@ impl Rescheduling<'_> {
             view.service_of(*place)
                 .is_some_and(|(_, item)| item.profile.kind == target.profile.kind)
         });
-        let day_of = |place| zone.to_local(view.start_of(place)).date.day_number().0;
-        let gap = booking_record.series().map_or(1, |series| series_gap(view, series, day_of));
+        let day_of = |place| zone.to_local(view.slot_start_of(place)).date.day_number().0;
+        let gap =
+            booking_record.series().map_or(1, |series| min_series_gap_days(view, series, day_of));
         let kept_clear = alike.map(|(place, series)| {
             let (day, gap) =
                 (day_of(place), if series == booking_record.series() { gap } else { 1 });
             (day.saturating_sub(gap - gap / 3 - 1), day.saturating_add(gap))
         });
         let begins = |day| zone.midnight(LocalDate::from_day(Day(day)));
-        let (mut free, mut from) = (Vec::new(), view.start_of(booking_record.place).max(now));
+        let (mut free, mut from) = (Vec::new(), view.slot_start_of(booking_record.place).max(now));
         for (first, next) in kept_clear.collect::<BTreeSet<_>>() {
             let (Some(start), Some(end)) = (begins(first), begins(next)) else { continue };
             free.extend((from < start).then_some((from, start)));
@@ -297,13 +298,13 @@ impl Rescheduling<'_> {
 
 /// Returns the smallest number of days between two consecutive visits of a series, as it was
 /// originally booked; 1 if that cannot be determined.
-fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
+fn min_series_gap_days(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
     let is_original = |visit: &Commitment| {
         view.service_of(visit.place).is_some()
             && visit.extras.as_ref().is_none_or(|extras| extras.transferred_from.is_none())
     };
     let days_of = |only_original: bool| -> BTreeSet<u16> {
-        let visits = view.visits_of(series).map(|(_, visit)| visit);
+        let visits = view.series_visits(series).map(|(_, visit)| visit);
         let visits = visits
             .filter(|item| if only_original { is_original(item) } else { item.status.is_live() });
         visits.map(|visit| day_of(visit.place)).collect()

@@ -68,7 +68,7 @@ fn candidate_bookings(
     };
     let live = live.into_iter().filter_map(|id| {
         let place = view.commitment(id)?.place;
-        matches!(place, Place::Slot(_)).then(|| (view.start_of(place), id))
+        matches!(place, Place::Slot(_)).then(|| (view.slot_start_of(place), id))
     });
     let history = index.query(by)?;
     let recent = history.iter().filter_map(|entry| Booking::replay(&entry.events));

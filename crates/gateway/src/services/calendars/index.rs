@@ -113,7 +113,7 @@ impl Booking {
             id,
             slot,
             service: view.service_of(record.place)?.0,
-            start: view.start_of(record.place),
+            start: view.slot_start_of(record.place),
             granted: record.granted,
             status: record.status,
             modality: record.modality(),

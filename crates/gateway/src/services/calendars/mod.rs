@@ -113,7 +113,7 @@ pub(super) async fn read(
 }
 
 /// Returns the entry of one appointment in its patient's calendar.
-pub(super) async fn entry(
+pub(super) async fn get_entry(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetCalendarEntryRequest,

@@ -39,7 +39,7 @@ impl Proof<'_> {
     ) -> Result<CallContext, ApiError> {
         let call = &call.with_author(input.author())?;
         if self.one_time_code.is_empty() {
-            return with_credential(gateway, call, self.credential_code).await;
+            return verify_credential(gateway, call, self.credential_code).await;
         }
         let invalid = |text: Message| {
             Err(FieldError::new("one_time_code", Problem::Inconsistent(text.into())).into())
@@ -83,7 +83,7 @@ impl Proof<'_> {
 /// Verifies the patient's signed credential (health card) in `code`, unless `code` is empty.
 /// Returns the call with the card's holder set as its person, so that the ledger rejects a request
 /// about anyone else.
-async fn with_credential(
+async fn verify_credential(
     gateway: &GatewayState,
     call: &CallContext,
     code: &str,
@@ -149,7 +149,7 @@ pub(crate) async fn get(
         gateway.check_ownership(
             call,
             &view,
-            &Resource::CareParties(CareParties::consent(consent)),
+            &Resource::CareParties(CareParties::for_consent(consent)),
         )?;
     }
     gateway.record_disclosure_async(call, [consent.person], None, Purpose::Booking);
@@ -159,7 +159,7 @@ pub(crate) async fn get(
     message.commitments.retain(|name| {
         let booking = names::commitment("name", name).ok().and_then(|id| view.commitment(id));
         let care =
-            booking.map(|booking| Resource::CareParties(CareParties::booking(&view, booking)));
+            booking.map(|booking| Resource::CareParties(CareParties::for_booking(&view, booking)));
         care.is_some_and(|care| gateway.check_ownership(call, &view, &care).is_ok())
     });
     Ok(v1::GetConsentResponse { consent: Some(message), revision: view.revision().0 })

@@ -20,9 +20,9 @@ use wire::convert::{commitment, person};
 use wire::{FieldError, Problem, names, time, v1};
 
 /// The consent service.
-pub(crate) struct Consents(pub Arc<GatewayState>);
+pub(crate) struct ConsentHandler(pub Arc<GatewayState>);
 
-impl ConsentService for Consents {
+impl ConsentService for ConsentHandler {
     unary! {
         get_permissions(&GetPermissionsRequest) -> GetPermissionsResponse = list;
         get_consent(&GetConsentRequest) -> GetConsentResponse = evidence::get;

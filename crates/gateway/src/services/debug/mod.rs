@@ -2,7 +2,7 @@
 
 mod filter;
 
-use super::Health;
+use super::HealthHandler;
 use super::cluster::status_response;
 use crate::admission::CallContext;
 use crate::diagnostics::Diagnostics;
@@ -22,9 +22,9 @@ use wire::v1::debug_service_server::DebugService;
 use wire::{FieldError, Problem, time, v1};
 
 /// The debug service.
-pub(crate) struct Debugging(pub Arc<GatewayState>);
+pub(crate) struct DebugHandler(pub Arc<GatewayState>);
 
-impl DebugService for Debugging {
+impl DebugService for DebugHandler {
     async fn get_log_level(
         &self,
         request: Request<v1::GetLogLevelRequest>,
@@ -50,7 +50,7 @@ impl DebugService for Debugging {
     }
 }
 
-impl Debugging {
+impl DebugHandler {
     /// Splits a request into its call context and message, and also returns the process's
     /// `Diagnostics` handle.
     fn begin<T>(
@@ -106,11 +106,11 @@ async fn get_diagnostics(
 
 /// Returns the gateway's files for a support bundle. Producing them must not require a quorum.
 async fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
-    let health = Health::report(gateway, Language::En).await;
+    let health = HealthHandler::report(gateway, Language::En).await;
     let files = [
         ("status.json", message_to_json("GetStatusResponse", &status_response(gateway))),
         ("health.json", message_to_json("GetHealthResponse", &health)),
-        ("metrics.txt", node_metrics::text(gateway).await),
+        ("metrics.txt", node_metrics::render(gateway).await),
     ];
     files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect()
 }

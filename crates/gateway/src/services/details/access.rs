@@ -92,7 +92,7 @@ impl<'a> Viewer<'a> {
             return Err(FieldError::new("x-cupo-facility", Problem::Missing).into());
         }
         let treating = || {
-            let mut cases = self.cases_of(person).filter_map(|case| self.case_access(case));
+            let mut cases = self.active_cases(person).filter_map(|case| self.case_access(case));
             cases.find(|access| access.scope == Scope::Details).map(|access| access.basis)
         };
         self.counter_basis(person).or_else(|denied| treating().ok_or(denied.into()))
@@ -159,14 +159,14 @@ impl<'a> Viewer<'a> {
     /// member can say so, so a consent backed only by one staff member's statement does not count.
     fn counter_basis(&self, person: PersonId) -> Result<AccessGrounds, Rejection> {
         let institution = self.institution.ok_or(Rejection::RoleMissing)?;
-        let basis_for = |purpose| {
+        let legal_basis_for = |purpose| {
             let basis = self.disclosure_basis(person, purpose)?;
             match self.sole_consent_witness(basis) {
                 Some(_) => Err(Rejection::NeedsPermission { institution, purpose }),
                 None => Ok(basis),
             }
         };
-        basis_for(Purpose::Booking).or_else(|_| basis_for(Purpose::Availability))
+        legal_basis_for(Purpose::Booking).or_else(|_| legal_basis_for(Purpose::Availability))
     }
 
     fn disclosure_basis(
@@ -194,11 +194,11 @@ impl<'a> Viewer<'a> {
                     || self.pending_emergency(person, records).is_some())
         };
         self.disclosure_basis(person, Purpose::Booking).is_ok()
-            || self.cases_of(person).filter_map(|case| self.records(case)).any(has_case)
+            || self.active_cases(person).filter_map(|case| self.records(case)).any(has_case)
     }
 
     /// Returns a person's live commitments and open referrals.
-    fn cases_of(&self, person: PersonId) -> impl Iterator<Item = Case> + use<'a> {
+    fn active_cases(&self, person: PersonId) -> impl Iterator<Item = Case> + use<'a> {
         let commitments = self.view.live_commitments_of_person(person);
         let referrals = self.view.referrals_of(person);
         (commitments.map(|commitment| Case::OfCommitment { commitment }))

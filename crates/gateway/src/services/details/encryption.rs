@@ -15,9 +15,9 @@ use wire::{AGE_YEARS_MAX, FieldError, Problem, v1};
 
 /// Validated details that are not encrypted yet. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone, Default)]
-pub(in crate::services) struct Values(pub(super) Vec<(DetailField, String)>);
+pub(in crate::services) struct DetailValues(pub(super) Vec<(DetailField, String)>);
 
-impl Values {
+impl DetailValues {
     /// Validates the fields that a message sets.
     pub fn parse(input: Option<&v1::PersonDetails>, now: Moment) -> Result<Self, FieldError> {
         let Some(input) = input else { return Ok(Self::default()) };
@@ -77,7 +77,7 @@ pub(super) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
     let (year, month, day) = Day::parse(birth_date)?.year_month_day();
     // Add an hour, because the ledger uses Mexico City's date, and the date changes an hour earlier
     // in the state of Quintana Roo.
-    let today = Day::from(model::Day::of(now.plus_seconds(3_600)));
+    let today = Day::from(model::Day::from_moment(now.plus_seconds(3_600)));
     let (this_year, this_month, this_day) = today.year_month_day();
     let years = this_year - year - i32::from((this_month, this_day) < (month, day));
     u32::try_from(years).ok().filter(|years| *years <= AGE_YEARS_MAX)

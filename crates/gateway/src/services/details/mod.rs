@@ -8,7 +8,7 @@ mod sources;
 mod write;
 
 pub(crate) use encryption::stored_details;
-pub(super) use encryption::{Values, rewrap_operations};
+pub(super) use encryption::{DetailValues, rewrap_operations};
 pub(super) use sources::{store_from_account, store_from_feed};
 pub(crate) use write::mark_phone_verified;
 
@@ -17,14 +17,14 @@ use std::sync::Arc;
 use wire::v1::details_service_server::DetailsService;
 
 /// The details service.
-pub(crate) struct Details(pub Arc<GatewayState>);
+pub(crate) struct DetailsHandler(pub Arc<GatewayState>);
 
-impl DetailsService for Details {
+impl DetailsService for DetailsHandler {
     unary! {
         put_person_details(&PutPersonDetailsRequest) -> PersonResponse = write::put_details;
         get_person_details(&GetPersonDetailsRequest) -> GetPersonDetailsResponse = read::details;
         put_case_summary(&PutCaseSummaryRequest) -> ChangeResponse = write::put_summary;
-        get_patients(&GetPatientsRequest) -> GetPatientsResponse = read::patients;
+        get_patients(&GetPatientsRequest) -> GetPatientsResponse = read::get_patients;
         search_patients(&SearchPatientsRequest) -> SearchPatientsResponse = search::search;
     }
 }

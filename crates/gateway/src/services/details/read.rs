@@ -121,7 +121,7 @@ pub(super) async fn details(
     }
 }
 
-pub(super) async fn patients(
+pub(super) async fn get_patients(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetPatientsRequest,
@@ -138,7 +138,7 @@ pub(super) async fn patients(
         let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
         let visible = cases.iter().filter_map(|(name, case)| {
             let access = viewer.case_access(*case)?;
-            Some((*name, access, patient(gateway, &viewer, *case, access)?))
+            Some((*name, access, patient_message(gateway, &viewer, *case, access)?))
         });
         let visible: Vec<_> = visible.collect();
         let reads: Vec<_> = visible.iter().map(|(_, access, _)| *access).collect();
@@ -156,7 +156,7 @@ pub(super) async fn patients(
 
 /// Returns the patient's details and the case summary, as far as `access` allows; `None` if none of
 /// the allowed data is stored.
-fn patient(
+fn patient_message(
     gateway: &GatewayState,
     viewer: &Viewer<'_>,
     case: Case,

@@ -1,7 +1,7 @@
 //! Details that arrive with another request: a sign-in with Llave MX, or an affiliation feed.
 
 use super::access::CONTACT_FIELDS;
-use super::encryption::Values;
+use super::encryption::DetailValues;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -37,7 +37,7 @@ pub(in crate::services) async fn store_from_account(
         email: profile.email.to_string(),
         ..Default::default()
     };
-    let mut values = Values::valid_fields(&message, gateway.now(&view));
+    let mut values = DetailValues::valid_fields(&message, gateway.now(&view));
     let is_stored = |field| view.details(person).is_some_and(|stored| stored.get(field).is_some());
     values.0.retain(|(field, _)| !(CONTACT_FIELDS.contains(field) && is_stored(*field)));
     if values.is_empty() {
@@ -61,7 +61,7 @@ pub(in crate::services) async fn store_from_feed(
     call: &CallContext,
     view: &View,
     (author, institution): (Author, InstitutionCode),
-    lines: Vec<(Option<PersonId>, &Values)>,
+    lines: Vec<(Option<PersonId>, &DetailValues)>,
 ) -> Result<(u32, u32), ApiError> {
     let now = gateway.now(view);
     let is_wanted = |person: &PersonId| {

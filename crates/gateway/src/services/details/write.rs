@@ -1,7 +1,7 @@
 //! Changes to details and summaries that a caller requests.
 
 use super::access::Viewer;
-use super::encryption::{Values, decrypt_field, encrypt_summary};
+use super::encryption::{DetailValues, decrypt_field, encrypt_summary};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -17,7 +17,7 @@ pub(super) async fn put_details(
     input: &v1::PutPersonDetailsRequest,
 ) -> Result<v1::PersonResponse, ApiError> {
     let subject = gateway.person_ref("person", input.person.as_ref())?;
-    let values = Values::parse(input.details.as_ref(), gateway.clock.now())?;
+    let values = DetailValues::parse(input.details.as_ref(), gateway.clock.now())?;
     let clear = details::parse_fields("clear", &input.clear)?;
     if let Some(field) = clear.iter().find(|field| values.get(**field).is_some()) {
         let problem = Problem::MutuallyExclusive { other: "clear" };

@@ -14,7 +14,7 @@ use ledger::limits::CODE_VALID_SECONDS;
 use ledger::model::{InstitutionCode, Medium, PersonId, Purpose};
 use ledger::operations::{EnterCode, IssueCode};
 use ledger::{Command, Operation, Outcome, View};
-use notifications::Outgoing;
+use notifications::OutgoingMessage;
 use replica::Consistency;
 use std::sync::Arc;
 use wire::convert::request;
@@ -100,7 +100,7 @@ impl CodeContext {
         if is_right { Ok(()) } else { Err(ErrorReason::CodeWrong.into()) }
     }
 
-    fn message(&self, view: &View, code: &str, id: String) -> Outgoing {
+    fn message(&self, view: &View, code: &str, id: String) -> OutgoingMessage {
         let (language, minutes) = (preferred_language(&self.details), CODE_VALID_SECONDS / 60);
         let asker = view.institutions().find(|(code, _)| Some(*code) == self.institution);
         let text = match (self.code_use, asker) {
@@ -111,7 +111,7 @@ impl CodeContext {
             (Use::Consent, None) => t!(language, "message-text-code-consent", code, minutes),
             _ => t!(language, "message-text-code-phone", code, minutes),
         };
-        Outgoing { id, to: self.details.phone.clone(), kind: "code", language, text }
+        OutgoingMessage { id, to: self.details.phone.clone(), kind: "code", language, text }
     }
 }
 

@@ -93,7 +93,7 @@ fn delivery_status(
     let is_expected = now < visit.start && booking.status != Status::Arrived;
     let delivery = v1::Delivery {
         name: names::commitment_name(booking.status, id),
-        kind: topic.map_or(MessageKind::Unspecified, |topic| plan::kind_of(topic).0).into(),
+        kind: topic.map_or(MessageKind::Unspecified, |topic| plan::kind_and_name(topic).0).into(),
         status: status.into(),
         update_time: time::timestamp(updated),
     };

@@ -45,7 +45,7 @@ pub(super) fn due_message(
             let is_due = told != Some(Topic::Closed) || reminder.is_some();
             (is_due && !can_wait).then_some(Topic::Closed)?
         }
-        _ if is_new && visit.moved_from().is_some() => Topic::Moved,
+        _ if is_new && visit.replaced_booking().is_some() => Topic::Moved,
         // For a series, send a booking confirmation only for the first visit. The later visits get
         // only reminders.
         _ if is_new && booking.series().is_none_or(|first| first == visit.id) => Topic::Booked,
@@ -84,7 +84,7 @@ pub(super) const fn awaits_sending(delivery: &Delivery, now: Moment) -> bool {
 }
 
 /// Returns the API's `MessageKind` for a message topic, and the name sent to the SMS gateway.
-pub(super) const fn kind_of(topic: Topic) -> (MessageKind, &'static str) {
+pub(super) const fn kind_and_name(topic: Topic) -> (MessageKind, &'static str) {
     match topic {
         Topic::Booked => (MessageKind::Confirmation, "confirmation"),
         Topic::Reminder => (MessageKind::Reminder, "reminder"),

@@ -11,7 +11,7 @@ use ledger::operations::RecordDelivery;
 use ledger::{Operation, View};
 use notifications::channels::DeliveryError;
 use notifications::outbox::backoff::Backoff;
-use notifications::{Announcement, Messenger, Outgoing};
+use notifications::{Announcement, Messenger, OutgoingMessage};
 use replica::{Consistency, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -42,7 +42,7 @@ struct Attempt {
     commitment: CommitmentId,
     sequence: u32,
     /// `None` if the recipient's address has been removed since the message was queued.
-    message: Option<Outgoing>,
+    message: Option<OutgoingMessage>,
 }
 
 impl<'a> Sender<'a> {
@@ -117,9 +117,9 @@ impl<'a> Sender<'a> {
         visit: &Visit<'_>,
         message: PatientMessage,
         now: Moment,
-    ) -> Option<Outgoing> {
+    ) -> Option<OutgoingMessage> {
         let recipient = Recipient::for_patient(self.gateway, view, visit.person, now)?;
-        let previous = visit.moved_from().and_then(|id| Visit::for_commitment(view, id));
+        let previous = visit.replaced_booking().and_then(|id| Visit::for_commitment(view, id));
         let announcement = Announcement {
             topic: message.topic,
             number: visit.id.0,
@@ -137,10 +137,10 @@ impl<'a> Sender<'a> {
         // A restored cluster may reuse a sequence number, so the ID also covers the content.
         let content = (message.topic, message.facts_hash, message.lead_hours);
         let content = ledger::record_hash(0, &content) as u32;
-        Some(Outgoing {
+        Some(OutgoingMessage {
             id: format!("{}-{}-{content:08x}", visit.id.0, message.sequence),
             to: recipient.address(self.medium)?.to_owned(),
-            kind: plan::kind_of(message.topic).1,
+            kind: plan::kind_and_name(message.topic).1,
             language: recipient.language(),
             text: self.messenger.compose(&announcement, recipient.language())?,
         })
@@ -208,7 +208,7 @@ pub(super) fn report_failure(gateway: &GatewayState, medium: Medium, detail: &st
 pub(super) async fn send_blocking(
     messenger: &Arc<Messenger>,
     medium: Medium,
-    message: Outgoing,
+    message: OutgoingMessage,
 ) -> Result<(), DeliveryError> {
     let (messenger, (sender, result)) = (Arc::clone(messenger), tokio::sync::oneshot::channel());
     let thread = std::thread::Builder::new().name("message-sender".to_owned());

@@ -49,7 +49,8 @@ impl<'a> Visit<'a> {
             }
         };
         let facility = view.service_of(place)?.1.facility;
-        let (start, profile) = (view.start_of(specialist.place), &view.facility(facility)?.profile);
+        let (start, profile) =
+            (view.slot_start_of(specialist.place), &view.facility(facility)?.profile);
         Some(Self { id, booking, person, start, facility, profile, mode })
     }
 
@@ -66,7 +67,7 @@ impl<'a> Visit<'a> {
     }
 
     /// Returns the booking that this visit replaced, if the appointment was moved.
-    pub fn moved_from(&self) -> Option<CommitmentId> {
+    pub fn replaced_booking(&self) -> Option<CommitmentId> {
         self.booking.extras.as_ref().and_then(|extras| extras.transferred_from)
     }
 }
@@ -74,7 +75,7 @@ impl<'a> Visit<'a> {
 /// Returns the first booking of the visit that booking `id` belongs to.
 fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
     let mut first = id;
-    while let Some(earlier) = preceding_slot(view, first) {
+    while let Some(earlier) = preceding_booking(view, first) {
         first = earlier;
     }
     view.participants(first).map(|(participant, _)| participant).min().unwrap_or(first)
@@ -82,7 +83,7 @@ fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
 
 /// Returns the booking that was granted together with `id`, for the same service, in the slot just
 /// before it. A gap shorter than one slot is ignored, since it is only a buffer between slots.
-fn preceding_slot(view: &View, id: CommitmentId) -> Option<CommitmentId> {
+fn preceding_booking(view: &View, id: CommitmentId) -> Option<CommitmentId> {
     let span = |id: CommitmentId| {
         let Place::Slot(slot) = view.commitment(id)?.place else { return None };
         let agenda = view.agenda(slot.agenda)?;

@@ -7,7 +7,7 @@ use crate::errors::ApiError;
 use crate::limits::NEAREST_HOSPITALS;
 use crate::state::GatewayState;
 use ledger::model::{FacilityId, Position};
-use occupancy::outlook::{Spread, Thresholds};
+use occupancy::outlook::{ForecastSpread, Thresholds};
 use occupancy::{History, Region};
 use std::cmp::Reverse;
 use wire::convert::place;
@@ -24,11 +24,11 @@ pub(super) async fn get_current(
     let (snapshot, history) = (&selection.snapshot, gateway.bed_monitor.history());
     let days = history.daily_percent_by_state(area, snapshot.time.seconds());
     let thresholds = &gateway.settings.occupancy_thresholds;
-    let record = thresholds.track_record(&days);
-    let report = Report {
+    let record = thresholds.warning_accuracy(&days);
+    let report = ResponseBuilder {
         selection: &selection,
         history: &history,
-        spread: Spread::from_history(&days),
+        spread: ForecastSpread::from_history(&days),
         thresholds,
     };
     let total = report.region(selection.sum_by(|_| ()).remove(&()).unwrap_or_default());
@@ -57,14 +57,14 @@ pub(super) async fn get_current(
 }
 
 /// Builds the parts of one response.
-struct Report<'a> {
+struct ResponseBuilder<'a> {
     selection: &'a Selection,
     history: &'a History,
-    spread: Option<Spread>,
+    spread: Option<ForecastSpread>,
     thresholds: &'a Thresholds,
 }
 
-impl Report<'_> {
+impl ResponseBuilder<'_> {
     fn region(&self, totals: Totals) -> v1::RegionOccupancy {
         match (&self.selection.region, self.selection.facility) {
             (_, Some(facility)) => self.hospital(facility, totals),
@@ -91,8 +91,8 @@ impl Report<'_> {
             v1::OccupancyOutlook {
                 low_percent: range.map(|[low, _]| low),
                 high_percent: range.map(|[_, high]| high),
-                near_limit_percent: self.thresholds.nearby_limit(percent.round()),
-                reached_limit_percent: self.thresholds.reached_limit(percent.round()),
+                near_limit_percent: self.thresholds.approaching_threshold(percent.round()),
+                reached_limit_percent: self.thresholds.reached_threshold(percent.round()),
             }
         });
         v1::RegionOccupancy {

@@ -15,9 +15,9 @@ use wire::v1::occupancy_service_server::OccupancyService;
 use wire::{time, v1};
 
 /// The occupancy service.
-pub(crate) struct Occupancy(pub Arc<GatewayState>);
+pub(crate) struct OccupancyHandler(pub Arc<GatewayState>);
 
-impl OccupancyService for Occupancy {
+impl OccupancyService for OccupancyHandler {
     unary! {
         get_occupancy(&GetOccupancyRequest) -> GetOccupancyResponse = get_current;
         get_occupancy_history(&GetOccupancyHistoryRequest)

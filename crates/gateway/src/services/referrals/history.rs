@@ -38,7 +38,7 @@ pub(crate) async fn page(
     let record = view.referral(id);
     let care = record.map_or_else(
         || CareParties::from_events(&page.events),
-        |referral| CareParties::referral(&view, referral),
+        |referral| CareParties::for_referral(&view, referral),
     );
     gateway.check_ownership(
         call,

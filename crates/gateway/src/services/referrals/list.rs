@@ -25,7 +25,7 @@ type SortKey = [u64; 3];
 type SortedReferrals<'a> = Box<dyn Iterator<Item = (SortKey, ReferralId, &'a Referral)> + 'a>;
 
 /// Returns a page of referrals.
-pub(crate) async fn referrals(
+pub(crate) async fn list_referrals(
     gateway: &GatewayState,
     call: &CallContext,
     input: v1::ListReferralsRequest,
@@ -81,7 +81,7 @@ pub(crate) async fn referrals(
     } else {
         with_sort_keys(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
-    let (mut referrals, people, next) = page(&view, sorted, size, is_match);
+    let (mut referrals, people, next) = collect_page(&view, sorted, size, is_match);
     if query.without_people {
         referrals.iter_mut().for_each(|item| item.person.clear());
     } else {
@@ -120,14 +120,14 @@ pub(crate) async fn due_counter_referrals(
     };
     let owed = view.referrals_at_stage(Stage::ReturnOwed);
     let sorted = with_sort_keys(owed, |record| [0, record.since.micros()], from);
-    let (referrals, people, next) = page(&view, sorted, size, is_match);
+    let (referrals, people, next) = collect_page(&view, sorted, size, is_match);
     gateway.record_listed_people(call, people);
     let (next_page_token, revision) = (encode_page_token(&view, next, filter), view.revision().0);
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision })
 }
 
 /// Returns a page of the offers that a facility must answer.
-pub(crate) async fn offers(
+pub(crate) async fn list_offers(
     gateway: &GatewayState,
     call: &CallContext,
     input: v1::ListOffersRequest,
@@ -172,7 +172,7 @@ pub(crate) fn is_visible(
     view: &View,
     record: &Referral,
 ) -> bool {
-    let care = || CareParties::referral(view, record).with_readers(view, Some(record));
+    let care = || CareParties::for_referral(view, record).with_readers(view, Some(record));
     !call.caller.own_resources_only
         || gateway.check_ownership(call, view, &Resource::CareParties(care())).is_ok()
 }
@@ -229,7 +229,7 @@ fn with_sort_keys<'a>(
 
 /// Returns a page, the people in it, and the next page's key. The scan is bounded even if nothing
 /// matches.
-fn page(
+fn collect_page(
     view: &View,
     sorted: SortedReferrals<'_>,
     size: usize,

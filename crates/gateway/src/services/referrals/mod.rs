@@ -21,14 +21,14 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 
 /// The referral service.
-pub(crate) struct Referrals(pub Arc<GatewayState>);
+pub(crate) struct ReferralHandler(pub Arc<GatewayState>);
 
-impl ReferralService for Referrals {
+impl ReferralService for ReferralHandler {
     unary! {
         list_referral_history(&ListReferralHistoryRequest) -> ListReferralHistoryResponse =
             history::page;
-        list_referrals(ListReferralsRequest) -> ListReferralsResponse = list::referrals;
-        list_offers(ListOffersRequest) -> ListOffersResponse = list::offers;
+        list_referrals(ListReferralsRequest) -> ListReferralsResponse = list::list_referrals;
+        list_offers(ListOffersRequest) -> ListOffersResponse = list::list_offers;
         list_returns(ListReturnsRequest) -> ListReturnsResponse = list::due_counter_referrals;
     }
 
@@ -84,7 +84,7 @@ impl ReferralService for Referrals {
         let record = input.findings.as_ref().ok_or_else(missing);
         let triage_suggestion = record.and_then(|record| findings::suggest(Some(record)));
         let response = triage_suggestion.map(|triage_suggestion| v1::SuggestTriageResponse {
-            suggestion: triage_suggestion.map(findings::explained_message),
+            suggestion: triage_suggestion.map(findings::detailed_message),
             rules_version: findings::rules_version(),
         });
         call.respond(response.map_err(|error| InputError::from(error).into()))
@@ -100,7 +100,7 @@ impl ReferralService for Referrals {
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
             let record =
                 view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
-            let care = CareParties::referral(&view, record).with_readers(&view, Some(record));
+            let care = CareParties::for_referral(&view, record).with_readers(&view, Some(record));
             self.0.check_ownership(&call, &view, &Resource::CareParties(care))?;
             self.0.record_disclosure_async(&call, record.person, None, Purpose::Booking);
             let mut referral = referral_message::full_message(&view, id, record);
@@ -164,7 +164,7 @@ impl ReferralService for Referrals {
     }
 }
 
-impl Referrals {
+impl ReferralHandler {
     /// Finds a place for a new referral, so that the response can include one. It finds none if the
     /// referral has no triage level yet, or if the request is invalid. An invalid request's error
     /// is reported later, when the command is built.
@@ -243,7 +243,7 @@ fn referral_request(
 /// Returns the triage level suggested by the clinical findings. Errors are ignored here, because
 /// invalid findings are already rejected when the request is parsed.
 fn triage_suggestion(record: Option<&v1::Findings>) -> Option<v1::Suggestion> {
-    findings::suggest(record).ok().flatten().map(findings::explained_message)
+    findings::suggest(record).ok().flatten().map(findings::detailed_message)
 }
 
 fn state_response(changed: &AppliedChange) -> Result<v1::ReferralChangeResponse, ApiError> {
@@ -263,7 +263,7 @@ fn state_response(changed: &AppliedChange) -> Result<v1::ReferralChangeResponse,
     }
 }
 
-impl Referrals {
+impl ReferralHandler {
     /// Adds the patient's other open referrals and conflicting commitments to the response, because
     /// one of them may already meet the patient's need.
     async fn with_related_referrals(

@@ -20,9 +20,9 @@ use wire::v1::staff_service_server::StaffService;
 use wire::{FieldError, InputError, Problem, names, v1};
 
 /// The staff service.
-pub(crate) struct Staff(pub Arc<GatewayState>);
+pub(crate) struct StaffHandler(pub Arc<GatewayState>);
 
-impl StaffService for Staff {
+impl StaffService for StaffHandler {
     unary! {
         put_display_name(&PutDisplayNameRequest) -> ChangeResponse = put;
         get_display_names(&GetDisplayNamesRequest) -> GetDisplayNamesResponse = get;
@@ -54,7 +54,7 @@ async fn get(
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let mut members = Vec::new();
     for (index, name) in input.names.iter().enumerate() {
-        match resolve(&view, &format!("names[{index}]"), name) {
+        match resolve_members(&view, &format!("names[{index}]"), name) {
             Ok(named) => members.extend(named),
             Err(InputError::UnknownResource { .. }) => {}
             Err(error) => return Err(error.into()),
@@ -77,7 +77,11 @@ async fn get(
 /// Returns the staff members that the resource `name` selects and that have a display name: one
 /// login or practitioner, or all practitioners of a facility. Each is paired with its key in the
 /// response, which repeats the requested facility code (CLUES) even if that code has since changed.
-fn resolve(view: &View, field: &str, name: &str) -> Result<Vec<(String, StaffMember)>, InputError> {
+fn resolve_members(
+    view: &View,
+    field: &str,
+    name: &str,
+) -> Result<Vec<(String, StaffMember)>, InputError> {
     if name.starts_with("staff/") || name.contains("/practitioners/") {
         let member = staff::parse_member(view, field, name)?;
         return Ok(Vec::from_iter(view.display_name(member).map(|_| (name.to_owned(), member))));

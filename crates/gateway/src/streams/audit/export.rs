@@ -81,7 +81,7 @@ fn export_bounds(
         Err(error) => return Ok(Err(error)),
     };
     let first = if input.first == 0 { tree.first_retained() } else { Revision(input.first) };
-    let before = match tree.leaf_of(first)? {
+    let before = match tree.leaf_containing(first)? {
         Some(leaf) if leaf.number < end.batches => leaf.number,
         _ => return revision_not_reached(tree).map(Err),
     };

@@ -1,6 +1,6 @@
 //! Converts one item of a facility's stream to a command.
 
-use super::StreamSender;
+use super::StreamClient;
 use ledger::model::{
     AddedField, AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId,
     ServiceId,
@@ -13,12 +13,12 @@ use v1::capacity_item::Item;
 use wire::convert::{agenda, booking, capacity};
 use wire::{FieldError, InputError, Problem, names, v1};
 
-impl StreamSender {
+impl StreamClient {
     /// Converts a stream item to a command. Items that are naturally idempotent (a report has its
     /// own sequence number, an arrival names its commitment) need no request ID and can be resent
     /// at any time. Other items are deduplicated by their position in the stream, for as long as
     /// the ledger remembers the stream.
-    pub(super) fn command(
+    pub(super) fn build_command(
         &self,
         view: &View,
         item: &v1::CapacityItem,
@@ -55,7 +55,9 @@ impl StreamSender {
                 self.check_service(view, "report.service", report.service)?;
                 Operation::Report(report)
             }
-            Item::Heartbeat(heartbeat) => Operation::Heartbeat(self.heartbeat(view, heartbeat)?),
+            Item::Heartbeat(heartbeat) => {
+                Operation::Heartbeat(self.parse_heartbeat(view, heartbeat)?)
+            }
             Item::Acknowledgement(content) => {
                 let acknowledge = capacity::parse_acknowledgement(view, content)?;
                 self.check_service(view, "acknowledgement.service", acknowledge.service)?;
@@ -99,7 +101,7 @@ impl StreamSender {
         })
     }
 
-    fn heartbeat(&self, view: &View, input: &v1::Heartbeat) -> Result<Heartbeat, InputError> {
+    fn parse_heartbeat(&self, view: &View, input: &v1::Heartbeat) -> Result<Heartbeat, InputError> {
         const FACILITY_FIELD: &str = "heartbeat.facility";
         let facility = match self.facility {
             Some(facility) if input.facility.is_empty() => facility,

@@ -60,7 +60,7 @@ pub(crate) fn open(
 /// The identity and parameters of the client that sends on a facility stream, taken from the
 /// stream's first message.
 #[derive(Clone, Copy)]
-struct StreamSender {
+struct StreamClient {
     facility: Option<FacilityId>,
     stream_id: u128,
     author: Option<Author>,
@@ -72,7 +72,7 @@ struct StreamSender {
 /// A stream that is about to begin.
 struct StreamStart {
     gateway: Arc<GatewayState>,
-    sender: StreamSender,
+    sender: StreamClient,
     /// The initial messages: `StreamOpened`, followed by the live commitments unless the stream is
     /// resuming.
     initial_messages: Vec<Down>,
@@ -96,7 +96,7 @@ impl StreamStart {
             gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
             gateway.record_list_read(call, facility);
         }
-        let sender = StreamSender {
+        let sender = StreamClient {
             facility,
             stream_id,
             author,
@@ -249,7 +249,7 @@ fn live_commitment_messages(view: &View, facility: FacilityId) -> Vec<v1::LiveCo
 /// The parser of the facility's incoming messages.
 struct InboundParser {
     gateway: Arc<GatewayState>,
-    sender: StreamSender,
+    sender: StreamClient,
     /// The last item's sequence number.
     last_sequence: u64,
 }
@@ -316,7 +316,7 @@ impl InboundParser {
                 return Err(FieldError::new("sequence", Problem::NotIncreasing { previous }).into());
             }
             previous = item.sequence;
-            self.sender.command(view, item, not_after)
+            self.sender.build_command(view, item, not_after)
         };
         items.iter().map(command).collect()
     }

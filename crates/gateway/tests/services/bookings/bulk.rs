@@ -17,7 +17,7 @@ async fn set_up(beds: u32) -> World {
     world
 }
 
-fn book(place: u64) -> v1::Operation {
+fn book_operation(place: u64) -> v1::Operation {
     let take = v1::BulkTake { candidates: vec![place], ..Default::default() };
     v1::Operation { operation: Some(Asked::Book(take)) }
 }
@@ -49,8 +49,9 @@ async fn send_on_stream(
 async fn messages_are_answered_in_order_and_applied_once() {
     let world = set_up(100).await;
     let stream = request_id();
-    let messages: Vec<_> =
-        (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD_PLACE_NUMBER); 3])).collect();
+    let messages: Vec<_> = (0..40)
+        .map(|n| message(&stream, 1 + 3 * n, vec![book_operation(WARD_PLACE_NUMBER); 3]))
+        .collect();
     let responses =
         send_on_stream(&world, messages.clone()).await.expect("the stream has no error");
     assert_eq!(responses.len(), 40);
@@ -70,11 +71,11 @@ async fn messages_are_answered_in_order_and_applied_once() {
 async fn invalid_operation_gets_its_own_outcome() {
     let world = set_up(10).await;
     let operations = vec![
-        book(WARD_PLACE_NUMBER),
+        book_operation(WARD_PLACE_NUMBER),
         v1::Operation { operation: None },
-        book(1 << 60),
+        book_operation(1 << 60),
         v1::Operation { operation: Some(Asked::Cancel(999)) },
-        book(WARD_PLACE_NUMBER),
+        book_operation(WARD_PLACE_NUMBER),
     ];
     let responses = send_on_stream(&world, vec![message(&request_id(), 1, operations)]).await;
     let outcomes = &responses.expect("the stream has no error")[0].outcomes;
@@ -96,18 +97,23 @@ async fn invalid_message_ends_the_stream() {
             send_on_stream(&world, vec![message]).await.expect_err("the message is invalid");
         assert_eq!(reason(&ended), expected);
     };
-    check(message("", 1, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
-    check(message("no uuid", 1, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
-    check(message(&request_id(), 0, vec![book(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
-    check(message(&request_id(), 1, vec![book(WARD_PLACE_NUMBER); 8_193]), "BATCH_TOO_LARGE").await;
+    check(message("", 1, vec![book_operation(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
+    check(message("no uuid", 1, vec![book_operation(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT").await;
+    check(message(&request_id(), 0, vec![book_operation(WARD_PLACE_NUMBER)]), "INVALID_ARGUMENT")
+        .await;
+    check(
+        message(&request_id(), 1, vec![book_operation(WARD_PLACE_NUMBER); 8_193]),
+        "BATCH_TOO_LARGE",
+    )
+    .await;
     let slow = v1::StreamBookingsRequest {
         timeout_millis: 60_001,
-        ..message(&request_id(), 1, vec![book(WARD_PLACE_NUMBER)])
+        ..message(&request_id(), 1, vec![book_operation(WARD_PLACE_NUMBER)])
     };
     check(slow, "INVALID_ARGUMENT").await;
     let long = v1::StreamBookingsRequest {
         stream_id: "x".repeat(3 << 20),
-        ..message("", 1, vec![book(WARD_PLACE_NUMBER)])
+        ..message("", 1, vec![book_operation(WARD_PLACE_NUMBER)])
     };
     check(long, "MESSAGE_TOO_LARGE").await;
 }
@@ -119,7 +125,7 @@ async fn streams_end_first_when_the_node_stops() {
     let mut desk = world.booking().await;
     let stream = request_id();
     sender
-        .send(message(&stream, 1, vec![book(WARD_PLACE_NUMBER)]))
+        .send(message(&stream, 1, vec![book_operation(WARD_PLACE_NUMBER)]))
         .await
         .expect("the stream is open");
     let incoming = desk.stream_bookings(ReceiverStream::new(messages)).await;

@@ -1,6 +1,6 @@
 //! Who may read and change a patient's details, and what happens to them over time.
 
-use super::{ANA, PATIENT_HOSPITAL, Scenario, feed, grant, outcome};
+use super::{ANA_CURP_PREFIX, PATIENT_HOSPITAL, Scenario, feed, grant, outcome};
 use crate::callers::{Connection, HOSPITAL};
 use crate::people::consent::{OPERATOR, policy};
 use crate::people::registry::{by_curp, curp, keys, register, settings_with_keys};
@@ -33,12 +33,19 @@ fn put_request(person: &str, details: v1::PersonDetails) -> v1::PutPersonDetails
 
 /// Changes Ana's details, and returns the error reason.
 async fn put_details(caller: &Connection, details: v1::PersonDetails) -> String {
-    outcome(Details::new(caller.clone()).put_person_details(put_request(ANA, details)).await)
+    outcome(
+        Details::new(caller.clone())
+            .put_person_details(put_request(ANA_CURP_PREFIX, details))
+            .await,
+    )
 }
 
 /// Returns Ana's details, or the error reason.
 async fn get_details(caller: &Connection) -> Result<v1::PersonDetails, String> {
-    let request = v1::GetPersonDetailsRequest { person: by_curp(&curp(ANA)), ..Default::default() };
+    let request = v1::GetPersonDetailsRequest {
+        person: by_curp(&curp(ANA_CURP_PREFIX)),
+        ..Default::default()
+    };
     match Details::new(caller.clone()).get_person_details(request).await {
         Ok(response) => Ok(response.into_inner().details.unwrap_or_default()),
         error => Err(outcome(error)),
@@ -128,7 +135,8 @@ async fn updates_change_only_their_fields_and_can_be_retried() {
     assert_eq!(put_details(&desk, phone("123")).await, "INVALID_ARGUMENT");
 
     let clear = vec!["phone".to_owned()];
-    let request = v1::PutPersonDetailsRequest { clear, ..put_request(ANA, name("Ana Muestra")) };
+    let request =
+        v1::PutPersonDetailsRequest { clear, ..put_request(ANA_CURP_PREFIX, name("Ana Muestra")) };
     let mut details = Details::new(desk.clone());
     let first = details.put_person_details(request.clone()).await.expect("clear the phone");
     let again = details.put_person_details(request).await.expect("retry");
@@ -142,7 +150,7 @@ async fn updates_change_only_their_fields_and_can_be_retried() {
 async fn only_the_person_their_representative_and_their_staff_read() {
     let scenario = Scenario::with_name().await;
     let (_, beto) = citizen(&scenario.node, 9, BETO_CURP_PREFIX).await;
-    let operator = scenario.node.signed_in(&token_claims(1, Role::Operator));
+    let operator = scenario.node.connect_with_claims(&token_claims(1, Role::Operator));
     assert_eq!(get_details(&beto).await, Err("NOT_YOURSELF".into()));
     assert_eq!(put_details(&beto, name("Otra Prueba")).await, "NOT_YOURSELF");
     assert_eq!(get_details(&operator).await, Err("OTHER_ROLE".into()));
@@ -155,9 +163,10 @@ async fn only_the_person_their_representative_and_their_staff_read() {
     assert!(search(&ward, "prueba").await.is_empty());
     assert!(search(&scenario.outsider(), "nunez").await.is_empty());
 
-    let until = ledger::model::Day::of(scenario.node.world.nodes[0].replica.view().moment());
+    let until =
+        ledger::model::Day::from_moment(scenario.node.world.nodes[0].replica.view().moment());
     let represent = v1::AddRepresentativeRequest {
-        person: by_curp(&curp(ANA)),
+        person: by_curp(&curp(ANA_CURP_PREFIX)),
         representative: by_curp(&curp(BETO_CURP_PREFIX)),
         kind: v1::RepresentationKind::Helper.into(),
         until_date: wire::time::day_text(ledger::model::Day(until.0 + 30)),
@@ -175,7 +184,10 @@ async fn consent_opens_details_until_it_is_withdrawn() {
     let scenario = Scenario::with_name().await;
     let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
     let id = scenario.consent().await;
-    Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Green)).await.expect("book a bed");
+    Bookings::new(desk.clone())
+        .book(scenario.bed_request(v1::Triage::Green))
+        .await
+        .expect("book a bed");
     let summary = put_summary(&desk, "bookings/1").await;
     assert_eq!(read_case_patient(&ward, "bookings/1").await, (Some(NAME.into()), Some(summary)));
     assert_eq!(get_details(&desk).await, Ok(name(NAME)));
@@ -201,7 +213,8 @@ async fn ward_with_a_hold_sees_only_the_summary() {
     let scenario = Scenario::with_name().await;
     scenario.consent().await;
     let desk = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
-    let v1::BookRequest { legs, person, request_id, another, .. } = scenario.bed(v1::Triage::Green);
+    let v1::BookRequest { legs, person, request_id, another, .. } =
+        scenario.bed_request(v1::Triage::Green);
     let hold = v1::CreateHoldRequest { legs, person, request_id, another, ..Default::default() };
     Bookings::new(desk.clone()).create_hold(hold).await.expect("hold a bed");
     let summary = put_summary(&desk, "holds/1").await;
@@ -214,7 +227,7 @@ async fn ward_with_a_hold_sees_only_the_summary() {
 }
 
 #[tokio::test]
-async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
+async fn self_declared_basis_reveals_details_only_to_the_ward() {
     for triage in [v1::Triage::Green, v1::Triage::Red] {
         let scenario = Scenario::with_name().await;
         let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
@@ -222,7 +235,7 @@ async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
             scenario.record_statement().await;
         }
         assert_eq!(get_details(&ward).await, Err("NEEDS_PERMISSION".into()), "no booking yet");
-        Bookings::new(desk.clone()).book(scenario.bed(triage)).await.expect("book a bed");
+        Bookings::new(desk.clone()).book(scenario.bed_request(triage)).await.expect("book a bed");
         let summary = put_summary(&desk, "bookings/1").await;
         assert_eq!(read_case_patient(&desk, "bookings/1").await, (None, Some(summary)));
         assert_eq!(get_details(&desk).await, Err("NEEDS_PERMISSION".into()));
@@ -235,7 +248,10 @@ async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
 async fn cancelled_emergency_closes_details_to_the_ward() {
     let scenario = Scenario::with_name().await;
     let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
-    Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Red)).await.expect("book a bed");
+    Bookings::new(desk.clone())
+        .book(scenario.bed_request(v1::Triage::Red))
+        .await
+        .expect("book a bed");
     assert_eq!(read_case_patient(&ward, "bookings/1").await.0.as_deref(), Some(NAME));
     let (name, request_id) = ("bookings/1".to_owned(), request_id());
     let cancel = v1::CancelBookingRequest { name, request_id, ..Default::default() };
@@ -289,7 +305,7 @@ async fn urgent_referral_without_a_booking_opens_no_details() {
 }
 
 #[tokio::test]
-async fn repeated_reads_are_journalled_once_and_reach_no_facility() {
+async fn repeated_reads_are_journalled_once_and_not_sent_to_facilities() {
     let scenario = Scenario::with_name().await;
     let (ward, before) =
         (scenario.staff(31, Role::Facility, PATIENT_HOSPITAL), scenario.revision());
@@ -312,10 +328,12 @@ async fn repeated_reads_are_journalled_once_and_reach_no_facility() {
 async fn feed_stores_details_only_for_people_who_need_them() {
     let scenario = Scenario::new().await;
     set_details_days(&scenario.node.world, 90).await;
-    let mut request = v1::FeedAffiliationsRequest { sequence: 2, ..feed("IMS", &curp(ANA)) };
+    let mut request =
+        v1::FeedAffiliationsRequest { sequence: 2, ..feed("IMS", &curp(ANA_CURP_PREFIX)) };
     request.lines.extend(feed("IMS", &curp(BETO_CURP_PREFIX)).lines);
     request.lines.iter_mut().for_each(|line| line.details = Some(name(NAME)));
-    let mut people = People::new(scenario.node.signed_in(&token_claims(1, Role::Operator)));
+    let mut people =
+        People::new(scenario.node.connect_with_claims(&token_claims(1, Role::Operator)));
     let response = people.feed_affiliations(request).await.expect("apply the feed").into_inner();
     assert_eq!((response.details_stored, response.details_skipped), (1, 1));
     assert_eq!(get_details(&scenario.own).await, Ok(name(NAME)));
@@ -333,7 +351,7 @@ async fn details_follow_a_merge_and_a_key_rotation() {
     let (both, new) = (gateway(keys(2)).await, gateway(settings_with_keys(2, 2)).await);
     let mut ids = Vec::new();
     for (person, details) in [
-        (ANA, name(NAME)),
+        (ANA_CURP_PREFIX, name(NAME)),
         (BETO_CURP_PREFIX, v1::PersonDetails { full_name: "Otra".into(), ..phone("9511234567") }),
     ] {
         let registered = old.people().await.register_person(register(&curp(person))).await;
@@ -342,7 +360,7 @@ async fn details_follow_a_merge_and_a_key_rotation() {
             v1::PutPersonDetailsRequest { author: Some(OPERATOR), ..put_request(person, details) };
         Details::new(old.channel(0).await).put_person_details(request).await.expect("put details");
     }
-    let (duplicate, into) = (by_curp(&curp(BETO_CURP_PREFIX)), by_curp(&curp(ANA)));
+    let (duplicate, into) = (by_curp(&curp(BETO_CURP_PREFIX)), by_curp(&curp(ANA_CURP_PREFIX)));
     let (author, request_id) = (Some(OPERATOR), request_id());
     let merge =
         v1::MergePersonsRequest { duplicate, into, author, request_id, policy_version: None };
@@ -364,6 +382,6 @@ async fn details_follow_a_merge_and_a_key_rotation() {
     let merged = Some(v1::PersonDetails { full_name: NAME.into(), ..phone("+529511234567") });
     assert_eq!(read(both.channel(0).await).await, Ok(merged.clone()));
     assert_eq!(read(new.channel(0).await).await, Err("DETAILS_KEY_MISSING".into()));
-    both.people().await.register_person(register(&curp(ANA))).await.expect("migrate");
+    both.people().await.register_person(register(&curp(ANA_CURP_PREFIX))).await.expect("migrate");
     assert_eq!(read(new.channel(0).await).await, Ok(merged));
 }

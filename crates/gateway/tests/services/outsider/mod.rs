@@ -26,7 +26,7 @@ use wire::v1::{self, Purpose};
 /// outsiders work at [`HOSPITAL`], which belongs to IMB.
 const PATIENT_HOSPITAL: &str = "OCIMS000010";
 /// The CURP of a sample person, without its check digit.
-const ANA: &str = "XEXA400413MOCXXXA";
+const ANA_CURP_PREFIX: &str = "XEXA400413MOCXXXA";
 
 /// The test setup. The patient Ana has booking 0 at her own hospital, consent 0 for a third
 /// institution, and referral 0.
@@ -65,7 +65,7 @@ fn feed(code: &str, curp: &str) -> v1::FeedAffiliationsRequest {
     }
 }
 
-fn at_counter() -> Option<v1::Utterance> {
+fn counter_statement() -> Option<v1::Utterance> {
     Some(v1::Utterance { channel: v1::Channel::Counter.into(), witness: Some(17) })
 }
 
@@ -77,7 +77,7 @@ fn grant(institution: &str, statement: Option<v1::Utterance>) -> v1::GrantConsen
         from_time: None,
         until_time: Some(from_now(30 * 86_400)),
     };
-    let (person, scope) = (by_curp(&curp(ANA)), Some(scope));
+    let (person, scope) = (by_curp(&curp(ANA_CURP_PREFIX)), Some(scope));
     v1::GrantConsentRequest {
         person,
         scope,
@@ -96,14 +96,17 @@ impl Scenario {
         let hospital = crate::world::hospital(PATIENT_HOSPITAL, 4);
         world.import(vec![v1::FacilityRecord { institution_code: "IMS".into(), ..hospital }]).await;
         world.report(PATIENT_HOSPITAL, 1, 4).await;
-        let (ana, own) = citizen(&node, 8, ANA).await;
+        let (ana, own) = citizen(&node, 8, ANA_CURP_PREFIX).await;
         let scenario = Self { node, ana, own };
         scenario.put_policy(None, Vec::new()).await;
-        let operator = scenario.node.signed_in(&token_claims(1, Role::Operator));
+        let operator = scenario.node.connect_with_claims(&token_claims(1, Role::Operator));
         let mut register = People::new(operator);
-        register.feed_affiliations(feed("IMS", &curp(ANA))).await.expect("operators feed");
+        register
+            .feed_affiliations(feed("IMS", &curp(ANA_CURP_PREFIX)))
+            .await
+            .expect("operators feed");
         let change = v1::change_credential_request::Change::Issue.into();
-        let (person, request_id) = (by_curp(&curp(ANA)), request_id());
+        let (person, request_id) = (by_curp(&curp(ANA_CURP_PREFIX)), request_id());
         let issue =
             v1::ChangeCredentialRequest { person, change, request_id, ..Default::default() };
         register.change_credential(issue).await.expect("her first credential");
@@ -140,7 +143,7 @@ impl Scenario {
 
     fn staff(&self, principal: u64, role: Role, clues: &str) -> Connection {
         let facility = Clues::parse(clues).ok();
-        self.node.signed_in(&TokenClaims { facility, ..token_claims(principal, role) })
+        self.node.connect_with_claims(&TokenClaims { facility, ..token_claims(principal, role) })
     }
 
     fn outsider(&self) -> Connection {
@@ -166,7 +169,7 @@ impl Scenario {
         created.expect("any patient may be referred").into_inner()
     }
 
-    async fn history(&self, caller: &Connection) -> String {
+    async fn try_read_history(&self, caller: &Connection) -> String {
         let by = Some(v1::list_booking_history_request::By::Person(self.patient_id()));
         let request = v1::ListBookingHistoryRequest { by, ..Default::default() };
         outcome(
@@ -174,33 +177,36 @@ impl Scenario {
         )
     }
 
-    fn bed(&self, triage: v1::Triage) -> v1::BookRequest {
+    fn bed_request(&self, triage: v1::Triage) -> v1::BookRequest {
         let (person, triage) = (self.patient_id(), triage.into());
         v1::BookRequest { person, triage, another: true, ..book(&ward(HOSPITAL)) }
     }
 
     async fn record_death(&self, caller: &Connection) -> String {
-        let (person, request_id) = (by_curp(&curp(ANA)), request_id());
+        let (person, request_id) = (by_curp(&curp(ANA_CURP_PREFIX)), request_id());
         let request = v1::RecordDeathRequest { person, request_id, ..Default::default() };
         outcome(People::new(caller.clone()).record_death(self.with_patient(request)).await)
     }
 
     async fn record_statement(&self) -> u64 {
         let granted =
-            Consents::new(self.outsider()).grant_consent(grant("IMB", at_counter())).await;
+            Consents::new(self.outsider()).grant_consent(grant("IMB", counter_statement())).await;
         granted.expect("staff record consents").into_inner().id
     }
 }
 
 #[tokio::test]
-async fn staff_statement_books_once_and_needs_a_colleague_for_records() {
+async fn staff_stated_consent_allows_one_booking_until_countersigned() {
     let scenario = Scenario::new().await;
     let (id, mut bookings) =
         (scenario.record_statement().await, Bookings::new(scenario.outsider()));
-    assert_eq!(scenario.history(&scenario.outsider()).await, "NEEDS_PERMISSION");
-    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Green)).await), "");
-    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Green)).await), "NEEDS_PERMISSION");
-    let (person, purpose) = (by_curp(&curp(ANA)), Purpose::Booking.into());
+    assert_eq!(scenario.try_read_history(&scenario.outsider()).await, "NEEDS_PERMISSION");
+    assert_eq!(outcome(bookings.book(scenario.bed_request(v1::Triage::Green)).await), "");
+    assert_eq!(
+        outcome(bookings.book(scenario.bed_request(v1::Triage::Green)).await),
+        "NEEDS_PERMISSION"
+    );
+    let (person, purpose) = (by_curp(&curp(ANA_CURP_PREFIX)), Purpose::Booking.into());
     let verify = v1::VerifyRequest { person, purpose, ..Default::default() };
     let verified =
         People::new(scenario.outsider()).verify(verify).await.expect("verify the person");
@@ -215,7 +221,7 @@ async fn staff_statement_books_once_and_needs_a_colleague_for_records() {
         let mut signer = Consents::new(scenario.staff(principal, Role::Desk, clues));
         assert_eq!(outcome(signer.countersign_consent(request).await), expected);
     }
-    assert_eq!(scenario.history(&scenario.outsider()).await, "");
+    assert_eq!(scenario.try_read_history(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
@@ -223,7 +229,8 @@ async fn only_the_persons_own_credential_is_evidence() {
     let scenario = Scenario::new().await;
     let (other, _) = citizen(&scenario.node, 9, "XEXB400413HOCXXXA").await;
     let mut consents = Consents::new(scenario.outsider());
-    let unwitnessed = at_counter().map(|statement| v1::Utterance { witness: None, ..statement });
+    let unwitnessed =
+        counter_statement().map(|statement| v1::Utterance { witness: None, ..statement });
     let mut present = async |credential_code| {
         let request = v1::GrantConsentRequest { credential_code, ..grant("IMB", unwitnessed) };
         outcome(consents.grant_consent(request).await)
@@ -234,9 +241,9 @@ async fn only_the_persons_own_credential_is_evidence() {
     {
         assert_eq!(present(forged).await, "INVALID_ARGUMENT");
     }
-    assert_eq!(scenario.history(&scenario.outsider()).await, "NEEDS_PERMISSION");
+    assert_eq!(scenario.try_read_history(&scenario.outsider()).await, "NEEDS_PERMISSION");
     assert_eq!(present(code(1, scenario.ana, 1)).await, "");
-    assert_eq!(scenario.history(&scenario.outsider()).await, "");
+    assert_eq!(scenario.try_read_history(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
@@ -245,7 +252,8 @@ async fn outsider_revokes_only_what_their_facility_recorded() {
     let statement = scenario.record_statement().await;
     let code = crate::people::citizens::credential_code(1, scenario.ana, 1);
     for (id, code, expected) in [(0, "", "NOT_YOURS"), (statement, "", ""), (0, &code, "")] {
-        let (statement, credential_code, request_id) = (at_counter(), code.into(), request_id());
+        let (statement, credential_code, request_id) =
+            (counter_statement(), code.into(), request_id());
         let request = v1::RevokeConsentRequest {
             id,
             given: statement,
@@ -272,7 +280,7 @@ async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
     assert_eq!(outcome(by_outsider), "NOT_YOUR_INSTITUTION");
     assert_eq!(outcome(Consents::new(scenario.own.clone()).dispute_consent(dispute()).await), "");
 
-    let auditor = Consents::new(scenario.node.signed_in(&token_claims(2, Role::Auditor)));
+    let auditor = Consents::new(scenario.node.connect_with_claims(&token_claims(2, Role::Auditor)));
     let open = async || {
         let listed =
             auditor.clone().list_consent_disputes(v1::ListConsentDisputesRequest::default()).await;
@@ -292,7 +300,8 @@ async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
 async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
     let scenario = Scenario::new().await;
     let id = scenario.record_statement().await;
-    let booked = Bookings::new(scenario.outsider()).book(scenario.bed(v1::Triage::Green)).await;
+    let booked =
+        Bookings::new(scenario.outsider()).book(scenario.bed_request(v1::Triage::Green)).await;
     let name = booked.expect("the statement covers it").into_inner().grants[0].name.clone();
     let dispute = v1::DisputeConsentRequest { id, request_id: request_id(), ..Default::default() };
     Consents::new(scenario.own.clone())
@@ -303,7 +312,7 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
         [(v1::Disposal::Keep, "NOT_YOUR_INSTITUTION"), (v1::Disposal::Release, "")]
     {
         let (name, disposition, statement, request_id) =
-            (name.clone(), disposition.into(), at_counter(), request_id());
+            (name.clone(), disposition.into(), counter_statement(), request_id());
         let request = v1::DecideBookingRequest {
             name,
             disposal: disposition,
@@ -321,9 +330,10 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
 }
 
 #[tokio::test]
-async fn death_needs_coverage_or_an_arrival() {
+async fn recording_a_death_needs_coverage_or_an_arrival() {
     let scenario = Scenario::new().await;
-    let booked = Bookings::new(scenario.outsider()).book(scenario.bed(v1::Triage::Red)).await;
+    let booked =
+        Bookings::new(scenario.outsider()).book(scenario.bed_request(v1::Triage::Red)).await;
     let name = booked.expect("an emergency needs no consent").into_inner().grants[0].name.clone();
     assert_eq!(scenario.record_death(&scenario.outsider()).await, "NOT_YOUR_INSTITUTION");
     let close = v1::CloseReferralRequest {
@@ -345,7 +355,11 @@ async fn death_needs_coverage_or_an_arrival() {
 async fn feed_needs_the_policys_permission() {
     let scenario = Scenario::new().await;
     let send = async || {
-        outcome(People::new(scenario.outsider()).feed_affiliations(feed("IMB", &curp(ANA))).await)
+        outcome(
+            People::new(scenario.outsider())
+                .feed_affiliations(feed("IMB", &curp(ANA_CURP_PREFIX)))
+                .await,
+        )
     };
     assert_eq!(send().await, "FEED_NOT_PERMITTED");
     scenario
@@ -358,7 +372,7 @@ async fn feed_needs_the_policys_permission() {
 async fn citizen_cannot_set_triage() {
     let scenario = Scenario::new().await;
     let mut bookings = Bookings::new(scenario.own.clone());
-    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Red)).await), "OTHER_ROLE");
+    assert_eq!(outcome(bookings.book(scenario.bed_request(v1::Triage::Red)).await), "OTHER_ROLE");
     let (legs, triage, request_id) =
         (vec![leg(&ward(HOSPITAL))], v1::Triage::Red.into(), request_id());
     let hold = v1::CreateHoldRequest { legs, triage, request_id, ..Default::default() };
@@ -383,7 +397,8 @@ async fn citizens_referral_is_visible_to_covering_desks_only() {
 #[tokio::test]
 async fn auditor_cannot_enter_a_judicial_order() {
     let scenario = Scenario::new().await;
-    let mut auditor = Policies::new(scenario.node.signed_in(&token_claims(2, Role::Auditor)));
+    let mut auditor =
+        Policies::new(scenario.node.connect_with_claims(&token_claims(2, Role::Auditor)));
     assert_eq!(outcome(auditor.enter_order(v1::EnterOrderRequest::default()).await), "OTHER_ROLE");
 }
 

@@ -5,7 +5,7 @@
 //! `CUPO_SEED=N` adds another seed.
 
 use super::random_request::RequestGenerator;
-use super::{ANA, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
+use super::{ANA_CURP_PREFIX, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
 use crate::callers::Connection;
 use crate::people::registry::{by_curp, curp};
 use http_body_util::{BodyExt, Full};
@@ -72,7 +72,7 @@ fn protected_state(view: &View, ana: PersonId) -> String {
 
 /// Tries each way of reading Ana's data as `caller`, and returns the names of those that succeed.
 async fn successful_reads(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
-    let person = || by_curp(&curp(ANA));
+    let person = || by_curp(&curp(ANA_CURP_PREFIX));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));
     let record =
         scenario.with_patient(v1::GetPersonRequest { person: person(), ..Default::default() });
@@ -93,7 +93,7 @@ async fn successful_reads(scenario: &Scenario, caller: &Connection) -> Vec<&'sta
         ),
         ("booking", outcome(Bookings::new(caller.clone()).get_booking(booking).await)),
         ("referral", outcome(Referrals::new(caller.clone()).get_referral(referral).await)),
-        ("history", scenario.history(caller).await),
+        ("history", scenario.try_read_history(caller).await),
     ];
     for (read, reason) in &reads {
         let denials = ["", "NEEDS_PERMISSION", "NOT_YOURS", "NOT_YOUR_INSTITUTION"];

@@ -1,7 +1,7 @@
 //! Builds a plausible random request for any method from its descriptor, so that new methods and
 //! fields are covered without a change here.
 
-use super::{ANA, PATIENT_HOSPITAL, need};
+use super::{ANA_CURP_PREFIX, PATIENT_HOSPITAL, need};
 use crate::callers::HOSPITAL;
 use crate::people::consent::from_now;
 use crate::people::registry::{by_curp, curp};
@@ -69,7 +69,7 @@ impl<'a> RequestGenerator<'a> {
 
     fn value(&mut self, field: &FieldDescriptor) -> Option<Value> {
         Some(match (field.kind(), field.name()) {
-            (Kind::Message(message), name) => Value::Message(self.nested(&message, name)?),
+            (Kind::Message(message), name) => Value::Message(self.nested_message(&message, name)?),
             (Kind::Enum(values), _) => {
                 let values: Vec<_> = values.values().skip(1).map(|value| value.number()).collect();
                 Value::EnumNumber(*values.choose(self.rng)?)
@@ -85,7 +85,11 @@ impl<'a> RequestGenerator<'a> {
         })
     }
 
-    fn nested(&mut self, descriptor: &MessageDescriptor, field: &str) -> Option<DynamicMessage> {
+    fn nested_message(
+        &mut self,
+        descriptor: &MessageDescriptor,
+        field: &str,
+    ) -> Option<DynamicMessage> {
         let bytes = match descriptor.name() {
             "Author" | "Consistency" | "Duration" | "Findings" => return None,
             "Timestamp" if field == "until_time" => from_now(30 * 86_400).encode_to_vec(),
@@ -120,7 +124,7 @@ impl<'a> RequestGenerator<'a> {
 
     fn reference(&mut self) -> v1::PersonReference {
         let person = match self.rng.random_range(0..8) {
-            0 => return by_curp(&curp(ANA)).expect("a reference"),
+            0 => return by_curp(&curp(ANA_CURP_PREFIX)).expect("a reference"),
             1 => return by_curp(&curp("XEXB400413HOCXXXA")).expect("a reference"),
             2 => Person::Temporary(v1::TemporaryIdentifier {
                 kind: v1::Standing::Unidentified.into(),

@@ -50,7 +50,7 @@ fn day_from_now(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
     // Convert the ledger's day to the `identity` crate's `Day` by formatting and parsing the date,
     // as `cupo credential sign` does.
-    let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
+    let today = wire::time::day_text(ledger::model::Day::from_moment(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
 }
 
@@ -98,7 +98,7 @@ async fn only_a_verified_account_stores_its_profile() {
         };
         node.world.policies().await.put_policy(put).await.expect("the policy is valid");
         let request = sign_in(Proof::LlaveMxCode("code".into()));
-        let response = AccessServiceClient::new(node.anonymous()).sign_in(request).await;
+        let response = AccessServiceClient::new(node.connect_anonymously()).sign_in(request).await;
         let token = response.expect("the sign-in succeeds").into_inner().token;
         if level == "basic" {
             assert_eq!(node.world.nodes[0].replica.view().details_count(), 0);
@@ -129,7 +129,7 @@ async fn signed_in_citizen_needs_a_verified_account_to_consent() {
             level,
         ))
         .await;
-        let mut anonymous = AccessServiceClient::new(node.anonymous());
+        let mut anonymous = AccessServiceClient::new(node.connect_anonymously());
         let page = v1::GetSignInPageRequest { state: "s 1".into() };
         let page = anonymous
             .get_sign_in_page(page)
@@ -169,7 +169,7 @@ async fn counter_sign_in_needs_staff_and_a_valid_credential() {
     let node = AuthenticatedNode::new().await;
     let person = by_curp(&curp("XEXA400413MOCXXXA"));
     let desk = token_claims(17, Role::Desk);
-    let mut people = PeopleServiceClient::new(node.signed_in(&desk));
+    let mut people = PeopleServiceClient::new(node.connect_with_claims(&desk));
     let request =
         v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
     people.register_person(request).await.expect("register the person");
@@ -178,10 +178,10 @@ async fn counter_sign_in_needs_staff_and_a_valid_credential() {
         let (person, generation, code) = (person.clone(), 1, String::new());
         sign_in(Proof::Credential(v1::ShownCredential { person, generation, code }))
     };
-    let mut anonymous = AccessServiceClient::new(node.anonymous());
+    let mut anonymous = AccessServiceClient::new(node.connect_anonymously());
     let error = anonymous.sign_in(present()).await.expect_err("the caller is not staff");
     assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_MISSING"));
-    let mut counter = AccessServiceClient::new(node.signed_in(&desk));
+    let mut counter = AccessServiceClient::new(node.connect_with_claims(&desk));
     let error = counter.sign_in(present()).await.expect_err("the person has no credential");
     assert_eq!(&*reason(&error), "LOGIN_UNPROVEN");
     let code = sign_in(Proof::LlaveMxCode("code".into()));
@@ -202,7 +202,8 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
     };
     node.world.policies().await.put_policy(put).await.expect("open enrolment to all cohorts");
     let holder = curp("XEXA400413MOCXXXA");
-    let mut people = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let mut people =
+        PeopleServiceClient::new(node.connect_with_claims(&token_claims(1, Role::Operator)));
     let request = v1::RegisterPersonRequest { author: None, ..register(&holder) };
     let number =
         people.register_person(request).await.expect("register the person").into_inner().number;
@@ -219,7 +220,8 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
         let code = credential_code(seed, person, generation);
         let request =
             sign_in(Proof::Credential(v1::ShownCredential { code, ..Default::default() }));
-        let mut counter = AccessServiceClient::new(node.signed_in(&token_claims(17, Role::Desk)));
+        let mut counter =
+            AccessServiceClient::new(node.connect_with_claims(&token_claims(17, Role::Desk)));
         counter
             .sign_in(request)
             .await

@@ -103,7 +103,7 @@ impl Scenario {
         Some(v1::PersonReference { person, ..Default::default() })
     }
 
-    fn hold(&self) -> v1::CreateHoldRequest {
+    fn hold_request(&self) -> v1::CreateHoldRequest {
         v1::CreateHoldRequest {
             legs: vec![leg(&ward(HOSPITAL))],
             person: self.number.clone(),
@@ -191,7 +191,7 @@ impl Scenario {
     pub async fn revoke(&self, consent: u64) {
         let revoke = v1::RevokeConsentRequest {
             id: consent,
-            given: Some(app_utterance()),
+            given: Some(app_statement()),
             author: Some(CITIZEN),
             request_id: request_id(),
             ..Default::default()
@@ -201,7 +201,8 @@ impl Scenario {
 
     /// Holds a place with a consent request, which Ana then grants.
     pub async fn hold_with_consent(&self) -> v1::GrantResponse {
-        let with_consent_request = v1::CreateHoldRequest { ask_person: true, ..self.hold() };
+        let with_consent_request =
+            v1::CreateHoldRequest { ask_person: true, ..self.hold_request() };
         let held = self
             .world
             .booking()
@@ -214,7 +215,7 @@ impl Scenario {
             id: request.id,
             granted: true,
             until_time: Some(from_now(86_400)),
-            given: Some(app_utterance()),
+            given: Some(app_statement()),
             author: Some(CITIZEN),
             request_id: request_id(),
             ..Default::default()
@@ -228,7 +229,7 @@ impl Scenario {
     }
 }
 
-fn app_utterance() -> v1::Utterance {
+fn app_statement() -> v1::Utterance {
     v1::Utterance { channel: v1::Channel::App.into(), witness: None }
 }
 
@@ -266,7 +267,7 @@ async fn verification_reports_the_start_date_of_a_consent() {
     let scenario = scenario().await;
     let today = || {
         let now = u64::try_from(from_now(0).seconds).expect("the clock is after 1970");
-        wire::time::day_text(Day::of(Moment::from_seconds(now)))
+        wire::time::day_text(Day::from_moment(Moment::from_seconds(now)))
     };
     let before = today();
     scenario.hold_with_consent().await;
@@ -328,10 +329,12 @@ async fn failed_verification_does_not_fail_the_batch() {
 async fn cross_institution_hold_waits_for_consent() {
     let scenario = scenario().await;
     let mut desk = scenario.world.booking().await;
-    let error = desk.create_hold(scenario.hold()).await.expect_err("there is no legal basis");
+    let error =
+        desk.create_hold(scenario.hold_request()).await.expect_err("there is no legal basis");
     assert_eq!(reason(&error), "NEEDS_PERMISSION");
 
-    let with_consent_request = v1::CreateHoldRequest { ask_person: true, ..scenario.hold() };
+    let with_consent_request =
+        v1::CreateHoldRequest { ask_person: true, ..scenario.hold_request() };
     let held = desk
         .create_hold(with_consent_request)
         .await
@@ -343,7 +346,7 @@ async fn cross_institution_hold_waits_for_consent() {
     assert_eq!(request.holds, [held.grants[0].name.clone()]);
     let no = v1::AnswerConsentRequestRequest {
         id: request.id,
-        given: Some(app_utterance()),
+        given: Some(app_statement()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
@@ -377,7 +380,7 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     assert_eq!(consent.commitments.len(), 1);
     let revoke = v1::RevokeConsentRequest {
         id: consent.id,
-        given: Some(app_utterance()),
+        given: Some(app_statement()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
@@ -389,7 +392,8 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let again = v1::RevokeConsentRequest { request_id: request_id(), ..revoke };
     assert_eq!(reason(&consents.revoke_consent(again).await.expect_err("once")), "CONSENT_OVER");
     let mut desk = scenario.world.booking().await;
-    let error = desk.create_hold(scenario.hold()).await.expect_err("the consent is revoked");
+    let error =
+        desk.create_hold(scenario.hold_request()).await.expect_err("the consent is revoked");
     assert_eq!(reason(&error), "NEEDS_PERMISSION");
 
     let waiting = scenario.permissions().await.undecided.remove(0);
@@ -397,7 +401,7 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let decide = v1::DecideBookingRequest {
         name: waiting.name,
         disposal: v1::Disposal::Keep.into(),
-        given: Some(app_utterance()),
+        given: Some(app_statement()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
@@ -412,16 +416,20 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
 async fn emergency_crosses_institutions_and_needs_justification() {
     let scenario = scenario().await;
     let mut desk = scenario.world.booking().await;
-    let yellow = v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..scenario.hold() };
+    let yellow =
+        v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..scenario.hold_request() };
     assert_eq!(
         reason(&desk.create_hold(yellow).await.expect_err("yellow is not an emergency")),
         "NEEDS_PERMISSION"
     );
-    let anonymous =
-        v1::CreateHoldRequest { triage: v1::Triage::Red.into(), author: None, ..scenario.hold() };
+    let anonymous = v1::CreateHoldRequest {
+        triage: v1::Triage::Red.into(),
+        author: None,
+        ..scenario.hold_request()
+    };
     let error = desk.create_hold(anonymous).await.expect_err("an emergency needs an author");
     assert_eq!(reason(&error), "NEEDS_PERMISSION");
-    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold() };
+    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold_request() };
     let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
     scenario.confirm(&held).await.expect("confirm the emergency hold");
 
@@ -454,7 +462,7 @@ async fn emergency_crosses_institutions_and_needs_justification() {
     assert!(owed.justifications.is_empty());
 
     // After an emergency declared in error, the patient decides on the booking.
-    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold() };
+    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold_request() };
     let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
     scenario.confirm(&held).await.expect("confirm the emergency hold");
     let owed =

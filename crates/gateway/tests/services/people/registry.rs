@@ -60,7 +60,7 @@ fn feed(sequence: u64) -> v1::FeedAffiliationsRequest {
     }
 }
 
-fn line(curp: &str) -> v1::AffiliationLine {
+fn affiliation_line(curp: &str) -> v1::AffiliationLine {
     v1::AffiliationLine {
         person: by_curp(curp),
         coverage: v1::Coverage::Active.into(),
@@ -122,7 +122,8 @@ async fn key_rotation_migrates_people_to_the_new_key() {
     let ids = [number(&old, &all[0]).await, number(&old, &all[1]).await];
 
     assert_eq!(number(&both, &all[0]).await, ids[0]);
-    let feed_part = v1::FeedAffiliationsRequest { lines: vec![line(&all[1])], ..feed(1) };
+    let feed_part =
+        v1::FeedAffiliationsRequest { lines: vec![affiliation_line(&all[1])], ..feed(1) };
     let fed =
         both.people().await.feed_affiliations(feed_part.clone()).await.expect("apply the feed");
     assert_eq!((fed.get_ref().changed, fed.get_ref().unknown), (1, 0));
@@ -243,7 +244,7 @@ async fn feed_parts_are_applied_in_sequence() {
     let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
     let feed = |sequence: u64, coverage: v1::Coverage| {
-        let line = line(&curp("XEXA400413MOCXXXA"));
+        let line = affiliation_line(&curp("XEXA400413MOCXXXA"));
         let lines = vec![v1::AffiliationLine { coverage: coverage.into(), ..line }];
         v1::FeedAffiliationsRequest { lines, ..feed(sequence) }
     };

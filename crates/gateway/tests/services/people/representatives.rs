@@ -42,7 +42,7 @@ async fn helper_can_book_only_while_the_representation_lasts() {
     let (son, his) = citizen(&node, 9, SON).await;
     let desk = |code| {
         let institution = InstitutionCode::parse(code);
-        node.signed_in(&TokenClaims { institution, ..token_claims(17, Role::Desk) })
+        node.connect_with_claims(&TokenClaims { institution, ..token_claims(17, Role::Desk) })
     };
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
@@ -57,7 +57,7 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         request_id: request_id(),
         ..Default::default()
     };
-    let operator = node.signed_in(&token_claims(1, Role::Operator));
+    let operator = node.connect_with_claims(&token_claims(1, Role::Operator));
     PeopleServiceClient::new(operator).feed_affiliations(feed).await.expect("apply the feed");
     let mut bookings = BookingServiceClient::new(his.clone());
     let bed = || acting_for(mother, book(&ward(HOSPITAL)));

@@ -45,7 +45,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
             person: scenario.by_person_id(),
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
-            until_date: wire::time::day_text(Day::of(Moment::from_seconds(tomorrow))),
+            until_date: wire::time::day_text(Day::from_moment(Moment::from_seconds(tomorrow))),
             details: None,
         }],
         author: Some(OPERATOR),

@@ -96,7 +96,7 @@ async fn slots_keep_local_time_all_year_and_retry_is_idempotent() {
 }
 
 #[tokio::test]
-async fn closure_lists_bookings_and_needs_strand_to_proceed() {
+async fn closure_lists_bookings_and_needs_the_strand_flag() {
     let (world, hours) = clinic("America/Mexico_City", 10).await;
     let first = slots(&world).await.remove(0).name;
     world.booking().await.book(book(&first)).await.expect("book the slot");
@@ -193,7 +193,7 @@ async fn zone_change_reports_old_and_new_appointment_times() {
 }
 
 #[tokio::test]
-async fn leader_opens_days_that_are_due() {
+async fn leader_releases_slots_for_days_that_are_due() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     let (before, replica) = (slots(&world).await.len(), &world.nodes[0].replica);
     // Simulate a cluster that was down for weeks, by storing a timetable whose next release of

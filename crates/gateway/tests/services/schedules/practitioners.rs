@@ -6,7 +6,10 @@ use wire::v1;
 
 const ZONE: &str = "America/Mexico_City";
 
-fn staffed_by(hours: &v1::PublishScheduleRequest, numbers: &[u32]) -> v1::PublishScheduleRequest {
+fn with_practitioners(
+    hours: &v1::PublishScheduleRequest,
+    numbers: &[u32],
+) -> v1::PublishScheduleRequest {
     let shift = |number: &u32| v1::Shift { practitioner: *number, ..hours.shifts[0].clone() };
     let shifts = numbers.iter().map(shift).collect();
     v1::PublishScheduleRequest { shifts, request_id: request_id(), ..hours.clone() }
@@ -26,13 +29,14 @@ async fn practitioner_has_one_patient_at_a_time_across_services() {
     world.import(vec![record]).await;
     let (mut desk, mut capacity) = (world.booking().await, world.capacity().await);
     let annex = ROOM.replace("room", "annex");
-    let same = capacity.publish_schedule(staffed_by(&hours, &[7, 7])).await;
+    let same = capacity.publish_schedule(with_practitioners(&hours, &[7, 7])).await;
     assert_eq!(reason(&same.expect_err("the shifts overlap")), "INVALID_ARGUMENT");
     capacity
-        .publish_schedule(staffed_by(&hours, &[7, 8]))
+        .publish_schedule(with_practitioners(&hours, &[7, 8]))
         .await
         .expect("different practitioners may overlap");
-    let other = v1::PublishScheduleRequest { service: annex.clone(), ..staffed_by(&hours, &[7]) };
+    let other =
+        v1::PublishScheduleRequest { service: annex.clone(), ..with_practitioners(&hours, &[7]) };
     capacity.publish_schedule(other).await.expect("publish the second service's schedule");
     let mut in_annex = async || {
         let request = v1::ListSlotsRequest { parent: annex.clone(), ..Default::default() };

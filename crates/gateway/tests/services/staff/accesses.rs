@@ -127,7 +127,7 @@ async fn review(client: &mut Client, name: &str, note: &str, reopen: bool) -> Re
 }
 
 #[tokio::test]
-async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
+async fn finding_stays_reviewed_until_reopened_or_its_count_grows() {
     let scenario = scenario().await;
     scenario.world.upgrade_to_newest().await;
     let client = &mut Client::new(scenario.world.channel(0).await);

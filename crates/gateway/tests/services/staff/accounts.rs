@@ -47,7 +47,7 @@ fn nurse(username: &str) -> NewAccount {
 }
 
 /// A registered account's holder.
-struct Holder {
+struct AccountHolder {
     username: String,
     key: AuthenticatorKey,
     /// The authenticator code that the holder entered to accept the invitation.
@@ -135,7 +135,7 @@ impl Cluster {
     }
 
     /// Opens an account's invitation link on one node, and accepts the invitation on another.
-    async fn accept(&self, account: &v1::Account, password: &str) -> Reply<Holder> {
+    async fn accept(&self, account: &v1::Account, password: &str) -> Reply<AccountHolder> {
         let secret = account.invitation_link.split_once("?secret=").expect("a link").1.to_owned();
         let request = v1::GetInvitationRequest { secret: secret.clone(), ..Default::default() };
         let invitation = reply(self.client(1).await.get_invitation(request).await)?;
@@ -149,10 +149,10 @@ impl Cluster {
             ..Default::default()
         };
         let token = reply(self.client(2).await.accept_invitation(request).await)?.token;
-        Ok(Holder { username: account.username.clone(), key, first_code, token })
+        Ok(AccountHolder { username: account.username.clone(), key, first_code, token })
     }
 
-    async fn register(&self, account: NewAccount) -> Holder {
+    async fn register(&self, account: NewAccount) -> AccountHolder {
         let invited = self.invite(&self.operator, vec![account]).await.expect("an invitation");
         self.accept(&invited[0], PASSWORD).await.expect("a registration")
     }
@@ -178,7 +178,7 @@ impl Cluster {
     }
 
     /// Returns the kinds of the journal's events about accounts.
-    async fn journal(&self) -> Vec<String> {
+    async fn account_event_kinds(&self) -> Vec<String> {
         let of = Some(v1::search_events_request::Of::Facility(format!("facilities/{HOSPITAL}")));
         let request =
             with_token(&self.operator, v1::SearchEventsRequest { of, ..Default::default() });
@@ -228,7 +228,7 @@ async fn link_and_code_each_work_once_across_nodes() {
 }
 
 #[tokio::test]
-async fn only_someone_with_one_factor_can_lock_an_account() {
+async fn lockout_counts_only_attempts_with_one_correct_factor() {
     let cluster = Cluster::start().await;
     let ana = cluster.register(nurse("ana")).await;
     let state = async || cluster.list(&cluster.operator).await.expect("a list")[0].state();
@@ -254,7 +254,7 @@ async fn only_someone_with_one_factor_can_lock_an_account() {
 #[tokio::test]
 async fn new_invitation_and_revocation_end_sessions_everywhere() {
     let cluster = Cluster::start().await;
-    let assert_ended = async |holder: &Holder, revision| {
+    let assert_ended = async |holder: &AccountHolder, revision| {
         for caller in cluster.callers(&holder.token, revision).await {
             assert_eq!(error(caller), "LOGIN_UNPROVEN");
         }
@@ -273,7 +273,7 @@ async fn new_invitation_and_revocation_end_sessions_everywhere() {
 
     cluster.revoke(&cluster.operator, "ana").await.expect("a revocation");
     assert_ended(&ana, cluster.revoke(&cluster.operator, "ana").await.expect("a repeat")).await;
-    let mut journal = cluster.journal().await;
+    let mut journal = cluster.account_event_kinds().await;
     journal.sort();
     assert_eq!(
         journal,
@@ -318,7 +318,7 @@ async fn manager_cannot_widen_their_own_access() {
 }
 
 #[tokio::test]
-async fn table_of_200_is_all_or_nothing_and_safe_to_repeat() {
+async fn inviting_200_accounts_is_atomic_and_idempotent() {
     let cluster = Cluster::start().await;
     let staff: Vec<_> = (0..200).map(|number| nurse(&format!("user{number}"))).collect();
     for last in [nurse("a b"), nurse("USER7")] {
@@ -342,7 +342,7 @@ async fn table_of_200_is_all_or_nothing_and_safe_to_repeat() {
 }
 
 #[tokio::test]
-async fn token_of_an_account_that_a_restore_lost_is_rejected() {
+async fn token_is_rejected_if_its_account_was_lost_in_a_restore() {
     let cluster = Cluster::start().await;
     let login = Author { principal: (1 << 52) - 1, role: Role::Facility };
     let clues = Clues::parse(HOSPITAL).expect("a valid CLUES");

@@ -8,7 +8,7 @@ use wire::v1;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 #[tokio::test]
-async fn own_staff_add_a_ward_that_an_import_leaves_open() {
+async fn ward_added_by_staff_stays_open_after_an_import() {
     let node = AuthenticatedNode::new().await;
     let request = |code: &str, beds| v1::AddFacilityServiceRequest {
         parent: format!("facilities/{HOSPITAL}"),

@@ -14,5 +14,5 @@ use ledger::model::{Clues, Role};
 /// is empty.
 fn staff(node: &AuthenticatedNode, role: Role, principal: u64, clues: &str) -> Connection {
     let facility = Clues::parse(clues).ok();
-    node.signed_in(&TokenClaims { facility, ..token_claims(principal, role) })
+    node.connect_with_claims(&TokenClaims { facility, ..token_claims(principal, role) })
 }

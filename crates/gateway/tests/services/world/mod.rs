@@ -33,10 +33,10 @@ use wire::v1::policy_service_client::PolicyServiceClient;
 
 /// The in-memory network of reachable nodes.
 #[derive(Clone, Default)]
-pub struct Mesh(Arc<Mutex<BTreeMap<u64, Replica>>>);
+pub struct MemoryNetwork(Arc<Mutex<BTreeMap<u64, Replica>>>);
 
 #[async_trait::async_trait]
-impl Network for Mesh {
+impl Network for MemoryNetwork {
     async fn call(
         &self,
         to: &Member,
@@ -65,7 +65,7 @@ pub struct Node {
 /// A test cluster.
 pub struct World {
     pub nodes: Vec<Node>,
-    mesh: Mesh,
+    mesh: MemoryNetwork,
 }
 
 impl World {
@@ -90,7 +90,7 @@ impl World {
 
     /// Starts nodes that are not yet in a cluster.
     pub async fn uninitialized(nodes: u64, settings: Settings) -> Self {
-        let mesh = Mesh::default();
+        let mesh = MemoryNetwork::default();
         let mut served = Vec::new();
         for id in 1..=nodes {
             let replica = start(id, &mesh).await;
@@ -101,7 +101,7 @@ impl World {
 
     /// Wraps a node that is already serving.
     pub fn from_node(node: Node) -> Self {
-        Self { nodes: vec![node], mesh: Mesh::default() }
+        Self { nodes: vec![node], mesh: MemoryNetwork::default() }
     }
 
     /// Disconnects a node from the network.
@@ -232,7 +232,7 @@ pub fn settings(id: u64) -> replica::Settings {
     settings
 }
 
-async fn start(id: u64, mesh: &Mesh) -> Replica {
+async fn start(id: u64, mesh: &MemoryNetwork) -> Replica {
     let settings = settings(id);
     let mut parts = Dependencies::new(
         Arc::new(MemoryDisk::new(id)),

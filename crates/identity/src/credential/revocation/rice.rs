@@ -16,7 +16,7 @@ pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
             bits.push(1, 1);
         }
         bits.push(0, 1);
-        bits.push(difference & low_bits(width), width);
+        bits.push(difference & low_bits_mask(width), width);
         lower_bound = number.saturating_add(1);
     }
     bits.finish()
@@ -52,7 +52,7 @@ fn remainder_bits(count: usize) -> Option<u32> {
     Some(63 - count.checked_ilog2()?)
 }
 
-fn low_bits(width: u32) -> u64 {
+fn low_bits_mask(width: u32) -> u64 {
     (1 << width) - 1
 }
 

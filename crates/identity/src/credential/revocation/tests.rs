@@ -138,7 +138,7 @@ fn an_older_list_does_not_replace_a_newer() {
 }
 
 #[track_caller]
-fn check_flipped(bit: usize) {
+fn assert_bit_flip_rejected(bit: usize) {
     let mut bytes = list(5).sign(&issuer(1));
     let bit = bit % (bytes.len() * 8);
     bytes[bit / 8] ^= 1 << (bit % 8);
@@ -148,7 +148,7 @@ fn check_flipped(bit: usize) {
 #[test]
 fn bit_flip_in_each_byte_is_rejected() {
     for byte in 0..list(5).sign(&issuer(1)).len() {
-        check_flipped(byte * 8 + byte % 8);
+        assert_bit_flip_rejected(byte * 8 + byte % 8);
     }
 }
 
@@ -166,6 +166,6 @@ proptest! {
 
     #[test]
     fn random_bit_flip_is_rejected(bit in 0..1_000_000_usize) {
-        check_flipped(bit);
+        assert_bit_flip_rejected(bit);
     }
 }

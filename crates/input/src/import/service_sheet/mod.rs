@@ -42,7 +42,7 @@ const SERVICE_COLUMNS: [Column; 8] = [
 
 /// Returns whether a table is a service sheet. A specialty alone does not make it one, because
 /// lists of hospitals use that heading for the kind of hospital.
-pub(super) fn lists_services(row: &Row<'_>) -> bool {
+pub(super) fn is_service_sheet(row: &Row<'_>) -> bool {
     row.has(Column::BedArea) || (row.has(Column::Service) && row.has(Column::Specialty))
 }
 
@@ -60,11 +60,11 @@ pub struct ServiceSheet {
     /// The line of each service.
     service_lines: BTreeMap<(Clues, ServiceCode), u64>,
     /// The filled-in cells that describe each facility.
-    details: BTreeMap<Clues, Details>,
+    details: BTreeMap<Clues, FacilityCells>,
 }
 
 /// A row's filled-in cells that describe its facility, by column.
-type Details = BTreeMap<Column, String>;
+type FacilityCells = BTreeMap<Column, String>;
 
 impl ServiceSheet {
     pub(super) fn heading(&self, column: Column) -> Option<&str> {
@@ -75,7 +75,7 @@ impl ServiceSheet {
 /// One row of a service sheet.
 struct SheetRow {
     line: u64,
-    details: Details,
+    details: FacilityCells,
     /// The facility, if this is the first row that gives its name.
     facility: Option<ParsedRow>,
     service: Option<PutService>,
@@ -111,7 +111,7 @@ impl Reader {
         });
         let columns = self.sheet.headings.keys().filter(|key| !SERVICE_COLUMNS.contains(key));
         let cells = columns.map(|column| (*column, row.get(*column).to_owned()));
-        let details: Details = cells.filter(|(_, text)| !text.is_empty()).collect();
+        let details: FacilityCells = cells.filter(|(_, text)| !text.is_empty()).collect();
         let has_name =
             [Column::Name, Column::CommercialName].iter().any(|c| details.contains_key(c));
         let rows = self.rows.entry(clues).or_default();
@@ -150,7 +150,13 @@ impl Reader {
     }
 
     /// Rejects the rows that describe the facility differently than `details`, which are on `line`.
-    fn check_details(&mut self, clues: Clues, line: u64, details: &Details, rows: &[SheetRow]) {
+    fn check_details(
+        &mut self,
+        clues: Clues,
+        line: u64,
+        details: &FacilityCells,
+        rows: &[SheetRow],
+    ) {
         for row in rows {
             let differs = |(column, text): &(&Column, &String)| {
                 details.get(column).is_none_or(|first| normalize(first) != normalize(text))
@@ -183,7 +189,7 @@ impl Reader {
     }
 
     fn reject(&mut self, line: u64, clues: Clues, column: Column, problem: Problem) {
-        let kind = DiagnosticKind::Rejected(RowRejection::at(column, problem));
+        let kind = DiagnosticKind::Rejected(RowRejection::in_column(column, problem));
         self.report(line, clues.as_str(), kind);
     }
 

@@ -1,6 +1,6 @@
 //! Compares a service sheet with the cluster, so that every conflict is found before any change.
 
-use super::{Details, ServiceSheet, too_many_services};
+use super::{FacilityCells, ServiceSheet, too_many_services};
 use crate::import::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use crate::import::columns::Column;
 use crate::import::diagnostic::{Problem, RowRejection, Warning};
@@ -185,7 +185,7 @@ impl Plan<'_> {
         self.report(
             line,
             row,
-            DiagnosticKind::Rejected(RowRejection::at(Column::Service, problem)),
+            DiagnosticKind::Rejected(RowRejection::in_column(Column::Service, problem)),
         );
     }
 
@@ -196,7 +196,11 @@ impl Plan<'_> {
 
 /// Replaces the defaults of empty cells with the stored values, so that a sheet without coordinates
 /// does not move a hospital to the centre of its state.
-fn fill_empty_cells(profile: &mut FacilityProfile, filled: &Details, stored: FacilityProfile) {
+fn fill_empty_cells(
+    profile: &mut FacilityProfile,
+    filled: &FacilityCells,
+    stored: FacilityProfile,
+) {
     if !filled.contains_key(&Column::Level) {
         profile.level = stored.level;
     }

@@ -19,7 +19,7 @@ use wire::v1::{BedType, ServiceRecord};
 /// Returns the row's service, or `None` if the row only describes a facility.
 pub(super) fn read(row: &Row<'_>) -> Result<Option<PutService>, RowRejection> {
     if let Some((column, error)) = row.ignored_formula_error() {
-        return Err(RowRejection::at(column, Problem::MalformedLine(error)));
+        return Err(RowRejection::in_column(column, Problem::MalformedLine(error)));
     }
     let mut record = match (is_blank(row, Column::BedArea), is_blank(row, Column::Specialty)) {
         (false, true) => read_ward(row)?,
@@ -96,7 +96,7 @@ fn parse<T>(
 }
 
 fn reject(column: Column, texts: impl Into<Texts<String>>) -> RowRejection {
-    RowRejection::at(column, Problem::InvalidValue(texts.into()))
+    RowRejection::in_column(column, Problem::InvalidValue(texts.into()))
 }
 
 /// Parses yes or no. An empty cell means no.

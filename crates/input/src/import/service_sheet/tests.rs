@@ -144,7 +144,7 @@ fn every_choice_of_a_template_is_a_distinct_service() {
 }
 
 /// Returns the facility as the cluster would have it after an import.
-fn stored(row: &PutFacility) -> Facility {
+fn stored_facility(row: &PutFacility) -> Facility {
     let record = facility_record(row);
     let service = |service: &wire::v1::ServiceRecord| Service {
         name: service_name(&service.code),
@@ -173,7 +173,7 @@ fn service_name(code: &str) -> String {
 #[test]
 fn edited_sheet_is_compared_with_the_cluster() {
     let original = read(&[(HOSPITAL_CELLS, "Ward,general,40,,,,")]);
-    let mut facility = stored(&original.facilities[0].1);
+    let mut facility = stored_facility(&original.facilities[0].1);
     let beds = |count| ConfirmedBeds([(service_name("ward"), count)].into());
     let compare = |facility: &Facility, confirmed: &ConfirmedBeds, row: (&str, &str)| {
         let mut catalogue = read(&[row]);

@@ -79,7 +79,7 @@ impl ParsedNeed {
     /// Returns the error to report if the text mentions urgency without clearly naming a triage
     /// level.
     #[must_use]
-    pub const fn unclear_triage(&self) -> Option<&ValueError> {
+    pub const fn triage_error(&self) -> Option<&ValueError> {
         self.unclear_triage.as_ref()
     }
 
@@ -133,7 +133,7 @@ impl ParsedNeed {
 
     /// Returns a copy without the patient's age, sex and reason.
     #[must_use]
-    pub fn without_summary(&self) -> Self {
+    pub fn without_personal_data(&self) -> Self {
         let bed = BedNeed { age_group: self.age_group().into(), ..self.bed };
         Self { bed, summary: CaseSummary::default(), corrections: Vec::new(), ..self.clone() }
     }

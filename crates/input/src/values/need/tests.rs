@@ -119,9 +119,9 @@ fn every_need_is_read_back_from_its_text() {
     let areas = (1..).map_while(|number| BedArea::try_from(number).ok());
     let beds = areas.map(|area| BedNeed { area: area.into(), ventilator: true, ..base.bed });
     let specialties = (1..).take_while(|number| Specialty::try_from(*number).is_ok());
-    let all = beds
-        .map(|bed| ParsedNeed { bed, ..base.clone() })
-        .chain(specialties.map(|specialty| ParsedNeed { specialty, ..base.without_summary() }));
+    let all = beds.map(|bed| ParsedNeed { bed, ..base.clone() }).chain(
+        specialties.map(|specialty| ParsedNeed { specialty, ..base.without_personal_data() }),
+    );
     for need in all {
         for language in [Language::Es, Language::En] {
             let text = need.to_text(language);
@@ -135,7 +135,7 @@ fn every_need_is_read_back_from_its_text() {
 #[test]
 fn text_without_summary_has_no_personal_data() {
     let typed = parse("UCI mujer 70 años infarto rojo");
-    assert_eq!(typed.without_summary().to_text(Language::Es), "UCI adulto rojo");
+    assert_eq!(typed.without_personal_data().to_text(Language::Es), "UCI adulto rojo");
 }
 
 #[test]

@@ -32,7 +32,7 @@ impl AvailabilitySummary {
 
     /// Returns a lower bound of the occupancy, in thousandths.
     #[must_use]
-    pub const fn least_load_permille(self) -> u16 {
+    pub const fn min_load_permille(self) -> u16 {
         match self {
             Self::Available { load_twelfths } => load_twelfths as u16 * 1_000 / 12,
             _ => 0,

@@ -212,7 +212,7 @@ impl Ward {
     /// Returns the number of commitments without a bed: those that the ward's report does not
     /// include, minus its free beds. The ward is *overcommitted* if the result is above zero.
     #[must_use]
-    pub fn overcommitted(&self) -> u32 {
+    pub fn overcommitted_beds(&self) -> u32 {
         self.unaccounted.saturating_sub(self.gross_free_beds())
     }
 

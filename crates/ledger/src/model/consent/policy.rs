@@ -74,7 +74,7 @@ impl Policy {
 
     /// The staff logins that may send affiliation feeds.
     #[must_use]
-    pub fn feeders(&self) -> &[Author] {
+    pub fn feed_senders(&self) -> &[Author] {
         self.feeders.0.as_ref().map_or(&[], |feeders| &feeders.all)
     }
 }

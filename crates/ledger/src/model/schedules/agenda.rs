@@ -94,7 +94,7 @@ impl AgendaShape {
 
     /// Returns the number of slots that start in `from..before`.
     #[must_use]
-    pub fn count_between(&self, from: Moment, before: Moment) -> u32 {
+    pub fn slot_count_between(&self, from: Moment, before: Moment) -> u32 {
         self.first_slot_from(before).saturating_sub(self.first_slot_from(from))
     }
 

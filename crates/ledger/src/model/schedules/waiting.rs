@@ -33,7 +33,7 @@ pub struct WaitingEntry {
 impl WaitingEntry {
     /// Returns the earliest start of a slot that can be offered at `now`.
     #[must_use]
-    pub fn earliest_offer(&self, now: Moment) -> Moment {
+    pub fn earliest_offer_start(&self, now: Moment) -> Moment {
         self.earliest.max(now.plus_seconds(WAITING_LEAD_TIME_SECONDS))
     }
 
@@ -41,6 +41,6 @@ impl WaitingEntry {
     /// received `WAITING_OFFERS_MAX` offers.
     #[must_use]
     pub fn is_exhausted(&self, now: Moment) -> bool {
-        self.latest <= self.earliest_offer(now) || self.offered.len() >= WAITING_OFFERS_MAX
+        self.latest <= self.earliest_offer_start(now) || self.offered.len() >= WAITING_OFFERS_MAX
     }
 }

@@ -45,7 +45,7 @@ impl Acknowledge {
             };
             ward.awaiting_return.remove(&self.number);
             ward.returned += 1;
-            (ward.available(), ward.overcommitted())
+            (ward.available(), ward.overcommitted_beds())
         });
         context.state.refresh_availability(self.service);
         let (available, overcommitted) = changed.unwrap_or_default();

@@ -126,7 +126,7 @@ impl Report {
             let Some(ward) = &mut service.ward else {
                 unreachable!("the service was checked to have a ward")
             };
-            let before = (ward.available(), ward.overcommitted());
+            let before = (ward.available(), ward.overcommitted_beds());
             let report = self.to_ward_report();
             // A report that repeats the previous numbers counts as fresh only if it says that the
             // beds were recounted. Repeats are common: 45 % of hospitals' daily reports repeat the
@@ -143,7 +143,7 @@ impl Report {
             ward.unaccounted.0 = ward.count_unreported_commitments();
             let contradicted = ward.count_contradictions(|id| commitments.get(id.0));
             ward.contradicted = AddedField((contradicted > 0).then_some(contradicted));
-            let now = (ward.available(), ward.overcommitted());
+            let now = (ward.available(), ward.overcommitted_beds());
             if now != before && now.0 > 0 {
                 ward.placed_through = AddedField(Some(ward.last_number));
             }

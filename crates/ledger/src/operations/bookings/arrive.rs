@@ -23,7 +23,7 @@ impl Arrive {
             return Ok(Done::Plain);
         }
         context.check_not_too_early(booking.place)?;
-        let basis = context.basis_for(self.commitment, Action::Receive)?;
+        let basis = context.legal_basis_for(self.commitment, Action::Receive)?;
 
         context.set_basis(self.commitment, basis);
         if matches!(booking.place, Place::Bed(_)) {
@@ -44,7 +44,7 @@ impl Arrive {
         context.emit(Some(facility), EventKind::Arrived { commitment, crossing });
         context.on_arrival(commitment);
         context.on_bed_occupied(commitment);
-        context.record_closed_referrals(commitment);
+        context.record_referral_close_time(commitment);
         Ok(Done::Plain)
     }
 }

@@ -35,7 +35,7 @@ impl ApplyContext<'_> {
         if booking.status == Status::Arrived {
             return Err(Rejection::AlreadyArrived);
         }
-        if self.state.start_of(booking.place) <= self.moment {
+        if self.state.slot_start_of(booking.place) <= self.moment {
             return Err(Rejection::SlotBegun);
         }
         if self.state.agenda_of(slot)?.blocked.contains(&slot.index) {

@@ -24,7 +24,7 @@ impl Confirm {
         let hold = context.active_hold(self.commitment, self.fencing)?;
         let mut bases = [None; HOLD_ITEMS_MAX];
         for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
-            *basis = context.basis_for(member, Action::Book)?;
+            *basis = context.legal_basis_for(member, Action::Book)?;
         }
 
         for (member, basis) in hold.group_ids(self.commitment).zip(bases) {

@@ -83,19 +83,19 @@ impl Correct {
         if booking.status == CANCELLED {
             check_can_uncancel(context, &booking)?;
         }
-        let number = context.restored_ward_number(self.commitment, &booking, before)?;
+        let number = context.restored_commitment_number(self.commitment, &booking, before)?;
         context.restored_stage(self.commitment, &booking, before)?;
         let basis = match before {
-            Status::Booked => context.basis_for(self.commitment, Action::Book)?,
+            Status::Booked => context.legal_basis_for(self.commitment, Action::Book)?,
             // A patient who had already arrived gets the booking back even if no legal basis is
             // valid any more; the lost basis is replaced with `Kept`.
-            _ => context.basis_for(self.commitment, Action::Receive).unwrap_or_else(|_| {
+            _ => context.legal_basis_for(self.commitment, Action::Receive).unwrap_or_else(|_| {
                 booking.basis().map(|basis| context.basis_for_kept_booking(Some(basis)))
             }),
         };
 
         let deadline = context.restored_deadline(&booking, before);
-        context.undo_status(self.commitment, self.ended, number, deadline);
+        context.undo_status_change(self.commitment, self.ended, number, deadline);
         let facility = context.locate_place(booking.place).1;
         let (commitment, ended, reason) = (self.commitment, self.ended, self.reason.clone());
         let corrected = EventKind::Corrected { commitment, ended, number, deadline, reason };

@@ -97,7 +97,7 @@ impl Exchange {
         for (id, referral, new) in moves {
             let new = context.grant(new, true);
             context.link_referral(id, referral);
-            context.on_moved(id, new);
+            context.on_booking_moved(id, new);
             context.record_replacement(id, new);
         }
         Ok(Done::Granted(Granted {

@@ -34,7 +34,7 @@ impl Extend {
         }
         let mut bases = [None; HOLD_ITEMS_MAX];
         for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
-            *basis = context.basis_for(member, Action::Hold)?;
+            *basis = context.legal_basis_for(member, Action::Hold)?;
         }
 
         for (member, basis) in hold.group_ids(self.commitment).zip(bases) {

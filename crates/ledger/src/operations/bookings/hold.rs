@@ -160,7 +160,9 @@ impl Hold {
             Some(person) => {
                 let declared = referral.and_then(|id| context.state.referrals.find_open(id).ok());
                 let declarer = declared.map(Referral::triaged_by).or(context.author);
-                self.authorize_crossing(context, first, person, declarer, &choices, &mut bases)?
+                self.authorize_cross_institution(
+                    context, first, person, declarer, &choices, &mut bases,
+                )?
             }
             None => None,
         };
@@ -254,7 +256,7 @@ impl Hold {
                     before.filter(|(item, at)| item.candidates[usize::from(*at)] == *place).count()
                 },
             };
-            let (choice, basis) = search.first_acceptable(&item.candidates)?;
+            let (choice, basis) = search.first_acceptable_place(&item.candidates)?;
             (choices[index], bases[index]) = (choice, basis);
             if holder.is_some() && index + 1 < self.items.len() {
                 held.extend(context.state.held_bed_class(item.candidates[usize::from(choice)]));
@@ -281,7 +283,7 @@ impl Hold {
     /// Handles the side effects of cross-institution care: one consent request for all items, and
     /// one justification for an emergency. Returns the consent request's deadline, if one was
     /// created.
-    fn authorize_crossing(
+    fn authorize_cross_institution(
         &self,
         context: &mut ApplyContext<'_>,
         first: CommitmentId,
@@ -427,7 +429,10 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
     PlaceSearch<'_, W, T>
 {
     /// Returns the index and legal basis of the first acceptable candidate.
-    pub fn first_acceptable(&self, candidates: &[Place]) -> Result<(u8, Option<Basis>), Rejection> {
+    pub fn first_acceptable_place(
+        &self,
+        candidates: &[Place],
+    ) -> Result<(u8, Option<Basis>), Rejection> {
         let mut best_rejection: Option<Rejection> = None;
         for (at, place) in candidates.iter().enumerate() {
             match self.check_candidate(*place) {

@@ -34,7 +34,7 @@ impl ApplyContext<'_> {
         let (first, items) = (CommitmentId(self.state.next_commitment), participants.len() as u8);
         for (id, _, new) in &participants {
             let new = self.grant(new.clone(), true);
-            self.on_moved(*id, new);
+            self.on_booking_moved(*id, new);
             self.record_replacement(*id, new);
         }
         participants.iter().for_each(|(_, vacated, _)| self.offer_to_waiting_list(*vacated));

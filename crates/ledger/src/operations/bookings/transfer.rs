@@ -51,7 +51,7 @@ impl Transfer {
             return context.move_group(self.commitment, &self.candidates);
         }
         let (vacated, is_single) = (booking.place, booking.series().is_none());
-        let granted = self.move_single(context, booking, context.booker())?;
+        let granted = self.move_single_booking(context, booking, context.booker())?;
         if is_single {
             context.on_direct_booking(granted.first);
         }
@@ -61,7 +61,7 @@ impl Transfer {
 
     /// Moves one booking. It does not offer the freed place to the waiting list; the calling
     /// function must do that.
-    pub(crate) fn move_single(
+    pub(crate) fn move_single_booking(
         &self,
         context: &mut ApplyContext<'_>,
         booking: Commitment,
@@ -98,7 +98,7 @@ impl Transfer {
             },
             taken: |_: &Place| 0,
         };
-        let (choice, basis) = search.first_acceptable(&self.candidates)?;
+        let (choice, basis) = search.first_acceptable_place(&self.candidates)?;
         if basis.is_some() && context.author.is_none() {
             return Err(Rejection::RoleMissing);
         }
@@ -121,7 +121,7 @@ impl Transfer {
         let old = (self.commitment, &booking);
         let new = context.build_replacement(old, place, self.arrival_seconds, extras);
         let first = context.grant(new, false);
-        context.on_moved(self.commitment, first);
+        context.on_booking_moved(self.commitment, first);
         context.end_commitment(self.commitment, Ending::Transferred);
         context.record_replacement(self.commitment, first);
         if booking.status == Status::Arrived {

@@ -31,7 +31,7 @@ impl TransferSeries {
         let clock = LocalTime(horizon.unwrap_or_default());
         let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
         let places = places.collect::<Result<Vec<_>, Rejection>>()?;
-        let local = |state: &State, place| clock.to_local_micros(state.start_of(place));
+        let local = |state: &State, place| clock.to_local_micros(state.slot_start_of(place));
         let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();
         // When moving to later times, move the last visit first, because a visit's new slot may be
@@ -56,14 +56,14 @@ impl TransferSeries {
                 let transfer =
                     Transfer { commitment: visits[index], candidates, arrival_seconds: 0 };
                 let booking = context.state.find_commitment(visits[index])?.clone();
-                transfer.move_single(context, booking, booker).map_err(
-                    |rejection| match rejection {
+                transfer.move_single_booking(context, booking, booker).map_err(|rejection| {
+                    match rejection {
                         rejection if is_unavailable(&rejection) => {
                             Rejection::SeriesBroken { starts }
                         }
                         rejection => rejection,
-                    },
-                )?;
+                    }
+                })?;
             }
             Ok(())
         })?;

@@ -56,7 +56,7 @@ impl AnswerConsentRequest {
         let dependents: Vec<CommitmentId> = dependents.collect();
         context.check_may_answer_for(Some(request.person), dependents.iter().copied())?;
         let ConsentAnswer::Yes { until } = self.answer else {
-            context.close_request(self.request);
+            context.close_consent_request(self.request);
             let person = request.person;
             let answered =
                 EventKind::ConsentAnswered { request: self.request, person, consent: None };
@@ -84,7 +84,7 @@ impl AnswerConsentRequest {
             dispute: AddedField(None),
         })?;
 
-        context.close_request(self.request);
+        context.close_consent_request(self.request);
         let (request, person) = (self.request, request.person);
         let answered = EventKind::ConsentAnswered { request, person, consent: Some(consent) };
         context.emit(None, answered);
@@ -99,8 +99,8 @@ impl AnswerConsentRequest {
             // The hold may already have been withdrawn in this loop, together with its group.
             let held = context.state.find_commitment(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
-                Some(_) => context.basis_given_current(id, Action::Hold, statement),
-                None => context.basis_for(id, Action::Hold),
+                Some(_) => context.reevaluate_basis(id, Action::Hold, statement),
+                None => context.legal_basis_for(id, Action::Hold),
             };
             match permitted {
                 Ok(basis) if held => {

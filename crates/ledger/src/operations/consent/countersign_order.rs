@@ -18,14 +18,14 @@ impl CountersignOrder {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownOrder`],
     /// [`Rejection::OrderOver`], [`Rejection::SameOfficer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let officer = context.require_officer()?;
+        let officer = context.require_order_officer()?;
         let order = context.state.legal_bases.orders.get(self.order.0);
         let order = order.ok_or(Rejection::UnknownOrder)?;
         if has_ended(order, context.moment) {
             return Err(Rejection::OrderOver);
         }
         if order.entered_by.principal == officer.principal
-            || context.state.accounts.may_share_holder(order.entered_by, officer)
+            || context.state.accounts.may_be_same_person(order.entered_by, officer)
         {
             return Err(Rejection::SameOfficer);
         }

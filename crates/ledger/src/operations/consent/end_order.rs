@@ -21,7 +21,7 @@ impl EndOrder {
     /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Rejection::RoleMissing`],
     /// [`Rejection::UnknownOrder`], [`Rejection::OrderOver`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        context.require_officer()?;
+        context.require_order_officer()?;
         let order = context.state.legal_bases.orders.get(self.order.0);
         let order = order.ok_or(Rejection::UnknownOrder)?;
         let (person, moment) = (order.person, context.moment);

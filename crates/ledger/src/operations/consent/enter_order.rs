@@ -30,7 +30,7 @@ impl EnterOrder {
     /// [`Rejection::PersonErased`], [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
     /// [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let entered_by = context.require_officer()?;
+        let entered_by = context.require_order_officer()?;
         if self.issuer.is_empty() || self.case.is_empty() {
             return Err(Rejection::ReasonMissing);
         }
@@ -67,7 +67,7 @@ impl EnterOrder {
 
 impl ApplyContext<'_> {
     /// Returns the caller if the policy lets their role enter and countersign judicial orders.
-    pub(crate) fn require_officer(&self) -> Result<Author, Rejection> {
+    pub(crate) fn require_order_officer(&self) -> Result<Author, Rejection> {
         let policy = self.state.legal_bases.policy();
         let is_officer =
             |author: &Author| policy.is_some_and(|(_, policy)| policy.order_roles.has(author.role));

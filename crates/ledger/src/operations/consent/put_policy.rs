@@ -66,7 +66,7 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
     let mut seconds = seconds.into_iter().chain(policy.overdue_seconds.0);
     let bound = if policy.rules.len() > POLICY_RULES_MAX
         || !policy.rules.iter().all(is_valid_rule)
-        || policy.feeders().len() > FEED_SENDERS_MAX
+        || policy.feed_senders().len() > FEED_SENDERS_MAX
     {
         Limit::Rules
     } else if policy.cohorts.len() > COHORTS_MAX

@@ -28,7 +28,7 @@ impl ReviewBooking {
 
         match context.state.basis_at_visit_start(commitment) {
             Ok(basis) => context.set_basis(self.commitment, basis),
-            Err(_) => context.request_decision(self.commitment),
+            Err(_) => context.request_patient_decision(self.commitment),
         }
         Ok(Done::Plain)
     }

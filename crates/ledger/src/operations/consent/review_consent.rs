@@ -27,7 +27,7 @@ impl CountersignConsent {
         let statement = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());
         let Some(statement) = statement else { return Ok(Done::Plain) };
         if statement.recorded_by.principal == signer.principal
-            || context.state.accounts.may_share_holder(statement.recorded_by, signer)
+            || context.state.accounts.may_be_same_person(statement.recorded_by, signer)
         {
             return Err(Rejection::SameOfficer);
         }

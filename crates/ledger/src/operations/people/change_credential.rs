@@ -46,7 +46,7 @@ impl ChangeCredential {
         if person.status != PersonStatus::Registered {
             return Err(Rejection::PersonTemporary);
         }
-        let (current, today) = (person.credential, Day::of(context.moment));
+        let (current, today) = (person.credential, Day::from_moment(context.moment));
         let next = self.changed_credential(context, current, today)?;
 
         context.state.people.evict_expired_revocations(today);

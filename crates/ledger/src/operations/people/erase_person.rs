@@ -50,8 +50,11 @@ impl ErasePerson {
             return Err(Rejection::HasCommitments { count, named });
         }
 
-        context.state.people.unlink(id);
-        context.state.people.retain_representations(id, Day::of(context.moment), |_| false);
+        context.state.people.remove_all_links(id);
+        context
+            .state
+            .people
+            .retain_representations(id, Day::from_moment(context.moment), |_| false);
         context.destroy_envelopes_of(id);
         for id in context.state.people.ids_of(id) {
             context.state.details.erase(id);
@@ -71,9 +74,9 @@ impl ErasePerson {
             context.state.legal_bases.orders.update(order.0, Order::redact);
         }
         let pending_requests: Vec<_> =
-            context.state.legal_bases.requests_of(id).map(|(id, _)| id).collect();
+            context.state.legal_bases.consent_requests_of(id).map(|(id, _)| id).collect();
         for request in pending_requests {
-            context.expire_request(request);
+            context.expire_consent_request(request);
         }
         let referrals: Vec<_> =
             context.state.referrals.open_referrals_of(id).map(|(id, _)| id).collect();
@@ -97,7 +100,8 @@ fn dependent_commitments(context: &ApplyContext<'_>, id: PersonId) -> Vec<Commit
     let permissions = &context.state.legal_bases;
     let consents = permissions.consents_of(id).map(|(id, _)| (BasisKind::Consent, id.0));
     let orders = permissions.orders_of(id).map(|(id, _)| (BasisKind::JudicialOrder, id.0));
-    let requests = permissions.requests_of(id).map(|(id, _)| (BasisKind::ConsentRequest, id.0));
+    let requests =
+        permissions.consent_requests_of(id).map(|(id, _)| (BasisKind::ConsentRequest, id.0));
     let bases = consents.chain(orders).chain(requests);
     let dependents =
         bases.flat_map(|(kind, number)| permissions.dependents.commitments_of(kind, number));

@@ -38,7 +38,7 @@ impl MergePersons {
         let (duplicate, credential) = (duplicate.clone(), person.credential);
         let earlier = duplicate.merged_from().to_vec();
 
-        for link in context.state.people.unlink(from) {
+        for link in context.state.people.remove_all_links(from) {
             context.state.people.link(into, link);
         }
         context.state.people.update(into, |person| {
@@ -122,7 +122,7 @@ impl ApplyContext<'_> {
             return;
         };
         // An expired credential does not need to be on the revocation list.
-        if Day::of(self.moment) < credential.until {
+        if Day::from_moment(self.moment) < credential.until {
             self.state.people.add_revocation(id, credential.generation, credential.until);
         }
         self.put_credential(id, Credential { status: CredentialStatus::Revoked, ..credential });

@@ -36,7 +36,7 @@ impl UnlinkPerson {
         }
 
         for link in &self.links {
-            if context.state.people.unlink_one(id, link) {
+            if context.state.people.remove_link(id, link) {
                 let version = link.version.get();
                 context.emit(None, EventKind::PersonUnlinked { person: id, version });
             }

@@ -70,7 +70,7 @@ impl AdvanceReferral {
         if let Progress::TransportArranged { expected } | Progress::Departed { expected } =
             self.progress
         {
-            let visit = context.state.start_of(context.state.find_commitment(booking)?.place);
+            let visit = context.state.slot_start_of(context.state.find_commitment(booking)?.place);
             let latest = began.max(visit).plus_seconds(u64::from(ARRIVAL_SECONDS_MAX));
             if !(context.moment..=latest).contains(&expected) {
                 return Err(Rejection::OutOfBounds { bound: Limit::ArrivalSeconds });

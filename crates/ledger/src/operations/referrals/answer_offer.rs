@@ -55,7 +55,7 @@ impl AnswerOffer {
         if let Err(rejection) = context.accept_offer(self.referral, self.offer, overcapacity_reason)
         {
             if rejection != Rejection::ReasonMissing {
-                context.record_agreement(self.referral, self.offer);
+                context.record_pending_acceptance(self.referral, self.offer);
             }
             return Err(rejection);
         }
@@ -93,7 +93,7 @@ impl ApplyContext<'_> {
         let offer = *referral.offer(number).ok_or(Rejection::UnknownOffer)?;
         match offer.kind {
             OfferKind::Held(hold) | OfferKind::Notified(hold) => {
-                match self.basis_for(hold, Action::Book) {
+                match self.legal_basis_for(hold, Action::Book) {
                     Ok(basis) => {
                         self.set_basis(hold, basis);
                         self.book(hold);

@@ -35,7 +35,7 @@ impl JoinWaiting {
         let latest = latest.min(now.plus_seconds(WAITING_SECONDS_MAX));
         let entry = match context.state.waiting_entry(record, person) {
             Some(entry) => {
-                context.check_entry_access(record, entry)?;
+                context.check_waiting_entry_access(record, entry)?;
                 WaitingEntry { earliest, latest, ..entry.clone() }
             }
             None if record.waiting_entries().len() >= WAITING_ENTRIES_MAX => {
@@ -51,7 +51,7 @@ impl JoinWaiting {
                 hold: None,
             },
         };
-        if latest <= entry.earliest_offer(now) {
+        if latest <= entry.earliest_offer_start(now) {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }
 

@@ -24,8 +24,8 @@ impl LeaveWaiting {
         context.check_on_behalf_matches(Some(self.person))?;
         let entry =
             context.state.waiting_entry(record, self.person).ok_or(Rejection::NotWaiting)?;
-        if !context.state.is_entry_exhausted(service, entry, context.moment) {
-            context.check_entry_access(record, entry)?;
+        if !context.state.is_waiting_entry_exhausted(service, entry, context.moment) {
+            context.check_waiting_entry_access(record, entry)?;
         }
         let (person, hold) = (entry.person, context.state.offered_hold(entry, context.moment));
 

@@ -50,9 +50,9 @@ impl OfferPlace {
 
 impl ApplyContext<'_> {
     fn entry_accepts_place(&self, entry: &WaitingEntry, place: Place) -> bool {
-        let start = self.state.start_of(place);
-        let is_sooner = |service| start < self.state.latest_useful_start(service, entry);
-        (entry.earliest_offer(self.moment)..entry.latest).contains(&start)
+        let start = self.state.slot_start_of(place);
+        let is_sooner = |service| start < self.state.latest_offer_start(service, entry);
+        (entry.earliest_offer_start(self.moment)..entry.latest).contains(&start)
             && !entry.offered.contains(&place)
             && !entry.is_exhausted(self.moment)
             && self.state.offered_hold(entry, self.moment).is_none()

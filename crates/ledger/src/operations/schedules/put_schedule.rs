@@ -65,7 +65,7 @@ impl PutSchedule {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
         let plan = ReconcilePlan::plan(context, service, self.layout(), requested.horizon.until)?;
-        self.check_stranding_allowed(plan.stranded_commitments(context))?;
+        self.check_may_remove_booked_slots(plan.stranded_commitments(context))?;
 
         let timetable = Arc::new(Timetable { version: context.revision, ..requested.clone() });
         context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
@@ -78,7 +78,7 @@ impl PutSchedule {
     ///
     /// # Errors
     /// [`Rejection::WouldStrand`] if there are any and the request does not allow it.
-    pub fn check_stranding_allowed(
+    pub fn check_may_remove_booked_slots(
         &self,
         mut stranded: Vec<CommitmentId>,
     ) -> Result<(), Rejection> {

@@ -62,7 +62,7 @@ impl InviteAccount {
             None => {
                 context.state.accounts.make_room(self.profile.facility, context.moment)?;
                 context.invite_account(self.account, self.profile.clone());
-                name_login(context, self.profile.login(self.account), self.name.clone());
+                set_login_name(context, self.profile.login(self.account), self.name.clone());
             }
             Some((id, AccountStatus::Expired)) => context.invite_account(id, self.profile.clone()),
             Some(_) => {}
@@ -86,7 +86,7 @@ pub struct ReinviteAccount {
 impl ReinviteAccount {
     /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::NotAccountManager`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (caller, id, former) = find_managed(context, &self.username)?;
+        let (caller, id, former) = find_managed_account(context, &self.username)?;
         let profile = AccountProfile {
             role: self.role.unwrap_or(former.role),
             manager: self.manager.unwrap_or(former.manager),
@@ -101,7 +101,7 @@ impl ReinviteAccount {
         context.invite_account(id, profile);
         let name = context.state.display_names.get(StaffMember::Login { author: old_login });
         if let Some(name) = name.filter(|_| login != old_login).cloned() {
-            name_login(context, login, name);
+            set_login_name(context, login, name);
         }
         Ok(Done::Plain)
     }
@@ -117,7 +117,7 @@ pub struct RevokeAccount {
 impl RevokeAccount {
     /// Rejections: [`Rejection::UnknownAccount`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (_, id, _) = find_managed(context, &self.username)?;
+        let (_, id, _) = find_managed_account(context, &self.username)?;
 
         if context.state.accounts.get(id).is_some_and(|account| !account.revoked) {
             context.revoke_account(id);
@@ -128,7 +128,7 @@ impl RevokeAccount {
 
 /// Returns the caller, and the ID and profile of an account. The accounts of facilities that the
 /// caller does not manage are reported as unknown.
-fn find_managed(
+fn find_managed_account(
     context: &ApplyContext<'_>,
     username: &Username,
 ) -> Result<(Author, AccountId, AccountProfile), Rejection> {
@@ -142,7 +142,7 @@ fn find_managed(
 }
 
 /// Sets a login's display name, unless the table of names is full.
-fn name_login(context: &mut ApplyContext<'_>, author: Author, name: DisplayName) {
+fn set_login_name(context: &mut ApplyContext<'_>, author: Author, name: DisplayName) {
     let member = StaffMember::Login { author };
     if context.state.display_names.has_room_for(member) {
         context.state.display_names.put(member, Some(name.clone()));

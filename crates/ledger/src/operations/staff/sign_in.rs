@@ -90,7 +90,7 @@ impl RecordSignInFailure {
             account_if_unchanged(context, self.account, self.invitation, AccountStatus::Active);
         let failures = account.ok_or(Rejection::SignInRejected)?.failures.saturating_add(1);
 
-        let lock = lock_end(failures, context.moment);
+        let lock = lockout_deadline(failures, context.moment);
         context.state.accounts.update(self.account, |account| {
             (account.failures, account.locked_until) = (failures, lock.unwrap_or(Moment::ZERO));
         });
@@ -103,7 +103,7 @@ impl RecordSignInFailure {
 
 /// Returns the time until which an account is locked after this many consecutive failed sign-ins,
 /// or `None` if they are too few to lock it.
-fn lock_end(failures: u8, now: Moment) -> Option<Moment> {
+fn lockout_deadline(failures: u8, now: Moment) -> Option<Moment> {
     if failures >= SIGN_IN_FAILURES_MAX {
         return Some(Moment::MAX);
     }

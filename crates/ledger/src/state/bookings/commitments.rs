@@ -137,7 +137,7 @@ impl ApplyContext<'_> {
 
     /// Returns a slot's start time, or `None` for a bed.
     pub fn slot_start(&self, place: Place) -> Option<Moment> {
-        matches!(place, Place::Slot(_)).then(|| self.state.start_of(place))
+        matches!(place, Place::Slot(_)).then(|| self.state.slot_start_of(place))
     }
 
     /// Rejects an arrival or outcome for a slot that is too far ahead. Otherwise a mistyped ID

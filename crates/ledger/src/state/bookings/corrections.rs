@@ -33,7 +33,7 @@ impl ApplyContext<'_> {
     /// If the ward has reported since the booking ended, that report already counts a patient who
     /// is in a bed, so the booking keeps its number. But if the patient has yet to arrive, the
     /// report may count their bed as free, so the booking takes a new bed and a new number.
-    pub fn restored_ward_number(
+    pub fn restored_commitment_number(
         &self,
         id: CommitmentId,
         booking: &Commitment,
@@ -122,7 +122,7 @@ impl ApplyContext<'_> {
 
     /// Undoes the ending `ended` of a booking or, if `ended` is `None`, the patient's arrival. Also
     /// undoes the effects that it had on the place and on referrals.
-    pub fn undo_status(
+    pub fn undo_status_change(
         &mut self,
         id: CommitmentId,
         ended: Option<Ending>,
@@ -221,7 +221,7 @@ impl ApplyContext<'_> {
     }
 
     /// Records the time at which a patient's arrival closed referrals, if it closed any.
-    pub fn record_closed_referrals(&mut self, booking: CommitmentId) {
+    pub fn record_referral_close_time(&mut self, booking: CommitmentId) {
         if self.state.level.supports(Feature::Corrections)
             && !self.referrals_closed_by(booking, self.moment).is_empty()
         {
@@ -271,7 +271,7 @@ impl ApplyContext<'_> {
                 if let Some(offer) = referral.accepted_offer() {
                     offer.answer = OfferAnswer::Ended;
                 }
-                referral.search_again(now);
+                referral.restart_search(now);
                 if referral.triage.is_none() {
                     referral.stage = Stage::Requested;
                 }

@@ -32,13 +32,13 @@ impl State {
         if matches!(to, Place::Bed(_)) || self.is_remote(to)? != self.is_remote(commitment.place)? {
             return Err(Rejection::WrongKind);
         }
-        let vacated = self.without_bookings(&group, now);
+        let vacated = self.clone_without_bookings(&group, now);
         vacated.check_capacity_for(booker, to, now, 0, false)?;
-        let [from, until] = [commitment.place, to].map(|place| self.start_of(place).micros());
+        let [from, until] = [commitment.place, to].map(|place| self.slot_start_of(place).micros());
         let mut places = alloc::vec![(id, to)];
         for &(other, slot) in group.iter().filter(|(other, _)| *other != id) {
             let place = Place::Slot(slot);
-            let start = (self.start_of(place).micros() + until).saturating_sub(from);
+            let start = (self.slot_start_of(place).micros() + until).saturating_sub(from);
             let same_service = self.service_id_of(place) == self.service_id_of(commitment.place);
             let same_practitioner =
                 same_service && self.practitioner(place) == self.practitioner(commitment.place);
@@ -63,7 +63,7 @@ impl State {
     }
 
     /// Returns a scratch copy of the state in which these bookings use no capacity.
-    fn without_bookings(&self, group: &[(CommitmentId, SlotId)], now: Moment) -> Self {
+    fn clone_without_bookings(&self, group: &[(CommitmentId, SlotId)], now: Moment) -> Self {
         let mut copy = self.clone();
         for &(id, slot) in group {
             let agenda = u64::from(slot.agenda.0);

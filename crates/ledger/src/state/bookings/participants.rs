@@ -84,10 +84,11 @@ impl State {
             return Err(Rejection::WrongKind);
         }
         self.check_capacity_for(booker, to, now, 0, false)?;
-        let [from, until] = [commitment.place, to].map(|place| self.start_of(place).micros());
+        let [from, until] = [commitment.place, to].map(|place| self.slot_start_of(place).micros());
         let mut places = alloc::vec![(id, to)];
         for (member, participant) in self.participants(id).filter(|(member, _)| *member != id) {
-            let start = (self.start_of(participant.place).micros() + until).saturating_sub(from);
+            let start =
+                (self.slot_start_of(participant.place).micros() + until).saturating_sub(from);
             let has_capacity = |place: &Place| {
                 let taken = places.iter().filter(|(_, other)| other == place).count();
                 self.check_capacity_for(booker, *place, now, taken, *place == participant.place)

@@ -76,10 +76,10 @@ impl State {
         {
             return Ok(());
         }
-        let (service, start) = (self.service_id_of(place), self.start_of(place).seconds());
+        let (service, start) = (self.service_id_of(place), self.slot_start_of(place).seconds());
         let same_day = booked.iter().filter(|(other, _)| {
             self.service_id_of(*other) == service
-                && self.start_of(*other).seconds().abs_diff(start) < SAME_DAY_SECONDS
+                && self.slot_start_of(*other).seconds().abs_diff(start) < SAME_DAY_SECONDS
         });
         let first_of_group = |id: CommitmentId| self.commitments.get(id.0)?.group_ids(id).next();
         let mut booking: Vec<_> = same_day.filter_map(|(_, id)| first_of_group((*id)?)).collect();

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 impl State {
     /// Returns the retained visits of a series, including those that ended recently.
-    pub fn visits_of(
+    pub fn series_visits(
         &self,
         series: CommitmentId,
     ) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
@@ -19,11 +19,12 @@ impl State {
     /// Empty if the visit is not part of a series.
     pub fn this_and_later_visits(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let Some(anchor) = self.commitments.get(id.0) else { return Vec::new() };
-        let visits = anchor.series().into_iter().flat_map(|series| self.visits_of(series));
+        let visits = anchor.series().into_iter().flat_map(|series| self.series_visits(series));
         let same_status = visits.filter(|(_, visit)| visit.status == anchor.status);
-        let mut times: Vec<_> =
-            same_status.map(|(id, commitment)| (self.start_of(commitment.place), id)).collect();
-        times.retain(|time| *time >= (self.start_of(anchor.place), id));
+        let mut times: Vec<_> = same_status
+            .map(|(id, commitment)| (self.slot_start_of(commitment.place), id))
+            .collect();
+        times.retain(|time| *time >= (self.slot_start_of(anchor.place), id));
         times.sort_unstable();
         times.into_iter().map(|(_, id)| id).collect()
     }

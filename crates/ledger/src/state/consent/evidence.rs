@@ -35,7 +35,7 @@ impl State {
     /// Marks a consent that rests only on one staff member's statement as used, once its visit has
     /// taken place or was missed. A booking that was cancelled or moved can be replaced under the
     /// same consent.
-    pub(crate) fn use_up_statement_consent(&mut self, basis: &Basis, ending: Ending) {
+    pub(crate) fn mark_statement_consent_used(&mut self, basis: &Basis, ending: Ending) {
         let consents = &mut self.legal_bases.consents;
         if basis.kind == BasisKind::Consent
             && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)

@@ -106,7 +106,7 @@ impl State {
     ) -> Result<Option<Basis>, Rejection> {
         let Some(patient) = self.patient(Some(id), now)? else {
             let (_, person) = self.people.person(id)?;
-            let today = Day::of(now);
+            let today = Day::from_moment(now);
             let mut own = person.affiliations().filter(|a| a.is_active_on(today));
             let is_covered = own.any(|affiliation| affiliation.institution == institution);
             let rejection = Rejection::NeedsPermission { institution, purpose };
@@ -146,7 +146,7 @@ impl State {
         let extras = commitment.extras.as_deref();
         let has_basis = extras
             .is_some_and(|extras| extras.basis.is_some() || extras.decision_deadline.is_some());
-        let begins = self.start_of(commitment.place);
+        let begins = self.slot_start_of(commitment.place);
         let is_upcoming =
             matches!(commitment.place, Place::Slot(_)) && now < begins && begins <= until;
         commitment.status == Status::Booked
@@ -161,7 +161,7 @@ impl State {
         &self,
         commitment: &Commitment,
     ) -> Result<Option<Basis>, Rejection> {
-        let begins = self.start_of(commitment.place);
+        let begins = self.slot_start_of(commitment.place);
         let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
         let basis =
             patient.authorise(&self.access_request_of(commitment, Action::Receive, begins)?)?;
@@ -185,7 +185,7 @@ impl State {
             ServiceKind::Teleconsultation(_) => Purpose::Teleconsultation,
             _ => Purpose::Booking,
         };
-        let starts_at = self.start_of(place).max(now);
+        let starts_at = self.slot_start_of(place).max(now);
         let valid_beyond = match (place, action) {
             // The basis must still be valid when a patient arrives on time.
             (Place::Bed(_), Action::Hold | Action::Book) => {
@@ -224,8 +224,12 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Returns the legal basis on which a commitment may proceed to this action now.
-    pub fn basis_for(&self, id: CommitmentId, action: Action) -> Result<Option<Basis>, Rejection> {
-        self.basis_given_current(
+    pub fn legal_basis_for(
+        &self,
+        id: CommitmentId,
+        action: Action,
+    ) -> Result<Option<Basis>, Rejection> {
+        self.reevaluate_basis(
             id,
             action,
             self.state.find_commitment(id)?.effective_basis().copied(),
@@ -234,7 +238,7 @@ impl ApplyContext<'_> {
 
     /// Returns the legal basis that permits `action` on a commitment now, treating `current` as the
     /// commitment's existing basis.
-    pub fn basis_given_current(
+    pub fn reevaluate_basis(
         &self,
         id: CommitmentId,
         action: Action,
@@ -293,7 +297,7 @@ impl ApplyContext<'_> {
         let request = self.state.access_request_of(commitment, action, self.moment)?;
         let resolved = patient.authorise(&AccessRequest { current, triage, ..request });
         let resolved =
-            resolved.map_err(|rejection| self.refine_undecided_rejection(id, rejection))?;
+            resolved.map_err(|rejection| self.explain_pending_decision(id, rejection))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
         // Skip the limit on commitments per legal basis for an arrival, so that it never turns away
@@ -308,7 +312,7 @@ impl ApplyContext<'_> {
 impl ApplyContext<'_> {
     /// If the booking awaits the patient's decision to keep or release it, replaces
     /// `NeedsPermission` with `AwaitingDecision`, because the patient can resolve that immediately.
-    fn refine_undecided_rejection(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
+    fn explain_pending_decision(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
         let booking =
             self.state.commitments.get(id.0).and_then(|booking| booking.extras.as_deref());
         let until = booking.and_then(|extras| extras.decision_deadline);
@@ -328,7 +332,7 @@ impl<'a> Patient<'a> {
     pub fn covering_institutions(
         self,
     ) -> impl Iterator<Item = (InstitutionCode, Option<&'a Affiliation>)> {
-        let today = Day::of(self.now);
+        let today = Day::from_moment(self.now);
         let own = self.person.affiliations().filter(move |a| a.is_active_on(today));
         let is_unaffiliated = !self.person.affiliations().any(|a| a.is_active_on(today));
         let by_policy =

@@ -75,7 +75,7 @@ impl LegalBases {
     }
 
     /// Returns a person's pending consent requests, oldest first.
-    pub fn requests_of(
+    pub fn consent_requests_of(
         &self,
         person: PersonId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
@@ -90,7 +90,7 @@ impl LegalBases {
     pub fn reassign(&mut self, from: PersonId, into: PersonId) {
         let consents = self.consents_of(from).map(|(id, _)| BasisRecord::Consent(id));
         let orders = self.orders_of(from).map(|(id, _)| BasisRecord::Order(id));
-        let requests = self.requests_of(from).map(|(id, _)| BasisRecord::Request(id));
+        let requests = self.consent_requests_of(from).map(|(id, _)| BasisRecord::Request(id));
         let records: Vec<BasisRecord> = consents.chain(orders).chain(requests).collect();
         for record in records {
             match record {
@@ -190,14 +190,14 @@ impl ApplyContext<'_> {
     }
 
     /// Starts the policy's period for the patient to keep or release a booking.
-    pub fn request_decision(&mut self, id: CommitmentId) {
+    pub fn request_patient_decision(&mut self, id: CommitmentId) {
         let policy = self.state.legal_bases.policy();
         let seconds = policy.map_or(0, |(_, policy)| policy.decide_seconds);
-        self.await_decision(id, self.moment.plus_seconds(u64::from(seconds)));
+        self.await_patient_decision(id, self.moment.plus_seconds(u64::from(seconds)));
     }
 
     /// Marks a booking as awaiting the patient's decision until `deadline`.
-    pub fn await_decision(&mut self, id: CommitmentId, deadline: Moment) {
+    pub fn await_patient_decision(&mut self, id: CommitmentId, deadline: Moment) {
         self.clear_pending_decision(id);
         let person = self.state.commitments.update(id.0, |commitment| {
             commitment.extras_mut().decision_deadline = Some(deadline);
@@ -258,7 +258,7 @@ impl ApplyContext<'_> {
                 // loop, when another member of its group was withdrawn.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
-            if let Ok(other) = self.basis_given_current(id, action, None) {
+            if let Ok(other) = self.reevaluate_basis(id, action, None) {
                 self.set_basis(id, other);
                 continue;
             }
@@ -267,7 +267,7 @@ impl ApplyContext<'_> {
                     let basis = self.basis_for_kept_booking(Some(&basis));
                     self.set_basis(id, Some(basis));
                 }
-                (Status::Booked, None, _) => self.request_decision(id),
+                (Status::Booked, None, _) => self.request_patient_decision(id),
                 _ => released += self.withdraw_group(id),
             }
         }
@@ -344,7 +344,7 @@ impl ApplyContext<'_> {
         person: PersonId,
         access_requests: &[AccessRequest],
     ) -> Result<(ConsentRequestId, Moment), Rejection> {
-        self.make_room_for_request(person)?;
+        self.make_room_for_consent_request(person)?;
         let permissions = &self.state.legal_bases;
         let seconds = permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
@@ -376,9 +376,9 @@ impl ApplyContext<'_> {
 
     /// Ensures that another consent request fits within the limits. Evicts the person's oldest
     /// request that has no hold, so that abandoned requests do not block new ones.
-    fn make_room_for_request(&mut self, person: PersonId) -> Result<(), Rejection> {
+    fn make_room_for_consent_request(&mut self, person: PersonId) -> Result<(), Rejection> {
         let permissions = &self.state.legal_bases;
-        if permissions.requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {
+        if permissions.consent_requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {
             let has_capacity = permissions.requests.len() < CONSENT_REQUESTS_MAX;
             return has_capacity
                 .then_some(())
@@ -387,15 +387,15 @@ impl ApplyContext<'_> {
         let idle = |id: &ConsentRequestId| {
             permissions.dependents.commitments_of(BasisKind::ConsentRequest, id.0).next().is_none()
         };
-        let oldest = permissions.requests_of(person).map(|(id, _)| id).find(idle);
+        let oldest = permissions.consent_requests_of(person).map(|(id, _)| id).find(idle);
         let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
-        self.expire_request(oldest);
+        self.expire_consent_request(oldest);
         Ok(())
     }
 
     /// Expires an unanswered consent request.
-    pub fn expire_request(&mut self, id: ConsentRequestId) {
-        if let Some(request) = self.close_request(id) {
+    pub fn expire_consent_request(&mut self, id: ConsentRequestId) {
+        if let Some(request) = self.close_consent_request(id) {
             let person = request.person;
             self.emit(None, EventKind::ConsentRequestExpired { request: id, person });
         }
@@ -429,7 +429,7 @@ impl ApplyContext<'_> {
     }
 
     /// Removes an answered or expired consent request.
-    pub fn close_request(&mut self, id: ConsentRequestId) -> Option<ConsentRequest> {
+    pub fn close_consent_request(&mut self, id: ConsentRequestId) -> Option<ConsentRequest> {
         let request = self.state.legal_bases.requests.remove(id.0)?;
         self.state.legal_bases.by_person.remove(request.person, BasisRecord::Request(id));
         self.state.deadlines.remove(&(request.deadline, Timer::ConsentRequest(id)));

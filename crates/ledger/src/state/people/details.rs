@@ -18,7 +18,7 @@ use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 
 /// The smallest possible `Case`, used as the lower bound of range scans.
-const FIRST_CASE: Case = Case::OfCommitment { commitment: CommitmentId(0) };
+const CASE_MIN: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 
 /// All details and summaries.
 #[derive(Clone, Debug, Default)]
@@ -99,7 +99,7 @@ impl Details {
     /// Destroys the details and summaries that are stored under one ID of a person.
     pub fn erase(&mut self, person: PersonId) {
         self.remove(person);
-        let cases = self.cases_by_person.range((person, FIRST_CASE)..);
+        let cases = self.cases_by_person.range((person, CASE_MIN)..);
         let cases: Vec<_> = cases.take_while(|(other, _)| *other == person).copied().collect();
         for (_, case) in cases {
             self.put_summary(case, None);
@@ -190,7 +190,7 @@ impl State {
                 || self.referrals.open_referrals_of(person).next().is_some()
                 || self.people.ids_of(person).any(is_waiting)
         };
-        let (people, today) = (&self.people, Day::of(now));
+        let (people, today) = (&self.people, Day::from_moment(now));
         is_active(person)
             || people.representatives(person, today).any(|entry| is_active(entry.representative))
             || people.people_represented_by(person, today).any(|entry| is_active(entry.person))

@@ -158,7 +158,7 @@ impl People {
     }
 
     /// Removes and returns all of a person's identifier tokens.
-    pub fn unlink(&mut self, id: PersonId) -> alloc::vec::Vec<Link> {
+    pub fn remove_all_links(&mut self, id: PersonId) -> alloc::vec::Vec<Link> {
         let links = self.records.update(id.key(), |person| {
             let links: alloc::vec::Vec<Link> = person.links().copied().collect();
             person.link = None;
@@ -175,7 +175,7 @@ impl People {
     }
 
     /// Removes one identifier token from a person. Returns whether they had it.
-    pub fn unlink_one(&mut self, id: PersonId, link: &Link) -> bool {
+    pub fn remove_link(&mut self, id: PersonId, link: &Link) -> bool {
         let has_link =
             self.record(id).is_some_and(|person| person.links().any(|existing| existing == link));
         if has_link {

@@ -72,19 +72,19 @@ impl Referrals {
 
     /// Inserts and indexes a referral.
     pub fn insert(&mut self, id: ReferralId, referral: Referral) {
-        self.set_indexed(id, &referral, true);
+        self.update_indexes(id, &referral, true);
         self.records.insert(id.0, referral);
     }
 
     /// Removes a referral and its index entries.
     fn remove(&mut self, id: ReferralId) {
         if let Some(referral) = self.records.remove(id.0) {
-            self.set_indexed(id, &referral, false);
+            self.update_indexes(id, &referral, false);
         }
     }
 
     /// Adds a referral to the indexes or, if `indexed` is false, removes it.
-    fn set_indexed(&mut self, id: ReferralId, referral: &Referral, indexed: bool) {
+    fn update_indexes(&mut self, id: ReferralId, referral: &Referral, indexed: bool) {
         if !referral.stage.is_open() {
             return;
         }
@@ -119,7 +119,7 @@ impl Referrals {
     pub fn is_consistent(&self) -> bool {
         let mut fresh = Self::default();
         for (number, referral) in self.records.iter_from(0) {
-            fresh.set_indexed(ReferralId(number), referral, true);
+            fresh.update_indexes(ReferralId(number), referral, true);
         }
         fresh.queue == self.queue
             && fresh.by_person == self.by_person
@@ -175,7 +175,7 @@ impl State {
             unreachable!("a referral must exist to be updated")
         };
         let (before, timeouts) = (before.clone(), self.stage_timeouts(before.origin));
-        self.referrals.set_indexed(id, &before, false);
+        self.referrals.update_indexes(id, &before, false);
         self.deadlines.remove(&(before.deadline, Timer::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
             let result = change(referral);
@@ -184,7 +184,7 @@ impl State {
         });
         let Some((result, after)) = changed else { unreachable!("the referral was just read") };
         self.deadlines.insert((after.deadline, Timer::Referral(id)));
-        self.referrals.set_indexed(id, &after, true);
+        self.referrals.update_indexes(id, &after, true);
         if before.stage.is_open() && !after.stage.is_open() {
             self.details.touch(after.person, self.moment);
         }

@@ -55,7 +55,7 @@ impl ApplyContext<'_> {
 
     /// Records that a facility accepted an offer that cannot be booked now. If the offer later
     /// times out, it does not count as unanswered. Until then the facility may accept again.
-    pub fn record_agreement(&mut self, id: ReferralId, number: u32) {
+    pub fn record_pending_acceptance(&mut self, id: ReferralId, number: u32) {
         if !self.state.level.supports(Feature::PlaceProtection) {
             return;
         }

@@ -16,7 +16,7 @@ impl Referral {
     }
 
     /// Restarts the search after the place was lost.
-    pub(crate) fn search_again(&mut self, now: Moment) {
+    pub(crate) fn restart_search(&mut self, now: Moment) {
         self.stage = Stage::Searching;
         self.since = now;
         (self.expected_arrival, self.announced_arrival) = (Moment::ZERO, Moment::ZERO);
@@ -63,7 +63,7 @@ impl ApplyContext<'_> {
         match booking.place {
             Place::Bed(_) => booking.deadline,
             Place::Slot(_) => {
-                self.state.start_of(booking.place).plus_seconds(ARRIVAL_MARGIN_SECONDS)
+                self.state.slot_start_of(booking.place).plus_seconds(ARRIVAL_MARGIN_SECONDS)
             }
         }
     }
@@ -95,7 +95,7 @@ impl ApplyContext<'_> {
             (Stage::Returned, _) if absent || ending == Ending::Unreported => {
                 self.close_referral(id, CloseReason::Unreturned);
             }
-            (Stage::Returned, _) => self.require_return(id),
+            (Stage::Returned, _) => self.require_return_referral(id),
             // After a no-show the search does not resume. If the patient still needs a place, a new
             // referral must be requested.
             _ if absent => self.close_referral(id, CloseReason::NoShow),
@@ -113,7 +113,7 @@ impl ApplyContext<'_> {
         previous: &Commitment,
         ending: Ending,
     ) {
-        match outcome_of_lost_place(previous, ending) {
+        match answer_for_lost_place(previous, ending) {
             OfferAnswer::Ended
                 if ending == Ending::Expired && offer.answer == OfferAnswer::Open =>
             {
@@ -141,12 +141,12 @@ impl ApplyContext<'_> {
         let (service, ..) = self.locate_place(previous.place);
         self.state.update_referral(id, |referral| {
             if let Some(offer) = referral.accepted_offer() {
-                offer.answer = outcome_of_lost_place(previous, ending);
+                offer.answer = answer_for_lost_place(previous, ending);
             }
             if should_skip {
                 referral.skip_service(service);
             }
-            referral.search_again(now);
+            referral.restart_search(now);
         });
         let by_facility = self.author.is_some_and(|author| author.role == Role::Facility);
         if cancelled && by_facility && !previous.is_overcapacity() {
@@ -158,7 +158,7 @@ impl ApplyContext<'_> {
     /// Handles a discharge. A patient referred from another facility must be referred back.
     fn on_discharged(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.is_referred_from_elsewhere(id, booking) {
-            self.require_return(id);
+            self.require_return_referral(id);
         } else {
             self.close_referral(id, CloseReason::Discharged);
         }
@@ -170,7 +170,7 @@ impl ApplyContext<'_> {
     /// closed as expired. The search does not resume.
     fn on_visit_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.is_referred_from_elsewhere(id, booking) {
-            self.require_return(id);
+            self.require_return_referral(id);
             self.escalate(id);
         } else {
             self.close_referral(id, CloseReason::Expired);
@@ -185,7 +185,7 @@ impl ApplyContext<'_> {
         origin.is_some() && origin.map(surviving) != self.facility_of(booking).map(surviving)
     }
 
-    fn require_return(&mut self, id: ReferralId) {
+    fn require_return_referral(&mut self, id: ReferralId) {
         let now = self.moment;
         let origin = self.state.update_referral(id, |referral| {
             referral.stage = Stage::ReturnOwed;
@@ -258,7 +258,7 @@ impl ApplyContext<'_> {
 
     /// Moves a referral to the booking that replaces its current one. The patient counts as
     /// travelling again.
-    pub fn on_moved(&mut self, from: CommitmentId, to: CommitmentId) {
+    pub fn on_booking_moved(&mut self, from: CommitmentId, to: CommitmentId) {
         self.copy_modality(from, to);
         let record = self.state.commitments.get(from.0);
         let Some(id) = record.and_then(Commitment::referral) else { return };
@@ -294,7 +294,7 @@ impl ApplyContext<'_> {
 
 /// Returns the outcome of an offer whose place was given up: `Declined` if the patient's consent
 /// was refused, revoked or not given in time, otherwise `Ended`.
-fn outcome_of_lost_place(previous: &Commitment, ending: Ending) -> OfferAnswer {
+fn answer_for_lost_place(previous: &Commitment, ending: Ending) -> OfferAnswer {
     match (ending, previous.basis().map(|basis| basis.kind)) {
         (Ending::Withdrawn, Some(BasisKind::Consent | BasisKind::ConsentRequest))
         | (Ending::Expired, Some(BasisKind::ConsentRequest)) => OfferAnswer::Declined,

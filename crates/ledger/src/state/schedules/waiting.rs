@@ -54,7 +54,12 @@ impl State {
     }
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.
-    pub fn is_entry_exhausted(&self, id: ServiceId, entry: &WaitingEntry, now: Moment) -> bool {
+    pub fn is_waiting_entry_exhausted(
+        &self,
+        id: ServiceId,
+        entry: &WaitingEntry,
+        now: Moment,
+    ) -> bool {
         let gone = match self.people.person(entry.person) {
             Ok((_, person)) => person.has_died(),
             Err(rejection) => rejection == Rejection::PersonErased,
@@ -66,7 +71,7 @@ impl State {
                 .check_may_join_waiting(id, entry.person, now)
                 .is_err_and(|rejection| rejection.denial().is_some());
         let is_exhausted = entry.is_exhausted(now)
-            || self.latest_useful_start(id, entry) <= entry.earliest_offer(now);
+            || self.latest_offer_start(id, entry) <= entry.earliest_offer_start(now);
         (gone || closed || unlawful || is_exhausted) && self.offered_hold(entry, now).is_none()
     }
 }
@@ -74,7 +79,7 @@ impl State {
 impl ApplyContext<'_> {
     /// Checks that the caller may change an entry: the patient, its author, the facility or an
     /// operator.
-    pub fn check_entry_access(
+    pub fn check_waiting_entry_access(
         &self,
         service: &Service,
         entry: &WaitingEntry,

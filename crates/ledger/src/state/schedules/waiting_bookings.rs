@@ -41,7 +41,7 @@ impl State {
     /// Returns the time before which a slot must start to be worth offering to a waiting patient:
     /// the end of their entry's time window or, if earlier, the start of a visit that they have
     /// already booked.
-    pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+    pub fn latest_offer_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         let open =
             self.booked_visits_for_entry(service, entry).filter(|(.., is_closed)| !is_closed);
         open.map(|(start, ..)| start).fold(entry.latest, Moment::min)
@@ -95,18 +95,18 @@ impl ApplyContext<'_> {
         if record.waiting_entries().is_empty() {
             return;
         }
-        let start = self.state.start_of(booking.place);
+        let start = self.state.slot_start_of(booking.place);
         let entry = self.state.waiting_entry(record, person);
         let Some(entry) = entry.filter(|item| (item.earliest..item.latest).contains(&start)) else {
             return;
         };
         let ends = booking.group.count > 1
             || booking.series().is_some()
-            || start <= entry.earliest_offer(self.moment);
+            || start <= entry.earliest_offer_start(self.moment);
         let hold = self.state.offered_hold(entry, self.moment);
         let offer =
             hold.and_then(|hold| Some((hold, self.state.find_commitment(hold).ok()?.place)));
-        let useless = offer.filter(|(_, place)| ends || start <= self.state.start_of(*place));
+        let useless = offer.filter(|(_, place)| ends || start <= self.state.slot_start_of(*place));
 
         if ends {
             self.apply_schedule_event(ScheduleEvent::Left { service, person: entry.person });
@@ -126,13 +126,13 @@ impl ApplyContext<'_> {
         entry: &WaitingEntry,
         (offer, place): (CommitmentId, Place),
     ) {
-        let later = self.state.booking_to_replace(service, entry, self.state.start_of(place));
+        let later = self.state.booking_to_replace(service, entry, self.state.slot_start_of(place));
         let Some((old, freed)) =
             later.and_then(|id| Some((id, self.accessible_commitment(id).ok()?.place)))
         else {
             return;
         };
-        self.on_moved(old, offer);
+        self.on_booking_moved(old, offer);
         self.end_commitment(old, Ending::Transferred);
         self.record_replacement(old, offer);
         self.offer_to_waiting_list(freed);

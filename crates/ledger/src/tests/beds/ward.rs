@@ -7,7 +7,7 @@ use crate::tests::script::Script;
 fn assert_beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
     let (_, service) = script.ledger.service_of(script.place(place)).expect("the service exists");
     let ward = service.ward.as_ref().expect("the service has a ward");
-    assert_eq!((ward.available(), ward.overcommitted()), (available, overcommitted));
+    assert_eq!((ward.available(), ward.overcommitted_beds()), (available, overcommitted));
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn acknowledgement_after_a_newer_report_is_rejected() {
 }
 
 #[test]
-fn report_below_the_commitments_is_accepted() {
+fn report_with_fewer_beds_than_commitments_is_accepted() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -237,7 +237,7 @@ fn beds_beyond_confirmed_capacity_are_not_offered() {
 }
 
 #[test]
-fn lower_capacity_offers_less_and_keeps_the_watermark() {
+fn lowering_capacity_reduces_free_beds_and_keeps_report_watermark() {
     let script = check(
         "
         1 d1 book OCIMB000011/icu => granted 0 at 0

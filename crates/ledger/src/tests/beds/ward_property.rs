@@ -53,7 +53,7 @@ enum Bed {
 
 /// A ward report, together with what was really true in the ward when its beds were counted.
 #[derive(Clone, Debug)]
-struct ReportWithTruth {
+struct ReportWithActualBeds {
     report: Report,
     /// The numbers of the commitments that had a bed at the time of the count.
     with_bed: BTreeSet<u64>,
@@ -70,10 +70,10 @@ struct Scenario {
     highest_known: u64,
     /// The commitment numbers that the ward knows to have ended.
     ended: BTreeSet<u64>,
-    sent: VecDeque<ReportWithTruth>,
+    sent: VecDeque<ReportWithActualBeds>,
     sequence: u64,
     /// The newest report that the ledger accepted.
-    accepted: ReportWithTruth,
+    accepted: ReportWithActualBeds,
     /// The number of beds that the ward has acknowledged as free again since the `accepted` report.
     returned: u32,
     events: Vec<Event>,
@@ -90,7 +90,7 @@ impl Scenario {
             ended: BTreeSet::new(),
             sent: VecDeque::new(),
             sequence: 0,
-            accepted: ReportWithTruth {
+            accepted: ReportWithActualBeds {
                 report: report(0, [0, 0], 0, Vec::new()),
                 with_bed: BTreeSet::new(),
             },
@@ -259,7 +259,7 @@ impl Scenario {
         let exceptions = (1..=self.highest_known).filter(|n| !with_bed.contains(n)).collect();
         self.sequence += 1;
         let report = report(self.sequence, counts, self.highest_known, exceptions);
-        self.sent.push_back(ReportWithTruth { report, with_bed });
+        self.sent.push_back(ReportWithActualBeds { report, with_bed });
     }
 
     fn deliver_report(&mut self, which: usize, duplicate: bool) {

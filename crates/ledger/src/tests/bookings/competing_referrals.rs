@@ -7,7 +7,7 @@ use crate::tests::referrals::lifecycle::event_names;
 use alloc::format;
 
 /// A patient with a held place for a non-urgent referral. The tests add an emergency referral.
-const NON_URGENT_HOLD: &str = "
+const NON_URGENT_HOLD_SETUP: &str = "
     0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
     0 - register 1 registered => person 1
     1 d1 refer icu triage=green person=1 => referral 0 Searching round 0
@@ -17,7 +17,7 @@ const NON_URGENT_HOLD: &str = "
 #[test]
 fn emergency_releases_a_less_urgent_hold() {
     let script = check(&format!(
-        "{NON_URGENT_HOLD}
+        "{NON_URGENT_HOLD_SETUP}
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
         # The other referral keeps searching, and waits for this one.
@@ -37,7 +37,7 @@ fn emergency_releases_a_less_urgent_hold() {
 #[test]
 fn emergency_ends_a_less_urgent_booking() {
     let script = check(&format!(
-        "{NON_URGENT_HOLD}
+        "{NON_URGENT_HOLD_SETUP}
         2 f1 accept 0 1 => referral 0 Accepted round 2 by 0
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
@@ -50,7 +50,7 @@ fn emergency_ends_a_less_urgent_booking() {
 }
 
 #[test]
-fn overdue_emergency_does_not_block_the_next() {
+fn overdue_emergency_referral_does_not_block_a_new_one() {
     let script = check(
         "
         0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1

@@ -5,7 +5,7 @@ use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
 use crate::tests::check;
 
 #[test]
-fn slot_booking_is_restored_unless_given_away() {
+fn slot_booking_is_restored_unless_slot_was_rebooked() {
     let script = check(
         "
         0 d1 book 0-0 => granted 0 at 0

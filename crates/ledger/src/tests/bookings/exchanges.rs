@@ -3,7 +3,7 @@
 use crate::EventKind;
 use crate::model::{CommitmentId, Status};
 use crate::tests::check;
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 
 /// Two patients who occupy the last beds of two wards.
 const FULL_WARDS_SETUP: &str = "
@@ -43,7 +43,7 @@ fn patients_in_full_wards_exchange_beds_atomically() {
         _ => None,
     });
     assert_eq!(exchanges.take(2).collect::<alloc::vec::Vec<_>>(), [(0, 1), (1, 0)]);
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::model::CommitmentId;
 use crate::tests::check;
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::{Command, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
@@ -29,7 +29,7 @@ fn second_hold_of_the_same_kind_is_rejected() {
         13 d1 hold 0-2 person=1 => granted 6 at 0
         ",
     );
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn rejection_names_the_oldest_hold() {
     );
     let rejection = Rejection::HoldsAnother { hold: Some(CommitmentId(1)) };
     assert_eq!(applied[0].outcome, Outcome::Rejected(rejection));
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn accidental_double_booking_is_rejected() {
     assert_eq!(conflicts(10), [CommitmentId(5)], "they overlap by half an hour");
     assert_eq!(conflicts(6), [], "members of one group do not conflict");
     assert_eq!(conflicts(2), []);
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]

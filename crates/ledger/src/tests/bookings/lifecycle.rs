@@ -289,7 +289,7 @@ fn overcapacity_needs_an_author_and_a_reason() {
     );
     let (_, service) =
         script.ledger.service_of(script.place("OCIMS000015/icu")).expect("the service exists");
-    assert_eq!(service.ward.as_ref().map(|ward| ward.overcommitted()), Some(1));
+    assert_eq!(service.ward.as_ref().map(|ward| ward.overcommitted_beds()), Some(1));
     let reasons = script.events.iter().filter_map(|event| match &event.kind {
         EventKind::Granted { reason, .. } => reason.as_deref(),
         _ => None,
@@ -357,11 +357,11 @@ fn mass_expiry_is_spread_over_several_entries() {
     let holds: alloc::vec::Vec<_> = (0..3_600).map(hold).collect();
     assert!(ledger.apply(at(2), &holds, events).iter().all(|a| a.outcome.granted().is_some()));
     let mut entries = 0;
-    while ledger.next_due().is_some_and(|due| due <= at(62)) {
+    while ledger.next_timer_deadline().is_some_and(|due| due <= at(62)) {
         events.clear();
         ledger.apply(at(62), &[Command::without_request_id(Operation::Tick)], events);
         assert!(events.len() <= limits::EXPIRIES_PER_ENTRY_MAX);
         entries += 1;
     }
-    assert_eq!((entries, ledger.live_count(), ledger.find_violation()), (4, 0, None));
+    assert_eq!((entries, ledger.live_commitment_count(), ledger.find_violation()), (4, 0, None));
 }

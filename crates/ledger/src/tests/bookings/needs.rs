@@ -2,14 +2,14 @@
 
 use crate::model::{CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::Script;
 use alloc::format;
 use alloc::vec::Vec;
 
 /// A patient with several referrals and holds for a bed, plus one referral and one hold for a
 /// visit.
-const SEVERAL_SEARCHES: &str = "
+const SEVERAL_REFERRALS_SETUP: &str = "
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
     1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
@@ -36,12 +36,13 @@ const RELEASED: Option<Status> = Some(Status::Ended(Ending::Released));
 fn arrival_in_a_bed_ends_other_bed_searches() {
     use Stage::{Closed, Offered, Searching};
     let elsewhere = Closed(crate::model::CloseReason::TakenElsewhere);
-    let script = check(&format!("0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
+    let script =
+        check(&format!("0 o1 level 2 => ok\n{SEVERAL_REFERRALS_SETUP}\n4 f2 arrive 2 => ok"));
     assert_eq!(referral_stages(&script), [elsewhere, elsewhere, Searching, Searching]);
     assert_eq!(commitment_statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
     // At the first feature level, the patient's arrival does not end their other referrals and
     // holds.
-    let script = check(&format!("{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
+    let script = check(&format!("{SEVERAL_REFERRALS_SETUP}\n4 f2 arrive 2 => ok"));
     assert_eq!(referral_stages(&script), [Offered, Searching, Searching, Searching]);
     assert_eq!(commitment_statuses(&script, [0, 1]), [Some(Status::Held); 2]);
 }
@@ -93,7 +94,7 @@ fn arrival_cancels_a_bed_booked_elsewhere() {
 #[test]
 fn death_closes_referrals_and_releases_holds() {
     let script = check(&format!(
-        "0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
+        "0 o1 level 2 => ok\n{SEVERAL_REFERRALS_SETUP}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
     ));
     let died = Stage::Closed(crate::model::CloseReason::Died);
     assert_eq!(referral_stages(&script), [died, died, died, Stage::Searching]);
@@ -103,7 +104,7 @@ fn death_closes_referrals_and_releases_holds() {
 #[test]
 fn booking_for_a_dead_person_is_rejected() {
     let script = check(&format!(
-        "0 o1 level 4 => ok\n{SEVERAL_SEARCHES}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2
+        "0 o1 level 4 => ok\n{SEVERAL_REFERRALS_SETUP}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2
         5 d1 book 0-1 person=1 => PersonDied
         5 d1 hold OCIMB000011/icu person=1 => PersonDied
         5 d1 refer icu triage=red person=1 => PersonDied
@@ -126,5 +127,5 @@ fn booking_for_a_dead_person_is_rejected() {
         .iter()
         .filter(|event| matches!(event.kind, crate::EventKind::PersonDied { mistake: None, .. }));
     assert_eq!(deaths.count(), 2);
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }

@@ -87,7 +87,7 @@ fn group_move_needs_same_time_and_level_seven() {
 }
 
 #[test]
-fn blocked_room_strands_video_visit_but_not_phone_visit() {
+fn blocked_room_affects_video_visit_but_not_phone_visit() {
     let stranded = |script: &Script| [0, 1].map(|id| script.ledger.is_stranded(CommitmentId(id)));
     let mut script =
         run_table_at_level(7, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 f3 block 0 0 1 => ok");

@@ -23,7 +23,7 @@ fn cancellation_is_undone_while_the_place_is_free() {
 }
 
 #[test]
-fn undo_needs_level_nine() {
+fn undo_needs_feature_level_nine() {
     crate::tests::schedules::publishing::check(
         "
         0 o1 level 8 => ok

@@ -40,7 +40,7 @@ fn lone_staff_statement_permits_one_booking_but_no_disclosure() {
 }
 
 #[test]
-fn statement_covers_all_holds_of_its_consent_request() {
+fn staff_attested_consent_covers_all_holds_of_its_request() {
     run_table_after_setup(
         "
         0 d1 hold 0-0+0-1 person=1 ask=1 => granted 0 at 0,0
@@ -52,7 +52,7 @@ fn statement_covers_all_holds_of_its_consent_request() {
 }
 
 #[test]
-fn statement_covers_a_series() {
+fn staff_attested_consent_covers_a_visit_series() {
     run_table_after_setup(
         "
         0 d1 grant 1 STATEMENT => consent 0
@@ -132,7 +132,7 @@ fn consent_that_staff_revoked_can_still_be_disputed() {
 }
 
 #[test]
-fn statements_cannot_crowd_out_the_persons_own_consent() {
+fn staff_attested_consents_do_not_evict_the_persons_own() {
     let mut script = run_table_after_setup("0 c1 grant 1 evidence=account => consent 0");
     for _ in 0..2 * crate::limits::CONSENTS_PER_PERSON_MAX {
         script.line("0 d1 grant 1 via=counter witness=1 evidence=statement");
@@ -142,7 +142,7 @@ fn statements_cannot_crowd_out_the_persons_own_consent() {
 }
 
 #[test]
-fn evidence_needs_level_nine() {
+fn consent_evidence_needs_feature_level_nine() {
     check(
         "
         0 o1 level 8 => ok

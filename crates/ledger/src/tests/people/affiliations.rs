@@ -103,7 +103,7 @@ fn appointment_after_coverage_ends_awaits_decision() {
 }
 
 #[test]
-fn appointment_after_coverage_ends_moves_to_consent() {
+fn appointment_after_coverage_ends_uses_consent_as_legal_basis() {
     check(
         "
         0 o1 policy consent:all:all => policy 1

@@ -84,7 +84,7 @@ fn policy_without_details_hides_and_destroys_them() {
     let (mut script, [person, _]) = script_with_stored_details();
     set_retention(&mut script, None);
     assert_eq!((script.ledger.details(person), script.ledger.case_summary(BOOKING)), (None, None));
-    assert_eq!(script.ledger.next_due(), Some(script.ledger.moment()));
+    assert_eq!(script.ledger.next_timer_deadline(), Some(script.ledger.moment()));
     assert_eq!(apply(&mut script, put_phone(person, 2)), Err(Rejection::DetailsDisabled));
     assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (0, 0));
 }

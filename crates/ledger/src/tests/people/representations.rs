@@ -1,6 +1,6 @@
 //! Acting on behalf of another person.
 
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::Script;
 use alloc::format;
 use alloc::string::String;
@@ -35,7 +35,7 @@ fn parent_consents_and_books_while_representing() {
         864000 c2 revoke 0 named=1 agent=2 => NotRepresented
     ",
     );
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn representation_duration_and_count_are_limited() {
 }
 
 #[test]
-fn own_desk_changes_booking_when_patient_is_present() {
+fn desk_of_patients_institution_changes_booking_in_their_presence() {
     run_table_with_family(
         "
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0

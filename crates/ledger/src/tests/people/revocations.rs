@@ -3,7 +3,7 @@
 use crate::limits::REVOCATION_RETENTION_SECONDS;
 use crate::model::{Author, Moment, Role};
 use crate::tests::check;
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::START_SECONDS;
 use crate::{EventKind, Ledger};
 use alloc::format;
@@ -37,7 +37,7 @@ fn callers_revoke_own_tokens_and_operators_any() {
     let is_revocation =
         |event: &&crate::Event| matches!(event.kind, EventKind::TokensRevoked { .. });
     assert_eq!(script.events.iter().filter(is_revocation).count(), 4);
-    check_restored(ledger);
+    assert_restore_round_trips(ledger);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn revocation_is_evicted_after_max_token_lifetime() {
     ));
     let retained = [1, 2, 3, 4, 5].map(|desk| revoked_at(&script.ledger, Role::Desk, desk));
     assert_eq!(retained, [None, None, None, Some(later), Some(later)]);
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
 }
 
 #[test]

@@ -36,7 +36,7 @@ pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
     };
     assert_eq!(live(&replayed), live(original));
     for _ in 0..3 {
-        let Some(due) = replayed.next_due() else { break };
+        let Some(due) = replayed.next_timer_deadline() else { break };
         let tick = [crate::Command::without_request_id(crate::Operation::Tick)];
         replayed.apply(due.max(replayed.moment()), &tick, &mut Vec::new());
         assert_eq!(replayed.find_violation(), None);

@@ -8,7 +8,7 @@ use crate::{Command, Ledger, Operation, Restorer};
 use alloc::vec::Vec;
 
 /// Rebuilds a ledger from this one's records.
-pub fn restored(ledger: &Ledger) -> Ledger {
+pub fn rebuild_ledger(ledger: &Ledger) -> Ledger {
     let mut records = Restorer::new(&ledger.meta());
     for (code, institution) in ledger.institutions() {
         records.load_institution(code, institution.clone());
@@ -71,19 +71,20 @@ fn restore_legal_records(ledger: &Ledger, records: &mut Restorer) {
 }
 
 /// Checks that a rebuilt ledger equals the original and fires its next timers identically.
-pub fn check_restored(ledger: &Ledger) {
-    let (mut original, mut rebuilt) = (ledger.clone(), restored(ledger));
+pub fn assert_restore_round_trips(ledger: &Ledger) {
+    let (mut original, mut rebuilt) = (ledger.clone(), rebuild_ledger(ledger));
     assert_eq!(rebuilt.find_violation(), None);
-    assert_eq!(original.next_due(), rebuilt.next_due());
+    assert_eq!(original.next_timer_deadline(), rebuilt.next_timer_deadline());
     let queue = |ledger: &Ledger| {
         let services = ledger.services_from(ServiceId(0)).map(|(id, _)| id);
-        let next = services.flat_map(|id| ledger.queue_for(id, usize::MAX).map(|(id, _)| id));
+        let next =
+            services.flat_map(|id| ledger.referral_queue_for(id, usize::MAX).map(|(id, _)| id));
         next.collect::<Vec<_>>()
     };
     assert_eq!(queue(&original), queue(&rebuilt));
     let (mut original_events, mut rebuilt_events) = (Vec::new(), Vec::new());
     for _ in 0..3 {
-        let Some(due) = original.next_due() else { break };
+        let Some(due) = original.next_timer_deadline() else { break };
         let now = due.max(original.moment());
         original.apply(now, &[Command::without_request_id(Operation::Tick)], &mut original_events);
         rebuilt.apply(now, &[Command::without_request_id(Operation::Tick)], &mut rebuilt_events);

@@ -38,11 +38,12 @@ pub fn check_rollback(earlier: &Ledger, later_events: &[Event], latest: &Ledger)
         assert_eq!(account.sessions_ended, later.sessions_ended, "{id:?}");
         assert_eq!(account.invitation_expires, later.invitation_expires, "{id:?}");
     }
-    check_people(&restored, latest);
+    assert_people_match_latest(&restored, latest);
 }
 
-fn check_people(restored: &Ledger, latest: &Ledger) {
-    let (state, newest, today) = (restored.state(), latest.state(), Day::of(latest.moment()));
+fn assert_people_match_latest(restored: &Ledger, latest: &Ledger) {
+    let (state, newest, today) =
+        (restored.state(), latest.state(), Day::from_moment(latest.moment()));
     for (id, person) in state.people.iter_from(0).filter(|(_, one)| one.merged_into().is_none()) {
         let Ok((newest_id, later)) = newest.people.person(id) else {
             assert_eq!(person.status, PersonStatus::Erased);

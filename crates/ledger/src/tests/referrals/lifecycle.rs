@@ -20,7 +20,7 @@ const TWO_REFERRALS: &str = "
 ";
 
 #[track_caller]
-pub fn check_with_referrals(table: &str) -> Script {
+pub fn run_table_with_referrals(table: &str) -> Script {
     check(&format!("{TWO_REFERRALS}{table}"))
 }
 
@@ -39,7 +39,7 @@ pub fn event_names(script: &Script, id: u64) -> String {
 
 #[test]
 fn referral_runs_from_request_to_return() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu | OCIMB000011/icu rows=2 => referral 0 Offered round 1 by 0
         # The place is reserved, and only its referral can change it.
@@ -151,7 +151,7 @@ fn total_number_of_referrals_is_limited() {
 }
 
 #[test]
-fn known_at_defaults_to_the_origin() {
+fn patients_known_facility_defaults_to_the_referring_one() {
     let script = check(
         "
         1 d1 refer icu from=OCIMB000023 triage=green => referral 0 Searching round 0
@@ -165,7 +165,7 @@ fn known_at_defaults_to_the_origin() {
 }
 
 #[test]
-fn triage_needs_a_person_and_rules_can_only_raise_it() {
+fn triage_is_set_by_staff_and_rules_can_only_raise_it() {
     let script = check(
         "
         1 c1 refer icu suggested=orange => referral 0 Requested round 0
@@ -191,7 +191,7 @@ fn triage_needs_a_person_and_rules_can_only_raise_it() {
 
 #[test]
 fn colleague_at_the_origin_can_close_a_referral() {
-    let mut script = check_with_referrals(
+    let mut script = run_table_with_referrals(
         "
         2 o1 level 4 => ok
         2 d9 exit 0 withdrawn office=OCIMB000023 => NotYours
@@ -206,7 +206,7 @@ fn colleague_at_the_origin_can_close_a_referral() {
 
 #[test]
 fn closing_checks_the_caller_and_releases_the_place() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 c9 exit 0 withdrawn => NotYours
         2 d9 exit 0 withdrawn => NotYours
@@ -231,7 +231,7 @@ fn closing_checks_the_caller_and_releases_the_place() {
 
 #[test]
 fn after_arrival_only_death_closes_a_referral() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -254,7 +254,7 @@ fn after_arrival_only_death_closes_a_referral() {
 
 #[test]
 fn transport_stages_advance_in_order() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 d1 advance 0 arranged expected=50 => WrongStage
         2 - offer 0 OCIMS000015/icu arrival=100 => referral 0 Offered round 1 by 0
@@ -314,7 +314,7 @@ fn departure_never_shortens_the_arrival_deadline() {
 
 #[test]
 fn search_resumes_after_the_place_is_lost() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -342,7 +342,7 @@ fn search_resumes_after_the_place_is_lost() {
 
 #[test]
 fn no_show_closes_the_referral() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu arrival=60 => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -414,7 +414,7 @@ fn unreported_visit_does_not_restart_the_search() {
 
 #[test]
 fn discharge_requires_a_return_visit_or_a_reason() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 d1 return 0 0-0 => WrongStage
         2 - notify 0 OCIMS000015/icu => NotAnEmergency
@@ -493,7 +493,7 @@ fn missed_return_visit_closes_as_unreturned() {
 /// The outcome of the return visit is never reported, but the referral stays closed as `Returned`:
 /// no later timeout may change that.
 #[test]
-fn arrival_at_the_origin_closes_as_returned() {
+fn arrival_at_referring_facility_closes_referral_as_returned() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
@@ -584,7 +584,7 @@ fn every_stage_times_out() {
 }
 
 #[test]
-fn no_return_is_owed_within_the_same_facility() {
+fn referral_within_one_facility_needs_no_return_visit() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMS000015 => referral 0 Searching round 0
@@ -702,7 +702,7 @@ fn last_beds_are_reserved_for_own_affiliates() {
 
 #[test]
 fn declining_despite_free_beds_lowers_reliability() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
         3 f2 refuse 0 1 bed => referral 0 Searching round 2

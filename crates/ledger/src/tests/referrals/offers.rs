@@ -1,7 +1,7 @@
 //! The three ways of offering places: holding one place at a time, inviting several facilities at
 //! once, and notifying a facility of an emergency booking.
 
-use super::lifecycle::{check_with_referrals, event_names};
+use super::lifecycle::{event_names, run_table_with_referrals};
 use crate::limits::OFFERS_MAX;
 use crate::model::{
     Action, Basis, BasisKind, CommitmentId, InstitutionCode, OfferAnswer, ReferralId, Status,
@@ -21,7 +21,7 @@ fn offer_outcomes(script: &Script, id: u64) -> Vec<OfferAnswer> {
 
 #[test]
 fn proposal_is_validated_before_any_place_is_taken() {
-    check_with_referrals(
+    run_table_with_referrals(
         "
         2 c1 offer 9 0-9 for=4 => RoleMissing
         2 f1 offer 9 0-9 for=4 => RoleMissing
@@ -52,7 +52,7 @@ fn proposal_is_validated_before_any_place_is_taken() {
 
 #[test]
 fn facility_can_accept_over_capacity_with_a_reason() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - invite 0 OCIMS000015/icu => referral 0 Offered round 1
         3 d9 book OCIMS000015/icu => granted 0 at 0
@@ -138,7 +138,7 @@ fn failed_acceptance_does_not_lower_reliability() {
 
 #[test]
 fn held_offers_go_to_one_facility_at_a_time() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 d9 book OCIMS000015/icu => granted 0 at 0
         # The first candidate with free capacity is chosen.
@@ -170,12 +170,12 @@ fn held_offers_go_to_one_facility_at_a_time() {
         _ => None,
     });
     assert_eq!(rows.collect::<Vec<_>>(), [(0, 1), (3, 0), (0, 1), (0, 1)]);
-    assert_eq!(script.ledger.live_count(), 2);
+    assert_eq!(script.ledger.live_commitment_count(), 2);
 }
 
 #[test]
 fn first_accepted_invitation_ends_the_others() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - invite 0 OCIMS000015/icu | OCIMB000011/icu | 0-0 arrival=9 => referral 0 Offered round 1
         2 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1
@@ -237,8 +237,8 @@ fn emergency_is_booked_and_facility_is_notified() {
 }
 
 #[test]
-fn automatic_service_accepts_immediately() {
-    let script = check_with_referrals(
+fn auto_accepting_service_accepts_offer_immediately() {
+    let script = run_table_with_referrals(
         "
         1 f2 intake OCIMS000015/icu automatic => ok
         2 - offer 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
@@ -328,7 +328,7 @@ fn declined_or_missing_consent_does_not_penalise_ward() {
 }
 
 /// A referral for a visit in an hour, and a consent that ends before it.
-const SHORT_CONSENT: &str = "
+const EXPIRING_CONSENT_SETUP: &str = "
     0 - register 1 registered => person 1
     0 c1 grant 1 until=3000 => consent 0
     1 d1 refer card triage=yellow person=1 => referral 0 Searching round 0
@@ -340,7 +340,7 @@ fn consent_is_requested_when_existing_one_is_too_short() {
         check(&format!(
             "
             0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
-            {SHORT_CONSENT}
+            {EXPIRING_CONSENT_SETUP}
             2 - {offered} => referral 0 Offered round 1{by}
             3 f3 accept 0 1 => referral 0 Offered round 2 by 0
             4 c1 answer 0 yes until=100000 => consent 1
@@ -447,7 +447,7 @@ fn finished_offers_are_evicted_at_the_limit() {
             declined + 1
         );
     }
-    let script = check_with_referrals(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
+    let script = run_table_with_referrals(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
     let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
     assert_eq!((referral.offers.len(), referral.offers[0].number), (OFFERS_MAX, 9));
 }

@@ -1,6 +1,6 @@
 //! The order of the referral queue, and the guarantee that no referral is overtaken forever.
 
-use super::lifecycle::check_with_referrals;
+use super::lifecycle::run_table_with_referrals;
 use crate::model::referrals::times::QUEUE_DELAY_SECONDS;
 use crate::model::{Referral, ReferralId, Stage, Triage};
 use crate::tests::script::Script;
@@ -10,12 +10,16 @@ use alloc::vec::Vec;
 use proptest::prelude::*;
 
 fn queued_referral_ids(script: &Script, service: &str) -> Vec<u64> {
-    script.ledger.queue_for(script.service(service), usize::MAX).map(|(id, _)| id.0).collect()
+    script
+        .ledger
+        .referral_queue_for(script.service(service), usize::MAX)
+        .map(|(id, _)| id.0)
+        .collect()
 }
 
 #[test]
 fn queue_order_and_positions_follow_priority() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 d1 refer icu triage=red => referral 2 Searching round 0
         3 d1 refer ward triage=red => referral 3 Searching round 0
@@ -35,13 +39,13 @@ fn queue_order_and_positions_follow_priority() {
     let position = |id| script.ledger.queue_position(ReferralId(id));
     let positions: Vec<_> = (0..8).map(position).collect();
     assert_eq!(positions, [Some(1), Some(3), Some(0), Some(0), Some(2), Some(0), None, None]);
-    let women = check_with_referrals("2 f1 intake OCIMB000011/icu female=1 => ok");
+    let women = run_table_with_referrals("2 f1 intake OCIMB000011/icu female=1 => ok");
     assert_eq!(queued_referral_ids(&women, "OCIMB000011/icu"), [0_u64; 0]);
 }
 
 #[test]
-fn overtaking_is_limited_and_emergencies_go_first() {
-    let script = check_with_referrals(
+fn long_wait_outranks_urgency_except_for_emergencies() {
+    let script = run_table_with_referrals(
         "
         1 d1 refer tele triage=blue => referral 2 Searching round 0
         1123200 d1 refer tele triage=yellow => referral 3 Searching round 0
@@ -79,7 +83,7 @@ proptest! {
                 "{} d1 refer icu triage={level} => referral {id} Searching round 0\n", now + 2
             );
         }
-        let script = check_with_referrals(&lines);
+        let script = run_table_with_referrals(&lines);
         let queue = queued_referral_ids(&script, "OCIMB000011/icu");
         let bound = QUEUE_DELAY_SECONDS.seconds_for(Triage::Blue);
         for (at, id) in queue.iter().enumerate() {

@@ -2,7 +2,7 @@
 //! No referral is accepted twice, no place leaks, and every referral eventually ends.
 
 use crate::model::{OfferAnswer, Place, Referral, ReferralId, Stage, Status};
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::{START_SECONDS, Script};
 use crate::{Event, EventKind, Ledger, ReferralEvent};
 use alloc::collections::BTreeMap;
@@ -117,7 +117,11 @@ impl Scenario {
             if open(&self.script.ledger) == 0 {
                 break;
             }
-            let due = self.script.ledger.next_due().expect("an open referral must have a timer");
+            let due = self
+                .script
+                .ledger
+                .next_timer_deadline()
+                .expect("an open referral must have a timer");
             self.now = self.now.max(due.seconds() + 1 - START_SECONDS);
             self.run("- tick");
         }
@@ -234,11 +238,11 @@ proptest! {
         for (at, next) in steps.into_iter().enumerate() {
             scenario.apply_step(next);
             if at == half {
-                check_restored(&scenario.script.ledger);
+                assert_restore_round_trips(&scenario.script.ledger);
             }
         }
         scenario.run_to_completion();
-        check_restored(&scenario.script.ledger);
+        assert_restore_round_trips(&scenario.script.ledger);
         check_acceptances(&scenario.script.events);
     }
 }

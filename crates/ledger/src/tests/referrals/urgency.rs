@@ -1,6 +1,6 @@
 //! Raising the urgency of a referral that is waiting for an answer or already has a place.
 
-use super::lifecycle::{check_with_referrals, event_names};
+use super::lifecycle::{event_names, run_table_with_referrals};
 use crate::model::{
     BasisKind, CommitmentId, Ending, JustificationId, Moment, OfferAnswer, OfferKind, ReferralId,
     Stage, Status,
@@ -17,7 +17,7 @@ fn commitment_status(script: &Script, id: u64) -> Option<Status> {
 
 #[test]
 fn higher_urgency_shortens_open_offers() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu for=3600 => referral 1 Offered round 1 by 0
         3 d1 triage 1 triage=yellow => referral 1 Offered round 2 by 0
@@ -35,7 +35,7 @@ fn higher_urgency_shortens_open_offers() {
 
 #[test]
 fn new_emergency_books_the_held_place() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
         2 - invite 0 OCIMB000011/icu => referral 0 Offered round 1
@@ -69,7 +69,7 @@ fn new_emergency_books_the_held_place() {
 
 #[test]
 fn nearer_place_replaces_the_held_one_atomically() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
         2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
@@ -157,7 +157,7 @@ fn any_desk_manages_a_self_referral() {
 
 #[test]
 fn emergency_retries_services_that_did_not_answer() {
-    check_with_referrals(
+    run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
         3 f2 refuse 0 1 bed => referral 0 Searching round 2
@@ -197,7 +197,7 @@ fn emergency_in_transit_replaces_the_earlier_referral() {
 
 #[test]
 fn worklist_is_ordered_by_urgency() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         1 d1 refer icu => referral 2 Requested round 0
         301 - tick => ok
@@ -217,7 +217,7 @@ fn worklist_is_ordered_by_urgency() {
 
 #[test]
 fn repeated_departure_corrects_the_arrival_estimate() {
-    let script = check_with_referrals(
+    let script = run_table_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0

@@ -26,7 +26,7 @@ fn patient_confirms_attendance_unless_slot_is_blocked() {
 }
 
 #[test]
-fn waiting_offer_lasts_an_hour_and_is_made_once() {
+fn waiting_list_offer_lasts_an_hour_and_is_made_once() {
     check(
         "
         1 f3 hours CARD 2 10 11 => ok
@@ -100,7 +100,7 @@ fn series_is_atomic_unless_best_effort() {
         3 d1 cancel 1 => ok
         ",
     );
-    assert_eq!(script.ledger.live_count(), 2);
+    assert_eq!(script.ledger.live_commitment_count(), 2);
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn late_proposals_of_an_old_leader_change_nothing() {
 }
 
 #[test]
-fn link_answer_is_journalled_once_before_its_effects() {
+fn reply_via_message_link_is_journalled_once_before_its_effects() {
     let (mut script, person) = script_with_booking();
     let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment: BOOKING });
     for (confirms, event_count) in [(true, 2), (true, 0), (false, 2)] {

@@ -15,7 +15,7 @@ pub fn check(table: &str) -> Script {
 }
 
 #[test]
-fn practitioners_need_level_nine() {
+fn practitioners_need_feature_level_nine() {
     super::publishing::check(
         "
         0 o1 level 8 => ok
@@ -44,7 +44,7 @@ fn booking_makes_overlapping_slots_of_other_services_busy() {
 }
 
 #[test]
-fn new_slots_are_busy_from_the_start() {
+fn new_slots_are_busy_if_practitioner_is_booked_elsewhere() {
     check(
         "
         1 f3 hours CARD 10 178 staff=7 until=200 => ok

@@ -1,7 +1,7 @@
 //! Schedules, and what happens to slots and bookings when they change.
 
 use crate::model::{AgendaId, Moment};
-use crate::tests::recovery::restoring::check_restored;
+use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::{START_SECONDS, Script};
 use crate::{Command, Operation};
 use alloc::format;
@@ -16,7 +16,7 @@ pub fn check(table: &str) -> Script {
         "0 o1 level 5 => ok\n{}",
         table.replace("CARD", "OCIMB000023/card")
     ));
-    check_restored(&script.ledger);
+    assert_restore_round_trips(&script.ledger);
     let Script { ledger: mut copy, events } = crate::tests::check("");
     copy.replay(&script.events[events.len()..], script.ledger.revision());
     // Removing past agendas emits no event, so replay does not do it. Apply a tick so that the copy
@@ -81,7 +81,7 @@ fn removing_booked_slots_needs_opt_in_and_only_schedule_restores_them() {
 }
 
 #[test]
-fn capacity_increase_keeps_bookings_and_blocks() {
+fn capacity_increase_keeps_bookings_and_blocked_slots() {
     let script = check(
         "
         1 d1 book 0-0 => granted 0 at 0

@@ -141,7 +141,10 @@ fn modality_change_to_in_person_needs_consent() {
         ",
     );
     let specialist = script.ledger.commitment(CommitmentId(1)).unwrap();
-    assert_eq!((specialist.modality(), script.ledger.live_count()), (Some(Modality::Telephone), 4));
+    assert_eq!(
+        (specialist.modality(), script.ledger.live_commitment_count()),
+        (Some(Modality::Telephone), 4)
+    );
 }
 
 #[test]

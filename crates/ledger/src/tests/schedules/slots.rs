@@ -57,7 +57,7 @@ fn slot_is_bookable_until_it_starts() {
 #[test]
 fn earliest_opening_tracks_the_first_free_slot() {
     #[track_caller]
-    fn check_opening(table: &str, expected: Option<u16>) {
+    fn assert_earliest_opening(table: &str, expected: Option<u16>) {
         let published = "0 f3 publish OCIMB000023/tele start=1000 step=600 cols=3 => agenda 1\n";
         let ledger = check(&format!("{published}{table}")).ledger;
         let agenda = ledger.agenda(AgendaId(1)).unwrap();
@@ -65,15 +65,15 @@ fn earliest_opening_tracks_the_first_free_slot() {
         assert_eq!(ledger.earliest_opening(agenda.service), expected, "{table}");
     }
     let full = "1 d1 book 1-0 => granted 0 at 0\n1 d1 book 1-1 => granted 1 at 0\n";
-    check_opening("", Some(0));
-    check_opening(full, Some(2));
-    check_opening(&format!("{full}1 d1 book 1-2 => granted 2 at 0"), None);
-    check_opening(&format!("{full}2 d1 cancel 1 => ok"), Some(1));
-    check_opening("1 f3 block 1 0 2 => ok", Some(2));
-    check_opening("1 f3 block 1 0 2 => ok\n2 f3 unblock 1 1 1 => ok", Some(1));
+    assert_earliest_opening("", Some(0));
+    assert_earliest_opening(full, Some(2));
+    assert_earliest_opening(&format!("{full}1 d1 book 1-2 => granted 2 at 0"), None);
+    assert_earliest_opening(&format!("{full}2 d1 cancel 1 => ok"), Some(1));
+    assert_earliest_opening("1 f3 block 1 0 2 => ok", Some(2));
+    assert_earliest_opening("1 f3 block 1 0 2 => ok\n2 f3 unblock 1 1 1 => ok", Some(1));
     // The first slot has started without a booking.
-    check_opening("1200 d1 book 1-1 => granted 0 at 0", Some(2));
-    check_opening("9000 - register 1 registered => person 1", None);
+    assert_earliest_opening("1200 d1 book 1-1 => granted 0 at 0", Some(2));
+    assert_earliest_opening("9000 - register 1 registered => person 1", None);
 }
 
 #[test]

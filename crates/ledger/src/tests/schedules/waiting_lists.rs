@@ -94,7 +94,7 @@ fn offer_does_not_replace_a_booking_that_the_caller_cannot_change() {
 }
 
 #[test]
-fn offer_of_a_closed_slot_is_withdrawn_and_does_not_count() {
+fn offer_of_closed_slot_is_withdrawn_and_not_counted_toward_limit() {
     let script = check(
         "
         1 f3 hours CARD 10 11 => ok

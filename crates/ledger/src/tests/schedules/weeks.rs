@@ -49,10 +49,13 @@ fn week_is_evicted_three_days_after_it_ends() {
             "
         ))
     };
-    assert_eq!(until("349199 d1 book 1-0 => SlotBegun").ledger.live_count(), 2);
+    assert_eq!(until("349199 d1 book 1-0 => SlotBegun").ledger.live_commitment_count(), 2);
     let script = until("349200 d1 book 1-0 => UnknownSlot\n349200 d1 book 1-1 => Taken");
-    assert_eq!((script.ledger.live_count(), free_slots(&script)), (1, [(360, 1)].into()));
-    assert_eq!(until("1558800 d1 book 1-2 => UnknownAgenda").ledger.live_count(), 0);
+    assert_eq!(
+        (script.ledger.live_commitment_count(), free_slots(&script)),
+        (1, [(360, 1)].into())
+    );
+    assert_eq!(until("1558800 d1 book 1-2 => UnknownAgenda").ledger.live_commitment_count(), 0);
 }
 
 #[test]
@@ -78,7 +81,7 @@ fn schedule_change_trims_and_restores_unused_weeks() {
 }
 
 #[test]
-fn blocked_time_stays_blocked_in_a_new_row() {
+fn blocked_time_stays_blocked_when_slots_are_regenerated() {
     let script = run_table_with_weekly_agendas(
         "
         1 f3 hours CARD 24 193 until=600 => ok

@@ -215,7 +215,7 @@ pub fn moment(text: &str) -> Moment {
 fn day(text: &str) -> Day {
     match text {
         "never" => Day::MAX,
-        text => Day(Day::of(moment("0")).0 + u16::try_from(number(text)).unwrap()),
+        text => Day(Day::from_moment(moment("0")).0 + u16::try_from(number(text)).unwrap()),
     }
 }
 

@@ -3,7 +3,7 @@
 //! Spanish.
 
 use super::layout::{Document, Field};
-use super::note::{FORM, Note};
+use super::note::{FORM_FIELDS, Note};
 use crate::drawing::Drawing;
 use crate::formats::Cell;
 use crate::tables;
@@ -190,7 +190,7 @@ fn note_value<'a>(form: &'a TransferForm, key: &str) -> &'a str {
 
 /// Returns the printed label of a note field.
 fn label(key: &str) -> &'static str {
-    FORM.iter().find(|part| part.key == key).map_or("", |part| part.label)
+    FORM_FIELDS.iter().find(|part| part.key == key).map_or("", |part| part.label)
 }
 
 fn add_note_row(document: &mut Document, form: &TransferForm, fields: &[(&str, u32)]) {

@@ -4,7 +4,9 @@
 pub(crate) mod people;
 pub(crate) mod referrals;
 
-use super::{CHUNK_BYTES_TARGET, Restoration, RestorationError, read_checkpoint_meta, write};
+use super::{
+    CHUNK_BYTES_TARGET, CheckpointRestorer, RestorationError, read_checkpoint_meta, write,
+};
 use crate::fixture::SyntheticCountry;
 use ledger::Ledger;
 use std::collections::BTreeSet;
@@ -25,7 +27,7 @@ pub(super) fn written(ledger: &Ledger) -> EncodedCheckpoint {
 }
 
 pub(super) fn restored(written: &EncodedCheckpoint) -> Result<Ledger, RestorationError> {
-    let mut restoration = Restoration::begin(&written.meta)?;
+    let mut restoration = CheckpointRestorer::begin(&written.meta)?;
     for (_, bytes) in &written.chunks {
         restoration.add_chunk(bytes)?;
     }
@@ -54,7 +56,7 @@ fn restored_ledger_is_equal_and_behaves_identically() {
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
     assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
     assert_eq!(restored_ledger.find_violation(), None);
-    assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
+    assert_eq!(restored_ledger.next_timer_deadline(), country.ledger.next_timer_deadline());
     let written_again = written(&restored_ledger);
     assert_eq!(written_again.meta, written_once.meta);
     assert_eq!(written_again.chunks, written_once.chunks);

@@ -167,7 +167,7 @@ fn people_and_legal_bases_are_restored() {
     let mut restored_ledger = restored(&first).expect("the checkpoint restores");
     assert_eq!(restored_ledger.find_violation(), None);
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
-    assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
+    assert_eq!(restored_ledger.next_timer_deadline(), country.ledger.next_timer_deadline());
     assert_eq!(
         restored_ledger.find_person(&link(900)),
         Some(person(5)),

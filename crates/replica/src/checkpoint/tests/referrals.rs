@@ -184,9 +184,10 @@ fn referrals_of_every_stage_are_restored() {
     assert_eq!(restored_ledger.find_violation(), None);
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
     assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
-    assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
+    assert_eq!(restored_ledger.next_timer_deadline(), country.ledger.next_timer_deadline());
     let indexes_of = |ledger: &ledger::Ledger| {
-        let queue: Vec<_> = ledger.queue_for(ServiceId(0), usize::MAX).map(|(id, _)| id).collect();
+        let queue: Vec<_> =
+            ledger.referral_queue_for(ServiceId(0), usize::MAX).map(|(id, _)| id).collect();
         let offered: Vec<_> = ledger.referrals_offered_to(ServiceId(4)).map(|(id, _)| id).collect();
         let own: Vec<_> = ledger.referrals_of(person(7)).map(|(id, _)| id).collect();
         (queue, offered, own)

@@ -306,15 +306,15 @@ fn later_operations_declare_a_feature_level() {
 }
 
 /// Returns a proptest strategy that produces values by calling `generate` with random input.
-fn any_of<T: Debug>(generate: fn(&mut Generator) -> T) -> impl Strategy<Value = T> {
+fn strategy_from<T: Debug>(generate: fn(&mut Generator) -> T) -> impl Strategy<Value = T> {
     vec(any::<u8>(), 0..1_000).prop_map(move |bytes| generate(&mut Generator::new(bytes)))
 }
 
 proptest! {
     #[test]
     fn entries_round_trip_and_match_the_schema(
-        moment in any_of(Moment::draw),
-        commands in vec(any_of(Command::draw), 1..4),
+        moment in strategy_from(Moment::draw),
+        commands in vec(strategy_from(Command::draw), 1..4),
     ) {
         let entry = encode_entry(moment, &commands);
         decode_with_schema("Entry", &entry);
@@ -325,14 +325,14 @@ proptest! {
     }
 
     #[test]
-    fn responses_round_trip_and_match_the_schema(applied in vec(any_of(Applied::draw), 0..4)) {
+    fn responses_round_trip_and_match_the_schema(applied in vec(strategy_from(Applied::draw), 0..4)) {
         let bytes = encode_applied(&applied);
         decode_with_schema("Answers", &bytes);
         prop_assert_eq!(decode_applied(&bytes), Ok(applied));
     }
 
     #[test]
-    fn events_round_trip_and_match_the_schema(events in vec(any_of(Event::random_fields), 0..4)) {
+    fn events_round_trip_and_match_the_schema(events in vec(strategy_from(Event::random_fields), 0..4)) {
         let bytes = encode_events(&events);
         decode_with_schema("Events", &bytes);
         prop_assert_eq!(decode_events(&bytes), Ok(events));
@@ -340,8 +340,8 @@ proptest! {
 
     #[test]
     fn records_round_trip_and_match_the_schema(
-        record in any_of(Record::random_fields),
-        meta in any_of(Meta::draw),
+        record in strategy_from(Record::random_fields),
+        meta in strategy_from(Meta::draw),
     ) {
         let bytes = chunk(&[record.clone(), record.clone()]);
         decode_with_schema("Chunk", &bytes);
@@ -364,9 +364,9 @@ proptest! {
     /// decoder than random ones. Any value that decodes must also round-trip.
     #[test]
     fn mutated_bytes_round_trip_or_are_rejected(
-        command in any_of(Command::draw),
-        event in any_of(Event::random_fields),
-        record in any_of(Record::random_fields),
+        command in strategy_from(Command::draw),
+        event in strategy_from(Event::random_fields),
+        record in strategy_from(Record::random_fields),
         place in any::<proptest::sample::Index>(),
         byte in any::<u8>(),
     ) {

@@ -142,7 +142,7 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
 }
 
 #[test]
-fn older_index_serves_its_trails_until_accesses_are_backfilled() {
+fn old_index_serves_audit_trails_during_access_backfill() {
     let mut world = World::with_bookings();
     world.refer();
     let (history, mut follower) = open(MemoryStorage);

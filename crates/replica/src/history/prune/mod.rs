@@ -64,7 +64,7 @@ impl JournalFollower {
         let mut pruned = PrunedPrefix::read(index)?;
         if pruned.mark.revision < segment.last {
             let tree = Tree::load(index)?.ok_or(HistoryError::NotReady)?;
-            let newest = tree.leaf_of(Revision(segment.last))?;
+            let newest = tree.leaf_containing(Revision(segment.last))?;
             if newest.is_none_or(|leaf| leaf.moment >= retention.from) {
                 return Ok(PruneResult::Nothing);
             }

@@ -127,7 +127,7 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
             for at in &all {
                 if at.revision.0 < through {
                     assert!(removed(tree.head_at(at.batches).map(drop)));
-                    assert!(removed(tree.leaf_of(at.revision).map(drop)));
+                    assert!(removed(tree.leaf_containing(at.revision).map(drop)));
                     assert!(removed(tree.consistency_proof(at.batches, newest.batches).map(drop)));
                     continue;
                 }
@@ -139,7 +139,8 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
                 if at.revision.0 == through {
                     continue;
                 }
-                let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
+                let leaf =
+                    tree.leaf_containing(at.revision)?.expect("the tree covers the revision");
                 let own = audit::leaf_hash(leaf.first.0, leaf.last.0, &leaf.head);
                 let proof = tree.inclusion_proof(leaf.number, newest.batches)?;
                 assert_eq!(proof.expect("the leaf is in the tree").root(&own), Some(newest.root));

@@ -221,7 +221,7 @@ impl<'a> Tree<'a> {
     ///
     /// # Errors
     /// Fails if it was pruned, or the index cannot be read.
-    pub fn leaf_of(&self, revision: Revision) -> Result<Option<Leaf>, HistoryError> {
+    pub fn leaf_containing(&self, revision: Revision) -> Result<Option<Leaf>, HistoryError> {
         if revision > Revision::ZERO && revision < self.first_retained() {
             return Err(self.pruned_error());
         }

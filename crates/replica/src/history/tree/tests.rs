@@ -45,9 +45,9 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
         assert_eq!(tree.head_at(size + 1)?, None);
         for at in &expected {
             assert_eq!(tree.head_at(at.batches)?.as_ref(), Some(at));
-            let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
+            let leaf = tree.leaf_containing(at.revision)?.expect("the tree covers the revision");
             assert_eq!((leaf.number, leaf.last), (at.batches - 1, at.revision));
-            assert_eq!(tree.leaf_of(leaf.first)?.as_ref(), Some(&leaf));
+            assert_eq!(tree.leaf_containing(leaf.first)?.as_ref(), Some(&leaf));
             let own = audit::leaf_hash(leaf.first.0, leaf.last.0, &leaf.head);
             let last = expected.last().expect("there are batches");
             let proof = tree.inclusion_proof(leaf.number, size)?.expect("the leaf is in the tree");
@@ -56,7 +56,7 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
                 tree.consistency_proof(at.batches, size)?.expect("the earlier tree is a prefix");
             assert!(proof.verify(&at.root, &last.root));
         }
-        assert_eq!(tree.leaf_of(world.country.ledger.revision().next())?, None);
+        assert_eq!(tree.leaf_containing(world.country.ledger.revision().next())?, None);
         Ok(())
     });
     proven.expect("the index is readable");

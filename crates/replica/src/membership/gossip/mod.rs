@@ -135,7 +135,7 @@ impl Gossip {
                     });
                 }
             }
-            self.check_eligibility();
+            self.enforce_leader_eligibility();
             let next = tokio::time::sleep(self.interval);
             tokio::pin!(next);
             loop {
@@ -383,7 +383,7 @@ impl Gossip {
     /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
     /// leader. A node that is drained or has a nearly full disk leaves the leadership to a better
     /// node, if there is one.
-    fn check_eligibility(&self) {
+    fn enforce_leader_eligibility(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
         let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_disk_full());
         let drained = self.core.gate.is_drained();

@@ -8,7 +8,7 @@
 use crate::limits::APPEND_BYTES_PER_SECOND_MIN;
 use crate::member::Member;
 use crate::peers::Peers;
-use crate::peers::clocks::Clocks;
+use crate::peers::clocks::MemberClocks;
 use crate::raft::config::{Entry, LogId, RaftTypes, Vote};
 use crate::raft::messages::{AppendMessage, AppendResponseMessage};
 use crate::runtime::Instant;
@@ -28,12 +28,12 @@ const COMMIT_NOTIFY_DELAY: Duration = Duration::from_millis(5);
 /// The stream of entries and heartbeats to one peer.
 pub(crate) struct AppendStream {
     peers: Peers,
-    clocks: Arc<Clocks>,
+    clocks: Arc<MemberClocks>,
     heartbeat: Duration,
     to: Member,
     /// The leader's vote, from openraft's last request.
     vote: Option<Vote>,
-    in_flight: Option<InFlight>,
+    in_flight: Option<InFlightAppend>,
     /// The last entry that the peer is known to have, and when it last confirmed that.
     matched: Option<(LogId, Instant)>,
     /// The highest entry that the peer has ever acknowledged.
@@ -48,7 +48,7 @@ pub(crate) struct AppendStream {
 }
 
 /// A request that the peer has not responded to yet.
-pub(crate) struct InFlight {
+pub(crate) struct InFlightAppend {
     /// The ID of the log entry that precedes the request's entries.
     previous: Option<LogId>,
     /// The peer's last entry if the request succeeds.
@@ -64,7 +64,7 @@ type TimedResponse = Result<(AppendResponseMessage, Instant), Unreachable>;
 
 impl AppendStream {
     /// Creates an idle stream to a peer.
-    pub fn new(peers: Peers, clocks: Arc<Clocks>, heartbeat: Duration, to: Member) -> Self {
+    pub fn new(peers: Peers, clocks: Arc<MemberClocks>, heartbeat: Duration, to: Member) -> Self {
         let (vote, in_flight, matched, acknowledged, commit_sent) = (None, None, None, None, None);
         let (sent_at, appends_sent) = ([None; 2], Arc::default());
         Self {
@@ -146,7 +146,7 @@ impl AppendStream {
         self.commit_sent = self.commit_sent.max(request.leader_commit);
         let (previous, last) = (request.prev_log_id, last_log_id(&request));
         let response = self.call(request);
-        self.in_flight = Some(InFlight { previous, last, requested_by_raft, response });
+        self.in_flight = Some(InFlightAppend { previous, last, requested_by_raft, response });
     }
 
     /// Waits for the request in flight. It stays in flight if this future is dropped.
@@ -223,7 +223,7 @@ impl AppendStream {
 
     fn call(&self, request: AppendEntriesRequest<RaftTypes>) -> oneshot::Receiver<TimedResponse> {
         self.appends_sent.fetch_add(1, Ordering::Relaxed);
-        let timeout = self.heartbeat + transfer_time(&request);
+        let timeout = self.heartbeat + transfer_allowance(&request);
         let (peers, to, message) =
             (self.peers.clone(), self.to.clone(), AppendMessage::from(request));
         let (sender, response) = oneshot::channel();
@@ -268,7 +268,7 @@ fn last_log_id(request: &AppendEntriesRequest<RaftTypes>) -> Option<LogId> {
 }
 
 /// Returns the extra time allowed for the size of the entries, on top of one heartbeat interval.
-fn transfer_time(request: &AppendEntriesRequest<RaftTypes>) -> Duration {
+fn transfer_allowance(request: &AppendEntriesRequest<RaftTypes>) -> Duration {
     let bytes = request.entries.iter().map(|entry| match &entry.payload {
         EntryPayload::Normal(proposal) => proposal.entry.len() as u64,
         _ => 0,

@@ -68,9 +68,9 @@ fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<RaftT
     }
 }
 
-fn appends(peer: &Arc<SlowPeer>) -> AppendStream {
+fn append_stream(peer: &Arc<SlowPeer>) -> AppendStream {
     let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
-    let clocks = Arc::new(Clocks::new(NodeId(1), Arc::new(SystemClock::default())));
+    let clocks = Arc::new(MemberClocks::new(NodeId(1), Arc::new(SystemClock::default())));
     let to = Member { id: NodeId(2), address: String::new() };
     let (tasks, _) = crate::runtime::background::supervisor::Supervisor::fake();
     AppendStream::new(
@@ -85,7 +85,7 @@ fn appends(peer: &Arc<SlowPeer>) -> AppendStream {
 async fn timed_out_append_is_not_resent() {
     let peer = Arc::new(SlowPeer::default());
     peer.delays.lock().unwrap().push(Duration::from_millis(250));
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     for _ in 0..2 {
         let timed_out =
             tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
@@ -105,7 +105,7 @@ async fn timed_out_append_is_not_resent() {
 async fn late_conflict_is_reported() {
     let delays = Mutex::new(vec![Duration::from_millis(150)]);
     let peer = Arc::new(SlowPeer { delays, conflicts: true, received: Mutex::default() });
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     let timed_out = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
     assert!(timed_out.is_err());
     let response = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=8))).await;
@@ -120,7 +120,7 @@ async fn late_conflict_is_reported() {
 async fn lost_append_is_resent_in_full() {
     let peer = Arc::new(SlowPeer::default());
     peer.delays.lock().unwrap().push(Duration::from_secs(60));
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     let mut result = None;
     for _ in 0..10 {
         let waited = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=6))).await;
@@ -136,7 +136,7 @@ async fn lost_append_is_resent_in_full() {
 #[tokio::test(start_paused = true)]
 async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
     let peer = Arc::new(SlowPeer::default());
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     let committed = |index| AppendEntriesRequest {
         leader_commit: Some(log_id(index)),
         entries: Vec::new(),
@@ -162,7 +162,7 @@ async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
 #[tokio::test(start_paused = true)]
 async fn early_append_is_not_resent() {
     let peer = Arc::new(SlowPeer::default());
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     let received = || peer.received.lock().unwrap().clone();
     appends.send_early(&request(1..=1).entries, None);
     assert_eq!(appends.send(request(1..=1)).await, Ok(AppendEntriesResponse::Success));
@@ -186,7 +186,7 @@ async fn early_append_is_not_resent() {
 #[tokio::test(start_paused = true)]
 async fn lost_early_append_is_resent_on_request() {
     let peer = Arc::new(SlowPeer::default());
-    let mut appends = appends(&peer);
+    let mut appends = append_stream(&peer);
     appends.send(request(1..=1)).await.expect("the peer responds");
     peer.delays.lock().unwrap().push(Duration::from_secs(60));
     appends.send_early(&request(2..=2).entries, None);

@@ -104,7 +104,7 @@ impl EntryReader {
 ///
 /// # Errors
 /// [`StartError::NeedsNewerVersion`] for the first entry that needs a newer version.
-pub(crate) fn check_tail_levels(
+pub(crate) fn check_log_feature_levels(
     reader: &LogReader,
     covered: u64,
     supported: FeatureLevel,

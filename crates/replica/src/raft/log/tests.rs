@@ -60,7 +60,7 @@ fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
 }
 
 #[tokio::test]
-async fn g1_own_vote_is_uncommitted_after_restart() {
+async fn own_vote_is_uncommitted_after_restart() {
     let rows = [
         (Vote::new_committed(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
         (Vote::new(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
@@ -88,7 +88,7 @@ async fn entry_timestamped_in_an_earlier_term_is_rejected() {
 }
 
 #[tokio::test]
-async fn g1_committed_mark_is_synced_with_the_next_entries() {
+async fn commit_index_is_synced_with_the_next_entries() {
     let disk = MemoryDisk::new(1);
     let mut fixture = open(&disk);
     fixture.store.blocking_append(entries(1..=3)).await.unwrap();
@@ -99,7 +99,7 @@ async fn g1_committed_mark_is_synced_with_the_next_entries() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn g2_purge_waits_for_a_checkpoint_and_is_durable() {
+async fn purge_waits_for_a_checkpoint_and_is_durable() {
     let disk = MemoryDisk::new(1);
     let mut fixture = open(&disk);
     fixture.store.blocking_append(entries(1..=40)).await.unwrap();
@@ -116,7 +116,7 @@ async fn g2_purge_waits_for_a_checkpoint_and_is_durable() {
 }
 
 #[tokio::test]
-async fn g3_range_with_purged_start_reads_as_empty() {
+async fn range_with_purged_start_reads_as_empty() {
     let disk = MemoryDisk::new(1);
     let mut fixture = open(&disk);
     fixture.store.blocking_append(entries(1..=40)).await.unwrap();

@@ -45,9 +45,9 @@ pub struct TaskFailure {
 
 /// A shared handle to the task failures known to a node.
 #[derive(Clone)]
-pub struct TaskFailures(Arc<Shared>);
+pub struct TaskFailures(Arc<TaskFailuresInner>);
 
-struct Shared {
+struct TaskFailuresInner {
     node: NodeId,
     clock: Arc<dyn Clock>,
     lists: Mutex<FailureLists>,
@@ -65,7 +65,7 @@ impl TaskFailures {
     /// Creates an empty record for a node.
     #[must_use]
     pub fn new(node: NodeId, clock: Arc<dyn Clock>) -> Self {
-        Self(Arc::new(Shared { node, clock, lists: Mutex::default() }))
+        Self(Arc::new(TaskFailuresInner { node, clock, lists: Mutex::default() }))
     }
 
     fn lists(&self) -> MutexGuard<'_, FailureLists> {

@@ -15,9 +15,9 @@ use std::sync::Arc;
 
 /// Runs the background work of one node.
 #[derive(Clone)]
-pub(crate) struct Supervisor(Arc<Shared>);
+pub(crate) struct Supervisor(Arc<SupervisorInner>);
 
-struct Shared {
+struct SupervisorInner {
     failures: TaskFailures,
     on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
@@ -33,7 +33,7 @@ pub(crate) enum OnPanic {
 
 impl Supervisor {
     pub fn new(failures: TaskFailures, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self(Arc::new(Shared { failures, on_fatal }))
+        Self(Arc::new(SupervisorInner { failures, on_fatal }))
     }
 
     pub fn failures(&self) -> &TaskFailures {

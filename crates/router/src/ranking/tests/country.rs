@@ -11,7 +11,7 @@ use ledger::model::{
 use ledger::operations::{BlockSlots, PublishAgenda, PutFacility, PutInstitution, SetIntake};
 use std::collections::BTreeSet;
 use std::num::NonZeroU8;
-use synthetic::{Pattern, SeededRng, SyntheticCountry};
+use synthetic::{SeededRng, SyntheticCountry, WeeklySchedule};
 
 /// The number of days for which schedules are published.
 pub const DAYS: u16 = 14;
@@ -65,7 +65,7 @@ impl Country {
     }
 
     /// Registers a facility, submits its ward reports and publishes its schedules.
-    fn register_facility(&mut self, mut record: PutFacility, patterns: &[Pattern]) {
+    fn register_facility(&mut self, mut record: PutFacility, patterns: &[WeeklySchedule]) {
         let first = u32::try_from(self.world.ledger.service_count())
             .expect("the service count fits in u32");
         self.facilities.push(record.profile.position);
@@ -136,7 +136,7 @@ impl Country {
 
     /// Publishes the same daily schedule from tomorrow on, and blocks none, the first few or all of
     /// its slots.
-    fn agenda(&mut self, service: ServiceId, pattern: &Pattern) {
+    fn agenda(&mut self, service: ServiceId, pattern: &WeeklySchedule) {
         let weekly = &pattern.weekly;
         let shape = AgendaShape {
             start: START.plus_seconds(86_400 + u64::from(weekly.opening.second_of_day())),
@@ -165,14 +165,14 @@ impl Country {
     /// institutions, or a consent for a few. A consent lasts from an hour to 20 days.
     fn person(&mut self, number: NonZeroU8) -> PersonId {
         let own = *self.rng.pick(&self.institutions);
-        let person = self.world.insured(number, own);
+        let person = self.world.add_insured_person(number, own);
         let seconds = u64::from(self.rng.between(1, 20 * 24)) * 3_600;
         match self.rng.below(3) {
             0 => {}
             1 => self.world.consent(person, seconds),
             _ => {
                 let institutions = self.random_institutions();
-                self.world.consent_to(institutions, person, seconds);
+                self.world.grant_consent_at(institutions, person, seconds);
             }
         }
         person

@@ -2,7 +2,7 @@
 //! change the result.
 
 use super::services;
-use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
+use super::world::{MICRODEGREES_PER_KM, MINUTE, START, WARD, World, bed, bed_query, need};
 use crate::{Alternatives, Exclusion, Query, ServiceIndex, find_alternatives};
 use ledger::model::{
     AgeGroup, BasisKind, BedType, Day, InstitutionCode, Moment, NeedKind, PersonId, Place,
@@ -12,7 +12,7 @@ use ledger::operations::ConfirmCapacity;
 use ledger::{Ledger, Operation, Requester};
 
 fn bed_query_for(person: PersonId) -> Query {
-    Query { requester: Requester { person: Some(person), ..Requester::default() }, ..bed_need() }
+    Query { requester: Requester { person: Some(person), ..Requester::default() }, ..bed_query() }
 }
 
 /// Returns a query for a visit by `person`, at least `from` seconds after the start.
@@ -22,13 +22,13 @@ fn visit_query(person: PersonId, from: u64) -> Query {
     Query { requester: bed_query_for(person).requester, ..Query::new(need(kind), 4) }
 }
 
-fn relaxations_for(world: &World, query: &Query) -> Alternatives {
+fn alternatives_for(world: &World, query: &Query) -> Alternatives {
     let atlas = ServiceIndex::build(&world.ledger);
     find_alternatives(&atlas, &world.ledger, query, world.now, &world.rank(query))
 }
 
 #[test]
-fn other_institution_needs_consent_and_is_suggested() {
+fn bed_that_needs_consent_is_suggested_as_an_alternative() {
     let mut world = World::new();
     world.policy(Routing::standard());
     let person = world.person();
@@ -40,7 +40,7 @@ fn other_institution_needs_consent_and_is_suggested() {
     let ranking = world.rank(&bed_query_for(person));
     assert_eq!(services(&ranking), [own]);
     assert_eq!(ranking.excluded.count(Exclusion::NeedsPermission), 1);
-    let permitted = relaxations_for(&world, &bed_query_for(person))
+    let permitted = alternatives_for(&world, &bed_query_for(person))
         .with_consent
         .expect("the other institution's ward is nearer");
     assert_eq!((permitted.service, permitted.cost_inputs.crossing), (other, true));
@@ -50,7 +50,7 @@ fn other_institution_needs_consent_and_is_suggested() {
     assert_eq!(services(&ranking), [other, own]);
     assert_eq!(ranking.candidates[0].basis, Some(BasisKind::Consent));
     assert_eq!(ranking.candidates[0].cost.crossing, Routing::standard().crossing_seconds);
-    assert_eq!(relaxations_for(&world, &bed_query_for(person)), Alternatives::default());
+    assert_eq!(alternatives_for(&world, &bed_query_for(person)), Alternatives::default());
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn empty_result_suggests_beds_with_fewer_features() {
     let ward = world.add_ward(1, 1);
     let suggestions = |world: &World, [isolation, ventilator]: [bool; 2]| {
         let query = Query::new(need(bed(AgeGroup::Any, isolation, ventilator)), 4);
-        let found = relaxations_for(world, &query);
+        let found = alternatives_for(world, &query);
         let relaxed = [found.without_isolation, found.without_ventilator];
         (found.not_offered_anywhere, relaxed.map(|place| place.map(|place| place.service)))
     };
@@ -87,7 +87,7 @@ fn emergency_gets_nearest_regardless_of_institution_or_load() {
     let query_with = |triage| {
         let requester =
             Requester { person: Some(person), triage: Some(triage), request_consent: false };
-        Query { requester, ..bed_need() }
+        Query { requester, ..bed_query() }
     };
     assert_eq!(services(&world.rank(&query_with(Triage::Orange))), [other, own]);
     assert_eq!(
@@ -121,7 +121,7 @@ fn visit_after_coverage_ends_needs_consent() {
     let (soon, late) = (visit_query(person, 0), visit_query(person, 48 * 60 * MINUTE));
     assert_eq!(services(&world.rank(&late)), [service]);
     let imb = InstitutionCode::parse("IMB").expect("valid institution code");
-    world.insure(person, imb, Day(Day::of(START).0 + 1));
+    world.insure(person, imb, Day(Day::from_moment(START).0 + 1));
     assert_eq!(services(&world.rank(&soon)), [service]);
     assert_eq!(services(&world.rank(&late)), []);
     world.consent(person, 100 * 60 * MINUTE);
@@ -142,11 +142,11 @@ fn consent_must_last_until_the_patient_arrives() {
 }
 
 #[test]
-fn relaxations_suggest_farther_and_later_places() {
+fn alternatives_include_farther_and_later_places() {
     let mut world = World::new();
     let far = world.add_ward(30, 1);
-    let near = Query { radius_metres: 10_000, ..bed_need() };
-    let relaxations = relaxations_for(&world, &near);
+    let near = Query { radius_metres: 10_000, ..bed_query() };
+    let relaxations = alternatives_for(&world, &near);
     assert_eq!(relaxations.farther.map(|found| found.service), Some(far));
     let metres = relaxations.farther.and_then(|found| found.distance_metres);
     assert!(metres.is_some_and(|metres| metres.abs_diff(30_000) <= 1), "{metres:?}");
@@ -155,7 +155,7 @@ fn relaxations_suggest_farther_and_later_places() {
     world.agenda(service, 3);
     let latest = START.plus_seconds(30 * MINUTE);
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest: START, latest };
-    let later = relaxations_for(&world, &Query::new(need(kind), 4))
+    let later = alternatives_for(&world, &Query::new(need(kind), 4))
         .later
         .expect("a slot starts in an hour");
     assert_eq!(later.cost_inputs.wait_seconds, 3_600);
@@ -169,11 +169,11 @@ fn only_free_bed_is_found_across_the_country() {
         world.add_ward(kilometres, 0);
     }
     let only = world.add_ward(900, 1);
-    let ranking = world.rank(&bed_need());
+    let ranking = world.rank(&bed_query());
     assert_eq!(services(&ranking), [only]);
     assert_eq!(ranking.excluded.count(Exclusion::Full), 199, "the full wards are counted");
-    let elsewhere = Position { latitude_e6: 0, longitude_e6: 900 * KILOMETRE_E6 };
-    let mut query = bed_need();
+    let elsewhere = Position { latitude_e6: 0, longitude_e6: 900 * MICRODEGREES_PER_KM };
+    let mut query = bed_query();
     query.need.near = Some(elsewhere);
     query.radius_metres = 1_000;
     assert_eq!(services(&world.rank(&query)), [only]);
@@ -185,5 +185,5 @@ fn only_free_bed_is_found_across_the_country() {
 #[test]
 fn empty_ledger_has_no_candidates() {
     let world = World { ledger: Ledger::new(1), now: START };
-    assert_eq!(world.rank(&bed_need()).candidates, []);
+    assert_eq!(world.rank(&bed_query()).candidates, []);
 }

@@ -14,7 +14,7 @@ use ledger::model::{
     Specialty,
 };
 use ledger::operations::{CloseFacility, ConfirmCapacity};
-use world::{MINUTE, START, WARD, World, bed, bed_need, need};
+use world::{MINUTE, START, WARD, World, bed, bed_query, need};
 
 fn services(ranking: &Ranking) -> Vec<ServiceId> {
     ranking.candidates.iter().map(|candidate| candidate.service).collect()
@@ -26,7 +26,7 @@ fn nearest_ranks_first_and_stale_report_adds_cost() {
     let stale = world.add_ward(1, 2);
     world.now = START.plus_seconds(31 * MINUTE);
     let (far, near) = (world.add_ward(3, 2), world.add_ward(2, 1));
-    let ranking = world.rank(&bed_need());
+    let ranking = world.rank(&bed_query());
     assert_eq!(services(&ranking), [near, far, stale]);
     let metres: Vec<_> = ranking.candidates.iter().map(|c| c.distance_metres).collect();
     assert_eq!(metres, [Some(2_000), Some(3_000), Some(1_000)]);
@@ -44,7 +44,7 @@ fn isolation_beds_rank_last_unless_needed() {
     world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
     world.report(isolated, 10);
     let ward = world.add_ward(1, 1);
-    assert_eq!(services(&world.rank(&bed_need())), [ward, isolated]);
+    assert_eq!(services(&world.rank(&bed_query())), [ward, isolated]);
     let needed = Query::new(need(bed(AgeGroup::Any, true, false)), 10);
     assert_eq!(services(&world.rank(&needed)), [isolated]);
 }
@@ -53,14 +53,14 @@ fn isolation_beds_rank_last_unless_needed() {
 fn limit_and_radius_bound_the_search() {
     let mut world = World::new();
     let places: Vec<_> = (1..=5).map(|kilometres| world.add_ward(kilometres, 1)).collect();
-    let ranking = world.rank(&Query { limit: 2, ..bed_need() });
+    let ranking = world.rank(&Query { limit: 2, ..bed_query() });
     assert_eq!(services(&ranking), places[..2]);
-    let ranking = world.rank(&Query { radius_metres: 3_500, ..bed_need() });
+    let ranking = world.rank(&Query { radius_metres: 3_500, ..bed_query() });
     assert_eq!(services(&ranking), places[..3]);
-    let ranking = world.rank(&Query { limit: 0, ..bed_need() });
+    let ranking = world.rank(&Query { limit: 0, ..bed_query() });
     assert_eq!(ranking.candidates, []);
-    let nowhere = Need { near: None, ..bed_need().need };
-    let ranking = world.rank(&Query { need: nowhere, radius_metres: 1, ..bed_need() });
+    let nowhere = Need { near: None, ..bed_query().need };
+    let ranking = world.rank(&Query { need: nowhere, radius_metres: 1, ..bed_query() });
     assert_eq!(ranking.candidates.len(), 5);
     assert!(ranking.candidates.iter().all(|c| c.distance_metres.is_none()));
 }
@@ -75,10 +75,10 @@ fn exclusions_are_counted_by_reason() {
         assert_eq!(ranking.candidates, []);
         assert_eq!(ranking.excluded.iter().collect::<Vec<_>>(), [(expected, 1)]);
     }
-    let beds = bed_need();
+    let beds = bed_query();
     let institution_code =
         |institution: &str| InstitutionCode::parse(institution).expect("valid institution code");
-    let only = Query { institutions: vec![institution_code("SSA")], ..bed_need() };
+    let only = Query { institutions: vec![institution_code("SSA")], ..bed_query() };
     let with = |age, isolation, ventilator| Query::new(need(bed(age, isolation, ventilator)), 10);
     let one_free_bed = |world: &mut World| {
         world.add_ward(1, 1);
@@ -115,17 +115,17 @@ fn exclusions_are_counted_by_reason() {
     let no_slots = |world: &mut World| {
         world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     };
-    assert_excluded(no_slots, &slot_need(0, 86_400), Exclusion::NoSlots);
+    assert_excluded(no_slots, &slot_query(0, 86_400), Exclusion::NoSlots);
     let third = Need { level: Level::Third, ..beds.need };
-    assert_excluded(one_free_bed, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
+    assert_excluded(one_free_bed, &Query { need: third, ..bed_query() }, Exclusion::LowerLevel);
     assert_excluded(
         one_free_bed,
-        &Query { skipped_services: vec![ServiceId(0)], ..bed_need() },
+        &Query { skipped_services: vec![ServiceId(0)], ..bed_query() },
         Exclusion::Passed,
     );
 }
 
-fn slot_need(from_seconds: u64, to_seconds: u64) -> Query {
+fn slot_query(from_seconds: u64, to_seconds: u64) -> Query {
     let kind = NeedKind::Slot {
         specialty: Specialty(8),
         remote: false,
@@ -150,15 +150,15 @@ fn first_free_slot_in_window_is_offered() {
         };
         Some((slot.index, *free_places))
     };
-    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((0, 5)));
-    assert_eq!(offered(&world, &slot_need(2 * 3_600, 4 * 3_600)), Some((1, 2)));
-    assert_eq!(offered(&world, &slot_need(0, 3_600)), None);
-    let first = world.rank(&slot_need(0, 86_400)).candidates[0].place;
+    assert_eq!(offered(&world, &slot_query(0, 86_400)), Some((0, 5)));
+    assert_eq!(offered(&world, &slot_query(2 * 3_600, 4 * 3_600)), Some((1, 2)));
+    assert_eq!(offered(&world, &slot_query(0, 3_600)), None);
+    let first = world.rank(&slot_query(0, 86_400)).candidates[0].place;
     world.book(first);
-    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((1, 4)));
+    assert_eq!(offered(&world, &slot_query(0, 86_400)), Some((1, 4)));
     // A slot that starts now counts as started.
     world.now = START.plus_seconds(2 * 3_600);
-    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((2, 3)));
+    assert_eq!(offered(&world, &slot_query(0, 86_400)), Some((2, 3)));
 }
 
 #[test]

@@ -20,7 +20,7 @@ impl Country {
         let levels = [Level::NotApplicable, Level::NotApplicable, Level::Second, Level::Third];
         let need = Need {
             kind,
-            near: self.near(),
+            near: self.random_origin(),
             level: *self.rng.pick(&levels),
             sex: *self.rng.pick(&[Sex::Any, Sex::Female, Sex::Male]),
         };
@@ -57,13 +57,13 @@ impl Country {
     }
 
     /// Returns a facility's position, a random point in Mexico's bounding box, or `None`.
-    fn near(&mut self) -> Option<Position> {
+    fn random_origin(&mut self) -> Option<Position> {
         match self.rng.below(20) {
             0 => None,
             1..14 => Some(*self.rng.pick(&self.facilities)),
             _ => Some(Position {
-                latitude_e6: 23_500_000 + self.rng.around_zero(9_000_000),
-                longitude_e6: -102_000_000 + self.rng.around_zero(15_000_000),
+                latitude_e6: 23_500_000 + self.rng.random_offset(9_000_000),
+                longitude_e6: -102_000_000 + self.rng.random_offset(15_000_000),
             }),
         }
     }

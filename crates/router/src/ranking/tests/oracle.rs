@@ -1,7 +1,7 @@
 //! Checks that `rank`, which stops searching early, always returns the same order as an exhaustive
 //! scan.
 
-use super::world::{START, World, bed_need};
+use super::world::{START, World, bed_query};
 use crate::geo::sphere;
 use crate::geo::travel_time::TravelEstimator;
 use crate::limits::FREE_PLACES_COUNTED_MAX;
@@ -105,7 +105,7 @@ proptest! {
         let travel_times: MeasuredTravelTimes = travel_times.into_iter().map(between).collect();
         let atlas = ServiceIndex::build(&world.ledger).with_travel_times(Arc::new(travel_times));
         for (longitude, latitude, limit, radius) in needs {
-            let mut query = Query { limit, ..bed_need() };
+            let mut query = Query { limit, ..bed_query() };
             query.need.near = Some(Position {
                 latitude_e6: latitude * 10_000,
                 longitude_e6: longitude * 10_000,

@@ -1,7 +1,7 @@
 //! Checks that each weight changes the ranking, and only where it should.
 
 use super::services;
-use super::world::{World, bed_need};
+use super::world::{World, bed_query};
 use crate::Query;
 use ledger::Operation;
 use ledger::model::{CommitmentId, Place, Routing, ServiceId};
@@ -57,14 +57,14 @@ fn load_weight_favours_the_emptier_ward() {
             world.report(near, 1);
         },
         |weights| weights.load_seconds = 3_600,
-        &bed_need(),
+        &bed_query(),
     );
 }
 
 #[test]
-fn newcomer_weight_favours_the_known_facility() {
+fn facility_that_knows_the_patient_ranks_higher() {
     let known_at_facility = Some(ledger::model::FacilityId(1));
-    let query = Query { known_at_facility, ..bed_need() };
+    let query = Query { known_at_facility, ..bed_query() };
     assert_weight_reverses_order(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
 }
 
@@ -78,7 +78,7 @@ fn divergence_weight_penalises_inconsistent_reports() {
             world.report(near, 6);
         },
         |weights| weights.divergence_seconds = 3_600,
-        &bed_need(),
+        &bed_query(),
     );
 }
 
@@ -91,6 +91,6 @@ fn age_weight_penalises_old_reports() {
             world.report(far, 4);
         },
         |weights| weights.age_permille = 1_000,
-        &bed_need(),
+        &bed_query(),
     );
 }

@@ -18,7 +18,7 @@ use std::num::{NonZeroU8, NonZeroU128};
 
 pub const START: Moment = Moment::from_seconds(1_767_225_600);
 pub const MINUTE: u64 = 60;
-pub const KILOMETRE_E6: i32 = 8_993;
+pub const MICRODEGREES_PER_KM: i32 = 8_993;
 
 pub const WARD: BedType = BedType {
     area: BedArea::General,
@@ -57,7 +57,8 @@ impl World {
         let number = self.ledger.facility_count();
         let code = format!("OC{institution}{number:05}0");
         let mut put = PutFacility::example(&code, vec![PutService::new("one", kind)]);
-        put.profile.position = Position { latitude_e6: 0, longitude_e6: kilometres * KILOMETRE_E6 };
+        put.profile.position =
+            Position { latitude_e6: 0, longitude_e6: kilometres * MICRODEGREES_PER_KM };
         self.apply_ok(Operation::PutFacility(put));
         ServiceId(
             u32::try_from(self.ledger.service_count() - 1).expect("the service count fits in u32"),
@@ -141,7 +142,7 @@ impl World {
 
     /// Installs the policy of [`World::policy`] with the default weights and the given search
     /// radius for referrals.
-    pub fn policy_with_radius(&mut self, reach: SearchRadius) {
+    pub fn set_radius_policy(&mut self, reach: SearchRadius) {
         let times =
             ReferralTimes { search_radius: AddedField(Some(reach)), ..ReferralTimes::standard() };
         self.put_policy(None, Routing::standard(), times);
@@ -149,7 +150,7 @@ impl World {
 
     /// Installs the policy of [`World::policy`] with an overcapacity rule: an emergency is sent to
     /// a full ward if the nearest free bed is more than `extra_travel_seconds` farther away.
-    pub fn policy_with_overcapacity(&mut self, extra_travel_seconds: u32) {
+    pub fn set_overcapacity_policy(&mut self, extra_travel_seconds: u32) {
         let reason = Text::new("full").expect("short");
         let overcapacity = AddedField(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));
         let times = ReferralTimes { overcapacity, ..ReferralTimes::standard() };
@@ -206,11 +207,18 @@ impl World {
 
     /// Registers a person insured by the institution `IMB` (IMSS-Bienestar).
     pub fn person(&mut self) -> PersonId {
-        self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("valid institution code"))
+        self.add_insured_person(
+            NonZeroU8::MIN,
+            InstitutionCode::parse("IMB").expect("valid institution code"),
+        )
     }
 
     /// Registers a person with this number, insured by this institution.
-    pub fn insured(&mut self, number: NonZeroU8, institution: InstitutionCode) -> PersonId {
+    pub fn add_insured_person(
+        &mut self,
+        number: NonZeroU8,
+        institution: InstitutionCode,
+    ) -> PersonId {
         let person = PersonId(NonZeroU128::from(number));
         let link = Link { version: NonZeroU8::MIN, token: [number.get(); 16] };
         let register =
@@ -232,11 +240,11 @@ impl World {
 
     /// Grants consent for all purposes and institutions, for `seconds`.
     pub fn consent(&mut self, person: PersonId, seconds: u64) {
-        self.consent_to(Vec::new(), person, seconds);
+        self.grant_consent_at(Vec::new(), person, seconds);
     }
 
     /// Grants consent for all purposes at the given institutions, for `seconds`.
-    pub fn consent_to(
+    pub fn grant_consent_at(
         &mut self,
         institutions: Vec<InstitutionCode>,
         person: PersonId,
@@ -267,6 +275,6 @@ pub fn need(kind: NeedKind) -> Need {
     Need { kind, near: Some(Position::default()), level: Level::NotApplicable, sex: Sex::Any }
 }
 
-pub fn bed_need() -> Query {
+pub fn bed_query() -> Query {
     Query::new(need(bed(AgeGroup::Any, false, false)), 10)
 }

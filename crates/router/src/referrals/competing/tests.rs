@@ -29,7 +29,7 @@ fn referral_request_at(triage: Triage, kilometres: i32, sex: Sex) -> RequestRefe
 fn assert_initial_offer_made(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();
     let levels = |seconds| ByTriage([seconds; 5]);
-    world.policy_with_radius(SearchRadius {
+    world.set_radius_policy(SearchRadius {
         radius: levels(3_600),
         widen_after: levels(3_600),
         growth: 2,

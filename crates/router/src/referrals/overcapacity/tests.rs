@@ -40,7 +40,7 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
         expected: (usize, bool),
     ) {
         let mut world = World::new();
-        world.policy_with_overcapacity(way_seconds);
+        world.set_overcapacity_policy(way_seconds);
         world.add_ward(2, 0);
         let free = if free_at > 0 { Some(world.add_ward(free_at, 1)) } else { None };
         world.add_ward(400, 0);
@@ -68,7 +68,7 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
 #[test]
 fn overcapacity_patients_are_spread_across_wards() {
     let mut world = World::new();
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     let wards = [1, 2, 3].map(|kilometres| world.add_ward(kilometres, 0));
     let mut sent = Vec::new();
     for _ in 0..6 {
@@ -92,7 +92,7 @@ fn overcapacity_patients_are_spread_across_wards() {
 #[test]
 fn referring_facility_is_excluded_from_overcapacity() {
     let mut world = World::new();
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     let (own, other) = (world.add_ward(0, 0), world.add_ward(20, 0));
     let origin = world.ledger.service(own).expect("the service exists").facility;
     assert_eq!(world.refer_emergency(Some(origin)), Some((other, true)));
@@ -101,7 +101,7 @@ fn referring_facility_is_excluded_from_overcapacity() {
 #[test]
 fn slightly_farther_free_bed_is_preferred_to_full_ward() {
     let mut world = World::new();
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     let (full, free) = (world.add_ward(150, 0), world.add_ward(151, 1));
     assert_eq!(world.refer_emergency(None), Some((free, false)));
     assert_eq!(world.refer_emergency(None), Some((full, true)));
@@ -110,7 +110,7 @@ fn slightly_farther_free_bed_is_preferred_to_full_ward() {
 #[test]
 fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let mut world = World::new();
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     let (near, far) = (world.add_ward(2, 1), world.add_ward(400, 5));
     let full = world.add_ward(3, 0);
     let id = world.refer(Triage::Red);
@@ -123,7 +123,7 @@ fn distant_bed_is_not_a_fallback_for_a_near_one() {
 #[test]
 fn only_ward_is_offered_again_after_it_cancels() {
     let mut world = World::new();
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     let full = world.add_ward(3, 0);
     let id = world.refer(Triage::Red);
     for _ in 0..2 {
@@ -146,6 +146,6 @@ fn new_overcapacity_policy_applies_to_waiting_referrals() {
     let id = world.refer(Triage::Red);
     assert_eq!(world.plan_and_apply(id).candidates, []);
     assert_eq!(world.plan(id), None, "nothing has changed");
-    world.policy_with_overcapacity(3_600);
+    world.set_overcapacity_policy(3_600);
     assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
 }

@@ -3,7 +3,7 @@
 use crate::geo::service_index::ServiceIndex;
 use crate::ranking::cost::{Cost, CostInputs};
 use crate::referrals::competing::has_competing_referral;
-use crate::referrals::nearer::retain_nearer;
+use crate::referrals::nearer::retain_nearer_candidates;
 use crate::referrals::search::search;
 use ledger::View;
 use ledger::model::{
@@ -28,7 +28,7 @@ pub fn plan(index: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> O
         return None;
     }
     let unfiltered = search(index, view, referral, now)?;
-    let offering = retain_nearer(index, view, id, referral, unfiltered, now)?;
+    let offering = retain_nearer_candidates(index, view, id, referral, unfiltered, now)?;
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
@@ -46,7 +46,8 @@ pub fn plan_initial_offers(
     let referral = request.build_referral(author, now);
     let result = search(index, view, &referral, now);
     let id = ReferralId(view.meta().next_referral);
-    let result = result.and_then(|result| retain_nearer(index, view, id, &referral, result, now));
+    let result =
+        result.and_then(|result| retain_nearer_candidates(index, view, id, &referral, result, now));
     InitialOffering(result.filter(|offering| {
         let first = offering.decision.rows.first();
         first.is_none_or(|row| !has_competing_referral(index, view, &referral, row.service, now))
@@ -68,7 +69,7 @@ pub struct RecomputedCandidate {
 /// Recomputes the costs of a decision from its recorded cost inputs, with the weights of its policy
 /// version. Returns `None` if that version is not in the view.
 #[must_use]
-pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandidate>> {
+pub fn recompute_costs(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandidate>> {
     let routing = match decision.policy {
         None => Routing::standard(),
         Some(version) => routing_weights(view, version)?.clone(),
@@ -83,7 +84,7 @@ pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandi
 
 /// Returns whether the candidates recorded in a routing decision are sorted by cost.
 #[must_use]
-pub fn is_ordered(decision: &Decision) -> bool {
+pub fn is_sorted_by_cost(decision: &Decision) -> bool {
     decision.rows.is_sorted_by_key(|row| (row.cost, row.service))
 }
 

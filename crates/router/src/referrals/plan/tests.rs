@@ -2,7 +2,8 @@
 
 use crate::ranking::tests::world::{WARD, World, bed, need};
 use crate::{
-    Exclusion, ServiceIndex, is_ordered, plan, plan_initial_offers, plan_nearer_bed, recompute,
+    Exclusion, ServiceIndex, is_sorted_by_cost, plan, plan_initial_offers, plan_nearer_bed,
+    recompute_costs,
 };
 use ledger::model::{
     AddedField, AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature,
@@ -386,17 +387,17 @@ fn recompute_matches_costs_and_detects_tampering() {
     let other = Routing { load_seconds: 1, ..Routing::standard() };
     world.replace_policy(other);
     let decision = (*planned.decision).clone();
-    let rows = recompute(&world.ledger, &decision).expect("its policy is known");
+    let rows = recompute_costs(&world.ledger, &decision).expect("its policy is known");
     assert_eq!(rows.len(), 2);
-    assert!(rows.iter().all(|row| row.matches) && is_ordered(&decision));
+    assert!(rows.iter().all(|row| row.matches) && is_sorted_by_cost(&decision));
     let mut forged = decision.clone();
     forged.rows[0].metres = 0;
     forged.rows[0].travel_seconds = 0;
-    let rows = recompute(&world.ledger, &forged).expect("its policy is known");
+    let rows = recompute_costs(&world.ledger, &forged).expect("its policy is known");
     assert_eq!(rows.iter().map(|row| row.matches).collect::<Vec<_>>(), [false, true]);
     let mut swapped = decision;
     swapped.rows.swap(0, 1);
-    assert!(!is_ordered(&swapped));
+    assert!(!is_sorted_by_cost(&swapped));
 }
 
 #[test]

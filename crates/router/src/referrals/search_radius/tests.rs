@@ -21,7 +21,7 @@ const SEARCH_RADIUS: SearchRadius = SearchRadius {
 /// at night, 300 km take seven and a half hours, and 60 km less than two.
 fn world_with_free_bed_at(reach: SearchRadius, kilometres: i32) -> World {
     let mut world = World::new();
-    world.policy_with_radius(reach);
+    world.set_radius_policy(reach);
     world.add_ward(20, 0);
     world.add_ward(kilometres, 1);
     world
@@ -57,7 +57,7 @@ fn non_urgent_search_starts_near_and_widens_over_time() {
 }
 
 #[test]
-fn level_without_a_wait_widens_immediately() {
+fn triage_level_with_zero_delay_widens_search_immediately() {
     let mut world = world_with_free_bed_at(SEARCH_RADIUS, 300);
     let id = world.refer(Triage::Blue);
     assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
@@ -107,7 +107,7 @@ fn overdue_referral_is_searched_nationwide() {
 #[test]
 fn no_free_bed_anywhere_is_recorded_as_nationwide_result() {
     let mut world = World::new();
-    world.policy_with_radius(SEARCH_RADIUS);
+    world.set_radius_policy(SEARCH_RADIUS);
     world.add_ward(20, 0);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).candidates, []);

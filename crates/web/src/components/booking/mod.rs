@@ -10,7 +10,7 @@ use crate::components::staff::practitioner_resource;
 use crate::components::{forms, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, if_permitted};
+use crate::request::error::{PageError, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use i18n::t;
@@ -81,7 +81,7 @@ impl BookingView {
         );
         let all = first..first + u64::from(fetched.commitment.joint_count);
         for other in all.filter(|other| is_held && *other != id) {
-            fetched.group_holds.extend(if_permitted(Self::fetch(context, other).await)?);
+            fetched.group_holds.extend(none_if_forbidden(Self::fetch(context, other).await)?);
         }
         Self::load_practitioner_names(context, std::slice::from_mut(&mut fetched)).await;
         if matches!(context.portal, Some(Portal::Desk | Portal::Ward)) {
@@ -153,7 +153,7 @@ impl BookingView {
             let facility = directory.get(&commitment.service).clone();
             let entry = match commitment.modality() {
                 Modality::Unspecified => Self::list_entry(commitment, facility),
-                _ => if_permitted(Self::fetch(context, commitment.id).await)?
+                _ => none_if_forbidden(Self::fetch(context, commitment.id).await)?
                     .unwrap_or_else(|| Self::list_entry(commitment, facility)),
             };
             let first = entry.teleconsultation.as_ref().and_then(schedules::first_booking_id);
@@ -233,12 +233,12 @@ impl BookingView {
 
     /// Returns the ID of the consent request that the patient has not yet answered.
     pub fn pending_consent_request(&self) -> Option<u64> {
-        Some(self.awaiting_consent().next()?.commitment.basis?.reference)
+        Some(self.holds_awaiting_consent().next()?.commitment.basis?.reference)
     }
 
     /// Returns the holds of this booking's group that await the patient's answer to a consent
     /// request. One request covers the whole group.
-    pub fn awaiting_consent(&self) -> impl Iterator<Item = &Self> {
+    pub fn holds_awaiting_consent(&self) -> impl Iterator<Item = &Self> {
         [self].into_iter().chain(&self.group_holds).filter(|Self { commitment, .. }| {
             commitment.status() == Status::Held
                 && commitment.basis.is_some_and(|basis| basis.kind() == BasisKind::ConsentRequest)

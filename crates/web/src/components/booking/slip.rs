@@ -70,7 +70,7 @@ impl BookingView {
                     dd { (context.cell_title(labels::basis_kind(basis.kind))) }
                 }
             }
-            (self.follow_ups(context))
+            (self.render_next_steps(context))
         }
     }
 
@@ -95,7 +95,7 @@ impl BookingView {
 
     /// Renders the next steps for an ended booking: a link to the booking that replaced it or, for
     /// staff, a button to undo the cancellation.
-    fn follow_ups(&self, context: &RequestContext<'_>) -> Markup {
+    fn render_next_steps(&self, context: &RequestContext<'_>) -> Markup {
         let (commitment, successor) =
             (&self.commitment, last_segment(&self.commitment.transferred_to));
         let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));

@@ -46,7 +46,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             && commitment.joint_count == 1
         {
             form.screen action="exchange" {
-                (forms::hidden(&with("id", commitment.id)))
+                (forms::hidden_inputs(&with("id", commitment.id)))
                 (number_input(context, "other", t!("web-ward-exchange-another-appointment")))
             }
         }

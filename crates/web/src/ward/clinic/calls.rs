@@ -34,10 +34,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p.hint { (t!(context, "web-clinic-calls-hint")) }
         div id="calls" data-live {
-            (forms::counted_list(t!(context, "web-clinic-calls-pending"), to_call.iter().map(row)))
+            (forms::list_with_count(t!(context, "web-clinic-calls-pending"), to_call.iter().map(row)))
             @if to_call.is_empty() { p { (t!(context, "web-clinic-calls-empty")) } }
             @if !called.is_empty() {
-                (forms::counted_list(t!(context, "web-clinic-calls-made"), called.iter().map(row)))
+                (forms::list_with_count(t!(context, "web-clinic-calls-made"), called.iter().map(row)))
             }
         }
     };
@@ -56,7 +56,7 @@ fn row(
         p {
             (contacts.render(context, clinic, booking)) br;
             (context.delivery_tag(delivery.status()))
-            @if let Some(subject) = subject(delivery.kind()) { " " (context.translate(subject)) }
+            @if let Some(subject) = call_topic(delivery.kind()) { " " (context.translate(subject)) }
         }
         div.actions {
             @if delivery.status() == DeliveryStatus::Called {
@@ -74,7 +74,7 @@ fn row(
 
 /// Returns what the clerk must tell the patient by phone, in place of an undelivered message of
 /// this kind.
-const fn subject(kind: MessageKind) -> Option<Message> {
+const fn call_topic(kind: MessageKind) -> Option<Message> {
     match kind {
         MessageKind::Unspecified => None,
         MessageKind::Confirmation => Some(t!("web-clinic-calls-confirmation")),

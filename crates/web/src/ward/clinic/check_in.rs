@@ -7,7 +7,7 @@ use super::visits::VisitList;
 use crate::components::forms::{self, TextInput};
 use crate::components::{card, layout};
 use crate::limits::ROWS_MAX;
-use crate::request::calls::{facility_of, linearizable, person_reference};
+use crate::request::calls::{facility_prefix, linearizable, person_reference};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -148,7 +148,7 @@ async fn fetch_appointment(
         Err(failure) if failure.reason() == Some(ErrorReason::Forgotten) => return Err(failure),
         Err(_) => None,
     };
-    match booking.filter(|booking| facility_of(&booking.service) == context.caller.facility) {
+    match booking.filter(|booking| facility_prefix(&booking.service) == context.caller.facility) {
         Some(booking) if booking.number == 0 => Ok(booking),
         Some(_) => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-is-bed", id))),
         None => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-unknown", id))),

@@ -2,7 +2,7 @@
 //! messages.
 
 use super::period::Clinic;
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{booking, forms};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
@@ -15,7 +15,7 @@ use wire::v1::{self, DeliveryStatus, MessageKind};
 /// The patients of some bookings, and the latest message about each booking.
 pub struct Contacts {
     /// The patients.
-    pub patients: Patients,
+    pub patients: PatientsByCase,
     deliveries: BTreeMap<u64, v1::Delivery>,
 }
 
@@ -67,7 +67,7 @@ impl Contacts {
     /// Returns the patient's name or, if there is none, the booking's number.
     pub fn title(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> String {
         let name = self.patients.name(&booking.name);
-        name.map_or_else(|| folio(context, booking.id), str::to_owned)
+        name.map_or_else(|| format_booking_number(context, booking.id), str::to_owned)
     }
 
     /// Renders a line with the patient's name and phone, if either is known.
@@ -90,7 +90,7 @@ impl Contacts {
     ) -> Markup {
         html! {
             (self.name_and_phone(context, booking))
-            a href=(booking::url(booking.id)) { (folio(context, booking.id)) }
+            a href=(booking::url(booking.id)) { (format_booking_number(context, booking.id)) }
             " · " (clinic.service_label(context, &booking.service))
             @if booking.slot_start_time.is_some() {
                 " · " (context.date_time(booking.slot_start_time, &booking.time_zone))
@@ -100,7 +100,11 @@ impl Contacts {
 
     /// Renders the delivery status of a change notice. A delivered confirmation or reminder does
     /// not count, because it still gives the old time.
-    pub fn change_tag(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
+    pub fn change_notice_tag(
+        &self,
+        context: &RequestContext<'_>,
+        booking: &v1::Commitment,
+    ) -> Markup {
         let relevant = self.delivery(booking).filter(|delivery| {
             delivery.kind() == MessageKind::Change || delivery.status() == DeliveryStatus::NoContact
         });
@@ -112,6 +116,6 @@ impl Contacts {
 }
 
 /// Formats a booking's number as `Folio 27`.
-pub fn folio(context: &RequestContext<'_>, id: impl std::fmt::Display) -> String {
+pub fn format_booking_number(context: &RequestContext<'_>, id: impl std::fmt::Display) -> String {
     format!("{} {id}", t!(context, "web-booking-number"))
 }

@@ -1,12 +1,12 @@
 //! Entering and correcting a patient's details at the counter.
 
-use super::contacts::folio;
+use super::contacts::format_booking_number;
 use crate::components::booking::{self, BookingView};
-use crate::components::patients::Patients;
+use crate::components::patients::PatientsByCase;
 use crate::components::{forms, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::{Fields, with};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
@@ -31,7 +31,7 @@ pub fn is_editable(booking: &v1::Commitment) -> bool {
 /// Renders a patient's contact details, so that the clerk can confirm them with the patient.
 pub fn summary(
     context: &RequestContext<'_>,
-    patients: &Patients,
+    patients: &PatientsByCase,
     booking: &v1::Commitment,
 ) -> Markup {
     let details = patients.details(&booking.name).cloned().unwrap_or_default();
@@ -56,7 +56,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }));
     // Staff who may not read a patient's details may still add those that are missing.
     let stored =
-        to_fields(&if_permitted(response)?.and_then(|one| one.details).unwrap_or_default());
+        to_fields(&none_if_forbidden(response)?.and_then(|one| one.details).unwrap_or_default());
     let values = stored
         .iter()
         .fold(stored.clone(), |all, (name, value)| all.with(&original_field_name(name), value));
@@ -159,7 +159,7 @@ fn render(
     };
     let body = html! {
         @if let Some(error) = &error { (forms::alert(error)) }
-        p.hint { (folio(context, id)) " · " (t!(context, "web-clinic-details-hint")) }
+        p.hint { (format_booking_number(context, id)) " · " (t!(context, "web-clinic-details-hint")) }
         (forms::form("details", hidden, content))
     };
     context.page(t!(context, "web-clinic-details"), body)

@@ -30,7 +30,7 @@ impl RowKey {
 
 /// The numbers of places and appointments of one practitioner or service on one day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Load {
+pub struct SlotCounts {
     /// The total capacity of the slots that are not closed.
     pub places: u32,
     /// The appointments and holds, except stranded ones.
@@ -49,7 +49,7 @@ pub struct Row {
     /// The services that this row covers.
     pub services: BTreeSet<String>,
     /// The days that have slots or appointments.
-    pub days: BTreeMap<LocalDate, Load>,
+    pub days: BTreeMap<LocalDate, SlotCounts>,
 }
 
 /// Builds the rows of the weekly overview by counting `slots`, which must be sorted by time, and
@@ -121,11 +121,11 @@ mod tests {
         let rows = build_rows(&slots, &appointments, Moment::from_seconds(9 * 3_600), |_| date);
         assert_eq!(
             rows[&RowKey::Practitioner(7)].days[&date],
-            Load { places: 4, booked: 1, free: 1, stranded: 1, has_closed_slots: true }
+            SlotCounts { places: 4, booked: 1, free: 1, stranded: 1, has_closed_slots: true }
         );
         assert_eq!(
             rows[&RowKey::Service("c".to_owned())].days[&date],
-            Load { places: 2, free: 2, ..Load::default() }
+            SlotCounts { places: 2, free: 2, ..SlotCounts::default() }
         );
     }
 }

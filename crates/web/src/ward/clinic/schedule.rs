@@ -1,7 +1,7 @@
 //! A clinic's schedule, closures and extra sessions.
 
 use super::period::Clinic;
-use super::shifts::{self, CLOSURE, EXTRA_SESSION, SHIFT};
+use super::shifts::{self, CLOSURE_FORM, EXTRA_SESSION_FORM, SHIFT};
 use super::{practitioners, stranded, timetable};
 use crate::components::{datetime, forms, layout, places};
 use crate::request::calls;
@@ -38,7 +38,7 @@ const UNLISTED_COLUMNS: [&str; 9] = [
 /// Fetches the schedule of `service`, or an empty one if it has none yet.
 async fn fetch_schedule(context: &RequestContext<'_>) -> Result<v1::Schedule, PageError> {
     let service: String = context.required_field("service")?;
-    let (parent, consistency) = (calls::facility_of(&service).to_owned(), linearizable());
+    let (parent, consistency) = (calls::facility_prefix(&service).to_owned(), linearizable());
     let all = rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?;
     let matching = all.schedules.into_iter().find(|entry| entry.service == service);
     Ok(matching.unwrap_or(v1::Schedule { service, ..Default::default() }))
@@ -83,7 +83,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
                     @if schedule.shifts.is_empty() {
                         p { (t!(context, "web-ward-first-shift-replaces-all")) }
                     }
-                    (SHIFT.render_shifts(context, &schedule.service))
+                    (SHIFT.render_add_form(context, &schedule.service))
                 }
                 p { a href="practitioners" { (t!(context, "web-clinic-practitioners")) } }
             }
@@ -91,7 +91,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
                 (exception_list(context, &clinic, &schedule))
                 div.card id="closure" {
                     h3 { (t!(context, "web-clinic-new-closure")) }
-                    (CLOSURE.render_shifts(context, &schedule.service))
+                    (CLOSURE_FORM.render_add_form(context, &schedule.service))
                     (shifts::extra_session_form(context, &schedule.service))
                     (render_holidays(context, &schedule))
                 }
@@ -132,7 +132,7 @@ fn shift_list(context: &RequestContext<'_>, clinic: &Clinic, schedule: &v1::Sche
             @if schedule.shifts.len() > 1 { (remove_button(context, "shift", entry)) }
         }
     });
-    forms::counted_list(t!(context, "web-ward-shifts"), rows)
+    forms::list_with_count(t!(context, "web-ward-shifts"), rows)
 }
 
 fn exception_list(
@@ -174,7 +174,7 @@ fn exception_list(
         html! { (describe(entry)) (forms::button("reopen", time, t!(context, "web-ward-reopen"))) }
     });
     let rows: Vec<_> = exceptions.chain(blocked).collect();
-    forms::counted_list(t!(context, "web-ward-closures-extra-sessions"), rows.into_iter())
+    forms::list_with_count(t!(context, "web-ward-closures-extra-sessions"), rows.into_iter())
 }
 
 fn practitioner(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> Markup {
@@ -251,7 +251,7 @@ fn settings_forms(
     let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = schedule;
     let open_date = LocalDate::parse(&schedule.open_date).map(|date| context.format_day(date));
     let open_date = open_date.unwrap_or_default();
-    let release = timetable::format_clock(schedule.release_minute);
+    let release = timetable::format_time_of_day(schedule.release_minute);
     html! {
         div.card {
             h2 { (t!(context, "web-ward-when-slots-booked")) }
@@ -326,7 +326,7 @@ async fn apply_change(
     let v1::Schedule { service, mut shifts, exceptions, .. } = fetch_schedule(context).await?;
     let (fields, strand) = (&context.fields, context.fields.has("strand"));
     let (form, remove) = (
-        [CLOSURE, EXTRA_SESSION].into_iter().find(|entry| entry.is_submitted(context)),
+        [CLOSURE_FORM, EXTRA_SESSION_FORM].into_iter().find(|entry| entry.is_submitted(context)),
         fields.has("exception"),
     );
     if form.is_some() || remove {

@@ -41,13 +41,13 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
 
 /// Adds the service that the submitted form describes.
 pub async fn add(context: &RequestContext<'_>) -> PageResult {
-    match Box::pin(add_submitted(context)).await {
+    match Box::pin(add_service_from_form(context)).await {
         Err(failure) if !failure.is_retryable() => render_form(context, Some(&failure)).await,
         result => result,
     }
 }
 
-async fn add_submitted(context: &RequestContext<'_>) -> PageResult {
+async fn add_service_from_form(context: &RequestContext<'_>) -> PageResult {
     let record = service_form::submitted_service(context)?;
     let fields = with("added", &record.code);
     let (parent, service) = (context.caller.facility.clone(), Some(record));

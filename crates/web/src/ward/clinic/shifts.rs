@@ -30,16 +30,16 @@ const START_TIME_FIELD: Field = (Column::From, t!("web-ward-8-00"));
 const END_TIME_FIELD: Field = (Column::To, t!("web-ward-14-00"));
 const SLOT_MINUTES_FIELD: Field = (Column::Minutes, t!("web-ward-minutes-per-visit"));
 const CAPACITY_FIELD: Field = (Column::Capacity, t!("web-ward-patients-per-slot-1"));
-const FIRST_DAY: Field = (Column::First, t!("web-ward-first-day"));
-const LAST_DAY: Field = (Column::Last, t!("web-ward-last-day-optional"));
-const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
+const FIRST_DAY_FIELD: Field = (Column::First, t!("web-ward-first-day"));
+const LAST_DAY_FIELD: Field = (Column::Last, t!("web-ward-last-day-optional"));
+const PRACTITIONER_FIELD: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
 
 const ADVANCED_FIELDS: [Field; 7] = [
     CAPACITY_FIELD,
     (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
     (Column::Holidays, t!("web-ward-holidays-2")),
-    FIRST_DAY,
-    LAST_DAY,
+    FIRST_DAY_FIELD,
+    LAST_DAY_FIELD,
     (Column::EveryWeeks, t!("web-ward-interval-weeks-first-day")),
     (Column::MonthWeeks, t!("web-ward-only-weeks-month-1")),
 ];
@@ -61,7 +61,7 @@ pub const SHIFT: Form = Form {
         END_TIME_FIELD,
         SLOT_MINUTES_FIELD,
     ],
-    optional: &[PRACTITIONER],
+    optional: &[PRACTITIONER_FIELD],
     collapsed: &[
         (t!("web-ward-capacity-breaks-weeks"), &ADVANCED_FIELDS),
         (t!("web-ward-quotas-slots-reserved"), &QUOTA_FIELDS),
@@ -70,19 +70,19 @@ pub const SHIFT: Form = Form {
 };
 
 /// The form for a closure, or for one practitioner's absence.
-pub const CLOSURE: Form = Form {
+pub const CLOSURE_FORM: Form = Form {
     name: "closure",
-    required: &[FIRST_DAY],
-    optional: &[LAST_DAY, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
+    required: &[FIRST_DAY_FIELD],
+    optional: &[LAST_DAY_FIELD, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
     collapsed: &[(t!("web-ward-close-only-hours"), &[START_TIME_FIELD, END_TIME_FIELD])],
     button: t!("web-ward-close-days"),
 };
 
 /// The form for a one-off extra session.
-pub const EXTRA_SESSION: Form = Form {
+pub const EXTRA_SESSION_FORM: Form = Form {
     name: "extra",
-    required: &[FIRST_DAY, START_TIME_FIELD, END_TIME_FIELD, SLOT_MINUTES_FIELD],
-    optional: &[LAST_DAY, CAPACITY_FIELD, PRACTITIONER],
+    required: &[FIRST_DAY_FIELD, START_TIME_FIELD, END_TIME_FIELD, SLOT_MINUTES_FIELD],
+    optional: &[LAST_DAY_FIELD, CAPACITY_FIELD, PRACTITIONER_FIELD],
     collapsed: &[],
     button: t!("web-ward-add-session"),
 };
@@ -94,7 +94,7 @@ impl Form {
     }
 
     /// Renders the form for adding an entry, keeping the typed values if it was submitted.
-    pub fn render_shifts(&self, context: &RequestContext<'_>, service: &str) -> Markup {
+    pub fn render_add_form(&self, context: &RequestContext<'_>, service: &str) -> Markup {
         let (is_submitted, none) =
             (self.is_submitted(context) && !context.fields.has("shift"), Fields::default());
         self.render_with(
@@ -183,8 +183,9 @@ fn input(
 
 /// Returns the label of an API field in the submitted form.
 pub fn label(context: &RequestContext<'_>, field: &str) -> Option<&'static str> {
-    let form =
-        [SHIFT, CLOSURE, EXTRA_SESSION].into_iter().find(|entry| entry.is_submitted(context))?;
+    let form = [SHIFT, CLOSURE_FORM, EXTRA_SESSION_FORM]
+        .into_iter()
+        .find(|entry| entry.is_submitted(context))?;
     let column = match field {
         "quotas" => return Some(t!(context, "web-ward-quotas-slots-reserved")),
         "from_minute" => Column::From,
@@ -196,9 +197,9 @@ pub fn label(context: &RequestContext<'_>, field: &str) -> Option<&'static str> 
 
 /// Renders the collapsed form for an extra session.
 pub fn extra_session_form(context: &RequestContext<'_>, service: &str) -> Markup {
-    html! { details open[EXTRA_SESSION.is_submitted(context)] {
+    html! { details open[EXTRA_SESSION_FORM.is_submitted(context)] {
         summary { (t!(context, "web-ward-open-extra-session")) }
-        (EXTRA_SESSION.render_shifts(context, service))
+        (EXTRA_SESSION_FORM.render_add_form(context, service))
     } }
 }
 

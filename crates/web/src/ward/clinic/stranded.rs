@@ -1,6 +1,6 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
-use super::contacts::{Contacts, folio};
+use super::contacts::{Contacts, format_booking_number};
 use super::period::Clinic;
 use super::schedule::url;
 use crate::components::{forms, layout};
@@ -35,7 +35,7 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
         html! {
             p {
                 (contacts.render(context, clinic, &commitment))
-                " " (contacts.change_tag(context, &commitment))
+                " " (contacts.change_notice_tag(context, &commitment))
             }
             @if let Some(to) = entry.places.first() {
                 @let when = context.date_time(to.start_time, &to.time_zone);
@@ -53,8 +53,10 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
     // The "move all" button covers only moves within this facility. Another facility may be hours
     // away, so each patient must agree to such a move first.
     let local_moves = all.bookings.iter().filter_map(|entry| {
-        let to =
-            entry.places.first().filter(|to| calls::facility_of(&to.service) == facility.name)?;
+        let to = entry
+            .places
+            .first()
+            .filter(|to| calls::facility_prefix(&to.service) == facility.name)?;
         Some((entry.booking.as_ref()?.id, &to.name))
     });
     let count = local_moves.clone().count();
@@ -62,7 +64,7 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
         .fold(service.clone(), |all, (id, to)| all.with(&format!("{DESTINATION_PREFIX}{id}"), to));
     Ok(html! {
         @if all.total > 0 {
-            (forms::counted_list(t!(context, "web-ward-appointments-reschedule"), rows))
+            (forms::list_with_count(t!(context, "web-ward-appointments-reschedule"), rows))
         }
         @if count > 1 {
             (forms::button("move-all", moves,
@@ -105,13 +107,13 @@ async fn outcome_page(context: &RequestContext<'_>, outcomes: &[(&str, MoveResul
     let rows = outcomes.iter().map(|(id, outcome)| {
         html! { p {
             @if let Ok(Some(new)) = outcome { (contacts.name_and_phone(context, new)) }
-            (folio(context, id)) " · "
+            (format_booking_number(context, id)) " · "
             @match outcome {
                 Ok(None) => (t!(context, "web-ward-keeps-slot-reopened")),
                 Ok(Some(new)) => {
                     @let when = context.date_time(new.slot_start_time, &new.time_zone);
                     (t!(context, "web-ward-now-number", id = new.id, when))
-                    " " (contacts.change_tag(context, new))
+                    " " (contacts.change_notice_tag(context, new))
                 }
                 Err(failure) => span.late { (failure.message(context)) },
             }
@@ -139,7 +141,7 @@ async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u3
         Bookings.transfer_booking(TransferBookingRequest { name, candidates, request_id })
     )?;
     let name = granted.grants.into_iter().next().unwrap_or_default().name;
-    let consistency = calls::at_least(granted.revision);
+    let consistency = calls::min_revision(granted.revision);
     let response = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
     Ok(response.commitment)
 }
@@ -155,7 +157,7 @@ async fn preview(context: &RequestContext<'_>) -> Result<v1::ScheduleResponse, P
 
 /// Returns a token that detects changes in the list of affected bookings: their count and the
 /// newest ID.
-fn affected_fingerprint(previewed: &v1::ScheduleResponse) -> String {
+fn impact_fingerprint(previewed: &v1::ScheduleResponse) -> String {
     let newest =
         previewed.affected.iter().filter_map(|entry| Some(entry.booking.as_ref()?.id)).max();
     format!("{}-{}", previewed.affected_total, newest.unwrap_or_default())
@@ -192,7 +194,7 @@ pub async fn render_affected(
     });
     Ok(html! {
         @if previewed.affected_total > 0 {
-            (forms::counted_list(t!(context, "web-ward-patients-notify"), rows))
+            (forms::list_with_count(t!(context, "web-ward-patients-notify"), rows))
         }
     })
 }
@@ -202,7 +204,7 @@ async fn confirmation_page(
     previewed: v1::ScheduleResponse,
 ) -> PageResult {
     let confirmed =
-        context.fields.only(&["service"]).with("listed", affected_fingerprint(&previewed));
+        context.fields.only(&["service"]).with("listed", impact_fingerprint(&previewed));
     let body = html! {
         @if context.is_post() { (forms::alert(t!(context, "web-ward-list-changed-nothing"))) }
         p {
@@ -222,7 +224,7 @@ async fn confirmation_page(
 /// Recomputes the schedule, unless the affected bookings differ from those previewed.
 pub async fn recompute(context: &RequestContext<'_>) -> PageResult {
     let previewed = preview(context).await?;
-    if affected_fingerprint(&previewed) != context.fields.text("listed") {
+    if impact_fingerprint(&previewed) != context.fields.text("listed") {
         return Box::pin(confirmation_page(context, previewed)).await;
     }
     let (service, strand) = (context.required_field("service")?, previewed.affected_total > 0);

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use wire::v1;
 
 /// Formats a minute of the day as `08:30`.
-pub fn format_clock(minute: u32) -> String {
+pub fn format_time_of_day(minute: u32) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
@@ -19,8 +19,8 @@ pub fn format_clock(minute: u32) -> String {
 pub fn format_hours(from: u32, until: u32) -> String {
     format!(
         "{}–{}",
-        format_clock(from),
-        format_clock(if until == 0 { DAY_MINUTES.into() } else { until })
+        format_time_of_day(from),
+        format_time_of_day(if until == 0 { DAY_MINUTES.into() } else { until })
     )
 }
 
@@ -75,7 +75,7 @@ pub fn render(context: &RequestContext<'_>, clinic: &Clinic, schedules: &[v1::Sc
                 (row_heading(context, clinic, owner, services))
                 @for day in 1..=7 { td {
                     @for shift in shifts.iter().filter(|shift| shift.weekdays.contains(&day)) {
-                        (session(context, shift, &today))
+                        (render_shift(context, shift, &today))
                     }
                 } }
             } } }
@@ -83,7 +83,7 @@ pub fn render(context: &RequestContext<'_>, clinic: &Clinic, schedules: &[v1::Sc
     } }
 }
 
-fn session(context: &RequestContext<'_>, shift: &v1::Shift, today: &str) -> Markup {
+fn render_shift(context: &RequestContext<'_>, shift: &v1::Shift, today: &str) -> Markup {
     html! { span.load.session {
         b { (format_hours(shift.from_minute, shift.until_minute)) }
         small { (t!(context, "web-clinic-slot-minutes", minutes = shift.slot_minutes)) }

@@ -1,7 +1,7 @@
 //! Lists of appointments, with the buttons that record or undo each step of a visit: arrived,
 //! attended or missed.
 
-use super::contacts::{Contacts, folio};
+use super::contacts::{Contacts, format_booking_number};
 use super::day::FILTER_FIELDS;
 use super::period::Clinic;
 use crate::components::{booking, datetime, forms, layout};
@@ -75,7 +75,10 @@ impl VisitList<'_> {
         let Self { context, clinic, contacts, .. } = self;
         let mut facts = vec![
             contacts.patients.summary(&booking.name).map(|summary| context.age_and_sex(summary)),
-            contacts.patients.name(&booking.name).map(|_| folio(context, booking.id)),
+            contacts
+                .patients
+                .name(&booking.name)
+                .map(|_| format_booking_number(context, booking.id)),
             Some(match booking.practitioner {
                 0 => clinic.service_label(context, &booking.service),
                 number => clinic.practitioner_label(context, number),
@@ -83,7 +86,7 @@ impl VisitList<'_> {
             Some(clinic.room(booking.practitioner).to_owned()),
         ];
         if shows_date {
-            facts.insert(0, Some(context.day_of(booking.slot_start_time, &booking.time_zone)));
+            facts.insert(0, Some(context.format_date(booking.slot_start_time, &booking.time_zone)));
         }
         let facts: Vec<_> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();
         let title = contacts.title(context, booking);

@@ -2,7 +2,7 @@
 //! appointments.
 
 use super::contacts::Contacts;
-use super::load::{self, Load, Row, RowKey};
+use super::load::{self, Row, RowKey, SlotCounts};
 use super::period::{Clinic, Period, add_days};
 use super::visits::{self, VisitList};
 use super::{check_in, day, timetable};
@@ -144,7 +144,7 @@ impl<'a> Week<'a> {
     }
 
     /// Iterates over the counts of all rows on one day.
-    fn loads_on(&self, date: LocalDate) -> impl Iterator<Item = &Load> {
+    fn counts_on(&self, date: LocalDate) -> impl Iterator<Item = &SlotCounts> {
         self.rows.values().filter_map(move |row| row.days.get(&date))
     }
 
@@ -162,13 +162,13 @@ impl<'a> Week<'a> {
 
     fn is_idle_weekend(&self, date: LocalDate) -> bool {
         matches!(date.weekday(), Weekday::Saturday | Weekday::Sunday)
-            && self.loads_on(date).next().is_none()
+            && self.counts_on(date).next().is_none()
     }
 
     fn totals(&self) -> Markup {
         let loads = self.rows.values().flat_map(|row| row.days.values());
         let loads = loads.filter(|load| load.places > 0);
-        let sum = |count: fn(&Load) -> u32| loads.clone().map(count).sum::<u32>();
+        let sum = |count: fn(&SlotCounts) -> u32| loads.clone().map(count).sum::<u32>();
         let booked = occupancy::percent(sum(|load| load.booked), sum(|load| load.places));
         html! { @if let Some(percent) = booked { p.row.end {
             span {
@@ -221,7 +221,7 @@ impl<'a> Week<'a> {
 
     fn heading(&self, date: LocalDate) -> Markup {
         let (context, is_today) = (self.context, date == self.clinic.today);
-        let free: u32 = self.loads_on(date).map(|load| load.free).sum();
+        let free: u32 = self.counts_on(date).map(|load| load.free).sum();
         let text = date.to_string();
         let day = text.rsplit('-').next().unwrap_or_default().trim_start_matches('0');
         html! { th.today[is_today] scope="col" {
@@ -245,7 +245,7 @@ impl<'a> Week<'a> {
 
     fn cell(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Markup {
         let (context, load) = (self.context, row.days.get(&date).copied().unwrap_or_default());
-        let Load { places, booked, free, stranded, .. } = load;
+        let SlotCounts { places, booked, free, stranded, .. } = load;
         let filter = match owner {
             RowKey::Practitioner(number) => with("practitioner", number),
             RowKey::Service(name) => with("service", last_segment(name)),
@@ -254,7 +254,7 @@ impl<'a> Week<'a> {
         let to_reschedule = html! { @if stranded > 0 {
             span.tag.warn { (t!(context, "web-clinic-to-reschedule", stranded)) }
         } };
-        let closure = self.closure(owner, row, date);
+        let closure = self.closure_reason(owner, row, date);
         html! {
             @if let Some(percent) = occupancy::percent(booked, places) {
                 a class={ "load " (occupancy::colour_class(percent)) } href=(url) {
@@ -286,7 +286,7 @@ impl<'a> Week<'a> {
 
     /// Returns why a practitioner or service has no places on `date`: an absence, a holiday, a
     /// closure, or booking not being open yet. Returns `None` if none of these applies.
-    fn closure(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Option<Message> {
+    fn closure_reason(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Option<Message> {
         let day = date.to_string();
         let schedules = self.schedules.iter().filter(|one| row.services.contains(&one.service));
         let entries =

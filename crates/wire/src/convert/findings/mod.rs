@@ -61,7 +61,7 @@ pub fn suggest(input: Option<&v1::Findings>) -> Result<Option<Suggestion>, Field
 /// Converts a suggestion to a message. The texts of the matching rules are included only if the
 /// suggestion was made with this build's rule set.
 #[must_use]
-pub fn explained_message(input: Suggestion) -> v1::Suggestion {
+pub fn detailed_message(input: Suggestion) -> v1::Suggestion {
     let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {
         number,
         triage: rule.level as i32,

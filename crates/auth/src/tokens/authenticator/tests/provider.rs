@@ -57,7 +57,7 @@ impl ProviderFixture {
         tokio::spawn(axum::serve(listener, router).into_future());
         let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("callers.toml");
-        std::fs::write(&file, callers(&issuer)).expect("write the callers file");
+        std::fs::write(&file, callers_toml(&issuer)).expect("write the callers file");
         let authenticator = Authenticator::open(&file, "three").expect("a valid file");
         Self { issuer, mock, authenticator, folder }
     }
@@ -74,7 +74,7 @@ impl ProviderFixture {
     }
 }
 
-fn callers(issuer: &str) -> String {
+fn callers_toml(issuer: &str) -> String {
     format!(
         "[[issuer]]\nissuer = {issuer:?}\nclaims.role = 'realm_access.roles'\n\
          roles = {{ referencias = 'desk' }}\n"
@@ -151,10 +151,10 @@ async fn callers_file_is_reloaded_unless_invalid() {
     write("trust_loopback = 7".to_owned()).await;
     assert!(!world.authenticator.trust_loopback());
     assert_eq!(world.check(&signer, "1").await, Ok(()), "the previous version stays in use");
-    write(format!("trust_loopback = true\n{}", callers(&world.issuer))).await;
+    write(format!("trust_loopback = true\n{}", callers_toml(&world.issuer))).await;
     assert!(world.authenticator.trust_loopback());
     assert_eq!(world.check(&signer, "1").await, Ok(()), "the keys are still cached");
-    write(format!("audience = 'four'\n{}", callers(&world.issuer))).await;
+    write(format!("audience = 'four'\n{}", callers_toml(&world.issuer))).await;
     assert_eq!(world.check(&signer, "1").await, Err(AuthError::WrongAudience));
 }
 
@@ -194,9 +194,9 @@ async fn remote_key_check_reports_unusable_issuers() {
         let problem = check(text).expect_err(expected);
         assert!(problem.en.contains(expected), "{problem:?}");
     };
-    assert_eq!(check(callers(&world.issuer)), Ok(()));
-    fails(callers(&format!("{}/", world.issuer)), "reports a different issuer name");
-    fails(callers(&world.issuer) + "algorithms = ['RS256']", "none of its keys");
+    assert_eq!(check(callers_toml(&world.issuer)), Ok(()));
+    fails(callers_toml(&format!("{}/", world.issuer)), "reports a different issuer name");
+    fails(callers_toml(&world.issuer) + "algorithms = ['RS256']", "none of its keys");
     world.configure(|answer| answer.keys = "<html>".to_owned());
-    fails(callers(&world.issuer), "not a JWK set");
+    fails(callers_toml(&world.issuer), "not a JWK set");
 }
