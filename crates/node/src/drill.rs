@@ -15,6 +15,7 @@ use store::StoreError;
 use store::checkpoint::Checkpoints;
 use store::disk::{Disk, RealDisk};
 use store::journal::{Journal, JournalOptions};
+use tempfile::TempDir;
 use wire::v1::VerifyBackupRequest;
 
 /// The result of a drill.
@@ -32,18 +33,24 @@ pub struct DrillReport {
     pub problems: Vec<String>,
 }
 
-/// Restores the newest backup into a new folder within `parent`, checks it, and deletes it.
+/// Creates the private folder of a drill within `parent`. Dropping it deletes the decrypted data.
+///
+/// # Errors
+/// If the folder cannot be created.
+pub fn create_folder(parent: &Path) -> Result<TempDir, RestoreError> {
+    let mut builder = tempfile::Builder::new();
+    let folder = builder.prefix("cupo-drill-").permissions(Permissions::from_mode(0o700));
+    folder.tempdir_in(parent).map_err(|error| restore::directory_error(parent, error))
+}
+
+/// Restores the newest backup into `folder`, and checks it.
 ///
 /// # Errors
 /// If a real restore would fail.
-pub fn run(config: &Configuration, parent: &Path) -> Result<DrillReport, RestoreError> {
+pub fn run(config: &Configuration, folder: &Path) -> Result<DrillReport, RestoreError> {
     backups::open_required(config)?;
-    let mut builder = tempfile::Builder::new();
-    let folder = builder.prefix("cupo-drill-").permissions(Permissions::from_mode(0o700));
-    let folder =
-        folder.tempdir_in(parent).map_err(|error| restore::directory_error(parent, error))?;
     let mut config = config.clone();
-    config.node.data = folder.path().join("data");
+    config.node.data = folder.join("data");
     config.cluster.incarnation = config.cluster.incarnation.saturating_add(1);
 
     let started = Instant::now();

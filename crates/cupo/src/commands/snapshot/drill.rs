@@ -6,10 +6,13 @@ use crate::commands::{CommandError, Context, config};
 use clap::Args;
 use client::call;
 use configuration::Configuration;
+use demo::StopSignals;
 use i18n::{localize, t};
 use node::drill::DrillReport;
 use output::{Cell, sheet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::{fs, io, thread};
+use tokio::sync::oneshot;
 use wire::v1::backup_service_client::BackupServiceClient;
 
 /// Arguments of `cupo snapshot drill`.
@@ -47,13 +50,37 @@ sheet! {
 pub(super) async fn run(context: &Context, args: &DrillArgs) -> Result<bool, CommandError> {
     let configuration = config::read(&args.files)?;
     let parent = args.parent.clone().unwrap_or_else(std::env::temp_dir);
-    let report = node::drill::run(&configuration, &parent)?;
+    let Some(report) = run_until_interrupted(&configuration, &parent).await? else {
+        return Ok(false);
+    };
     let matches_cluster = compare_with_cluster(context, &configuration, &report).await?;
     context.print_record(&DRILL, &outcome(&report, matches_cluster))?;
     if let Some(warning) = report.restored.key_warning {
         context.print_notice(warning.texts());
     }
     Ok(has_passed(&report, matches_cluster))
+}
+
+/// Runs the drill, unless a stop signal arrives first. Either way, deletes the decrypted data.
+async fn run_until_interrupted(
+    configuration: &Configuration,
+    parent: &Path,
+) -> Result<Option<DrillReport>, CommandError> {
+    let mut signals = StopSignals::install()?;
+    let folder = node::drill::create_folder(parent)?;
+    let (configuration, path) = (configuration.clone(), folder.path().to_owned());
+    let (sender, result) = oneshot::channel();
+    // Unlike a blocking task, a thread does not keep the process from exiting.
+    thread::spawn(move || drop(sender.send(node::drill::run(&configuration, &path))));
+    tokio::select! {
+        result = result => Ok(result.ok().transpose()?),
+        () = signals.wait() => {
+            // The drill may add a file while the folder is being deleted.
+            let deleted = || fs::remove_dir_all(folder.path()).map_err(|error| error.kind());
+            while deleted() == Err(io::ErrorKind::DirectoryNotEmpty) {}
+            Ok(None)
+        }
+    }
 }
 
 fn has_passed(report: &DrillReport, matches_cluster: Option<bool>) -> bool {
