@@ -3,9 +3,11 @@
 
 use super::garage::{self, Garage};
 use super::lost_disks::{Scenario, client};
+use crate::support::observer::{Outcome, live_commitments};
 use crate::support::terminal::Terminal;
-use crate::support::{Desk, Load};
+use crate::support::{Desk, Load, wait_until};
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::fs;
 use std::time::{Duration, Instant, SystemTime};
 use wire::v1::GetBackupStatusRequest;
@@ -15,6 +17,10 @@ const CONFIG_ARGS: &str = "--config cluster/three/node-1.toml";
 /// The sample CURP that RENAPO publishes. It belongs to no real person.
 const SAMPLE_CURP: &str = "HEGG560427MVZRRL04";
 const TIMEOUT: Duration = Duration::from_secs(90);
+/// The most work that the backup guide allows a restore to lose.
+const LOSS_MAX: Duration = Duration::from_secs(10);
+/// Keeps the load low enough that the clinic still has free places when the disks are destroyed.
+const PAUSE_BETWEEN_PATIENTS: Duration = Duration::from_millis(200);
 
 /// Starts a cluster with these lines under `[backup]`, after running the command `prepare`.
 async fn start_cluster_with_backups(settings: &str, prepare: &str) -> Scenario {
@@ -74,6 +80,29 @@ async fn wait_for_access_events(terminal: &mut Terminal, person: &str, count: us
     rows.as_array().expect("a list").iter().map(|row| row["revision"].clone()).collect()
 }
 
+/// Destroys every disk without waiting for an upload, and restores the cluster. Asserts that only
+/// the bookings of the last `LOSS_MAX` may be missing. Returns the restore's report.
+async fn destroy_disks_and_restore(scenario: &mut Scenario, desk: &Desk, load: Load) -> Value {
+    let booked_ids = || -> BTreeSet<u64> {
+        let id = |outcome: &Outcome| match outcome {
+            Outcome::Booked { id, .. } => Some(*id),
+            _ => None,
+        };
+        desk.history.records().outcomes.values().filter_map(id).collect()
+    };
+    let before = booked_ids().len();
+    wait_until("another booking is acknowledged", async || booked_ids().len() > before).await;
+    let acknowledged = booked_ids();
+    tokio::time::sleep(LOSS_MAX).await;
+    (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
+    drop(load);
+    let restored = scenario.restore(2, "").await;
+    let live = live_commitments(&client(&scenario.terminal), 0, &desk.country).await;
+    let live: BTreeSet<u64> = live.iter().map(|commitment| commitment.id).collect();
+    assert_eq!(acknowledged.difference(&live).collect::<Vec<_>>(), [&0; 0], "lost bookings");
+    restored
+}
+
 /// Under load, kills the leader and then destroys every disk. Restores the cluster from its backup.
 /// Returns the registered person.
 async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
@@ -82,7 +111,8 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     // Exclude the first clinic from the background load, because its bookings are compared below.
     let mut country = scenario.country.clone();
     country.capacities.retain(|place, _| !place.starts_with(&scenario.country.facilities[0]));
-    let load = Load::start(&Desk::new(client(&scenario.terminal), country, TIMEOUT), 2, 5);
+    let desk = Desk::new(client(&scenario.terminal), country, TIMEOUT);
+    let load = Load::with_pause(&desk, 2, 5, PAUSE_BETWEEN_PATIENTS);
     scenario.book(2);
     wait_until_backed_up(&scenario.terminal).await;
 
@@ -104,9 +134,7 @@ async fn lose_every_disk_under_load(scenario: &mut Scenario) -> String {
     let drill = scenario.terminal.run(&format!("cupo snapshot drill {CONFIG_ARGS} -o json")).json();
     assert!(drill["passed"] == true && drill["matches_cluster"] == true, "{drill}");
 
-    (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
-    drop(load);
-    let restored = scenario.restore(2, "").await;
+    let restored = destroy_disks_and_restore(scenario, &desk, load).await;
     assert_eq!((&restored["has_history"], &restored["lost_events"]), (&true.into(), &0.into()));
     scenario.assert_lost_bookings(&[]);
     assert!(
@@ -168,6 +196,10 @@ async fn folder_backup_supports_full_and_point_in_time_restore() {
     let in_clear = terminal.run("grep -r -l -e OCIMB -e general-practice backups");
     assert_eq!((in_clear.code, in_clear.out.as_str()), (Some(1), ""));
     let drill = format!("cupo snapshot drill {CONFIG_ARGS}");
+    let interrupt = "until [ -n \"$(ls drills)\" ]; do :; done; kill $!; wait $!";
+    let interrupted = terminal.run(&format!("mkdir drills; {drill} --in drills & {interrupt}"));
+    assert_eq!(interrupted.code, Some(1), "{interrupted:?}");
+    assert_eq!(terminal.run("ls drills").expect_success(), "", "decrypted data was left");
     terminal.run("truncate -s -1 $(ls backups/journal/* | tail -1)").expect_success();
     assert_eq!(terminal.run(&drill).stderr_field("reason"), Some("COPY_DAMAGED"));
     terminal.run("printf '%064d' 1 > backup.key").expect_success();
