@@ -57,7 +57,11 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 32] = [
         "auth calendar client configuration errors geography i18n identity input ledger occupancy output store synthetic wire",
         "openraft sled",
     ),
-    ("bench", "client demo errors i18n identity input ledger synthetic wire", "openraft sled"),
+    (
+        "bench",
+        "client demo errors i18n identity input ledger output synthetic wire",
+        "openraft sled",
+    ),
     (
         "cupo",
         "audit auth bench calendar client configuration demo errors i18n identity input ledger node notifications output replica store wire",

@@ -2,10 +2,11 @@
 //! 8:00.
 
 use super::bulk::{self, BulkOptions};
-use super::command::{SEED, TestBed, print_line};
 use super::echo::unregistered_person;
 use super::interleave::interleave;
 use super::measurement::Measurement;
+use super::results::report;
+use super::test_bed::{SEED, TestBed};
 use super::unary::book_request;
 use crate::arguments::AppointmentArgs;
 use demo::people::DESK_AUTHOR;
@@ -44,18 +45,18 @@ impl TestBed {
             [("move", BookingAction::Transfer), ("two-sided", BookingAction::TwoLegBooking)]
         {
             let (plain, other) = interleave(
-                args.seconds,
+                args.size.seconds,
                 async |seconds| self.measure_changes(BookingAction::Booking, seconds).await,
                 async |seconds| self.measure_changes(change, seconds).await,
             )
             .await?;
             let parameters =
                 json!({ "in_flight": CONCURRENT_CALLS, "to_booking": other.ratio_to(&plain) });
-            print_line(&other.to_json(name, &parameters));
+            report(&other.to_json(name, &parameters));
         }
         self.publish_schedules(args, loaded_at).await?;
         self.measure_morning_peak(args, loaded_at, 0).await?;
-        let duration = args.seconds;
+        let duration = args.size.seconds;
         let messages = BulkOptions {
             streams: 2,
             per_message: 4_096,
@@ -75,7 +76,7 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         let (connections, country) = (
             self.leader_connections().await?,
-            SyntheticCountry { seed: SEED, facilities: args.facilities },
+            SyntheticCountry { seed: SEED, facilities: args.size.facilities },
         );
         let clinics = country.establishments();
         let requests = clinics
@@ -101,7 +102,7 @@ impl TestBed {
         measurement.elapsed = started.elapsed();
         let operation = "the schedule of one service";
         let parameters = json!({ "days": args.days, "open_slots": slots, "operation": operation });
-        print_line(&measurement.to_json("hours", &parameters));
+        report(&measurement.to_json("hours", &parameters));
         Ok(())
     }
 

@@ -4,7 +4,9 @@ use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand};
 use i18n::{localize, t};
 use input::values;
+use std::io;
 use std::net::SocketAddr;
+use std::path::PathBuf;
 use std::time::Duration;
 
 /// The benchmarks. Each starts its own three servers in a temporary directory.
@@ -13,6 +15,15 @@ pub enum Bench {
     /// The main benchmarks, with a summary of ratios.
     #[command(about = localize(t!("help-bench-main-benchmarks-summary")))]
     All(ScaleArgs),
+    /// Bookings as in production: TLS, a token, a registered person and the consent policy.
+    #[command(about = localize(t!("help-bench-production")))]
+    Production(PeopleArgs),
+    /// This program against another one, in alternating turns.
+    #[command(about = localize(t!("help-bench-compare")))]
+    Compare(CompareArgs),
+    /// Emergency bookings while the leader gets more searches than it can serve.
+    #[command(about = localize(t!("help-bench-overload")))]
+    Overload(OverloadArgs),
     /// One booking per call.
     #[command(about = localize(t!("help-bench-booking-per-call-compared")))]
     Unary(UnaryArgs),
@@ -56,9 +67,31 @@ pub enum Bench {
     },
 }
 
+impl Bench {
+    /// Returns the number of facilities in the benchmark's synthetic country.
+    pub(crate) const fn facilities(&self) -> u32 {
+        match self {
+            Self::All(scale) => scale.size.facilities,
+            Self::Unary(args) | Self::Search(args) | Self::Refer(args) | Self::Login(args) => {
+                args.scale.size.facilities
+            }
+            Self::Production(args)
+            | Self::Verify(args)
+            | Self::Permission(args)
+            | Self::Checkpoint(args) => args.scale.size.facilities,
+            Self::Bulk(args) | Self::Reports(args) => args.scale.size.facilities,
+            Self::Compare(CompareArgs { size, .. })
+            | Self::Overload(OverloadArgs { size, .. })
+            | Self::Appointments(AppointmentArgs { size, .. }) => size.facilities,
+            Self::Failover(args) => args.facilities,
+            Self::EchoServer { .. } => 0,
+        }
+    }
+}
+
 /// The size of the synthetic country and the duration of each measurement.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct ScaleArgs {
+pub struct SizeArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
@@ -68,6 +101,14 @@ pub struct ScaleArgs {
     #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
         value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
     pub seconds: Duration,
+}
+
+/// The arguments that the throughput benchmarks share.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct ScaleArgs {
+    /// Size and duration.
+    #[command(flatten)]
+    pub size: SizeArgs,
     /// Whether to cancel each booking later, so that the number of live bookings stays constant.
     #[arg(long, help = localize(t!("help-bench-cancel-each-booking-later")))]
     pub steady: bool,
@@ -94,15 +135,9 @@ pub struct UnaryArgs {
 /// Arguments of the appointment benchmarks.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct AppointmentArgs {
-    /// Number of facilities.
-    #[arg(long, default_value_t = 3_000, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-number-facilities")))]
-    pub facilities: u32,
-    /// Duration of each measurement.
-    #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
-        value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
-    pub seconds: Duration,
+    /// Size and duration.
+    #[command(flatten)]
+    pub size: SizeArgs,
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 30, value_name = "N",
         value_parser = clap::value_parser!(u16).range(14..=365),
@@ -178,4 +213,34 @@ pub struct FailoverArgs {
         value_parser = clap::value_parser!(u32).range(1..=10_000),
         help = localize(t!("help-bench-number-times-kill-leader")))]
     pub kills: u32,
+}
+
+/// Arguments of the comparison with another program.
+#[derive(Clone, Debug, Args)]
+pub struct CompareArgs {
+    /// The other `cupo` program.
+    #[arg(value_name = "FILE", value_parser = existing_file,
+        help = localize(t!("help-bench-other-program")))]
+    pub program: PathBuf,
+    /// Size and duration.
+    #[command(flatten)]
+    pub size: SizeArgs,
+}
+
+/// Arguments of the overload benchmark.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct OverloadArgs {
+    /// Size and duration.
+    #[command(flatten)]
+    pub size: SizeArgs,
+    /// The load, as a multiple of what the leader can serve.
+    #[arg(long, default_value_t = 3, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(1..=10),
+        help = localize(t!("help-bench-overload-factor")))]
+    pub factor: u32,
+}
+
+/// Returns the absolute path of a file, so that a bare name is not looked up in `PATH`.
+fn existing_file(text: &str) -> io::Result<PathBuf> {
+    std::fs::canonicalize(text)
 }

@@ -1,6 +1,6 @@
 //! Benchmarks a cluster of three processes on this machine: single and bulk bookings, reports,
-//! searches, referrals, patient verification and failover time. Each result is one line of JSON on
-//! stdout.
+//! searches, referrals, patient verification and failover time. At a terminal the results are a
+//! table; otherwise each is one line of JSON on stdout.
 //!
 //! Start at [`run`]. Each result line states what counts as an operation. A booking is one command
 //! that holds and confirms at once; with `--steady`, half of the operations are cancellations. The
@@ -10,6 +10,7 @@ mod appointments;
 mod arguments;
 mod bulk;
 mod command;
+mod compare;
 mod disk;
 mod echo;
 mod failover;
@@ -18,6 +19,7 @@ mod json;
 mod limits;
 mod login;
 mod measurement;
+mod overload;
 mod peak;
 mod people;
 mod permission;
@@ -25,9 +27,13 @@ mod pool;
 mod refer;
 mod registry;
 mod reports;
+mod results;
 mod search;
+mod test_bed;
+mod throughput;
 mod unary;
 mod verify;
+mod visitors;
 
 pub use arguments::Bench;
 pub use command::run;

@@ -1,8 +1,9 @@
 //! Measures the cost of TLS and authentication: the same bookings over plaintext without
 //! authentication, and over TLS with a token on each call.
 
-use super::command::{TestBed, print_line};
 use super::interleave::interleave;
+use super::results::report;
+use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use crate::arguments::UnaryArgs;
 use demo::{Connections, DemoError, Layout};
@@ -35,15 +36,15 @@ pub async fn measure(
             bed.cancel_bookings(booked).await.map(|()| measured)
         };
         let (without, with) = interleave(
-            args.scale.seconds,
+            args.scale.size.seconds,
             async |seconds| book(plain, &to_plain, seconds).await,
             async |seconds| book(secured, &to_secured, seconds).await,
         )
         .await?;
         let parameters = json!({ "in_flight": in_flight, "operation": "one booking" });
-        print_line(&without.to_json("booking-plain", &parameters));
-        print_line(&with.to_json("booking-secured", &parameters));
-        print_line(&json!({
+        report(&without.to_json("booking-plain", &parameters));
+        report(&with.to_json("booking-secured", &parameters));
+        report(&json!({
             "measurement": "secured_to_plain", "in_flight": in_flight,
             "ratio": with.ratio_to(&without),
         }));

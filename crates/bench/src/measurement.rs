@@ -108,6 +108,13 @@ impl Measurement {
         per_second(self.counted_for_rate, self.elapsed)
     }
 
+    /// Returns the calls per second that were sent, whatever their outcome.
+    #[must_use]
+    pub fn sent_per_second(&self) -> f64 {
+        let failed: u64 = self.failures_by_reason.values().sum();
+        per_second(self.operations + self.rejected + failed, self.elapsed)
+    }
+
     /// Returns this rate divided by another's, rounded to three decimals.
     #[must_use]
     pub fn ratio_to(&self, other: &Self) -> f64 {

@@ -2,10 +2,11 @@
 //! The same people, with the same consents, book the same places on a cluster with a policy and on
 //! one without.
 
-use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::measurement::Measurement;
 use super::people::{self, INSTITUTION, curp_reference};
+use super::results::report;
+use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use crate::arguments::PeopleArgs;
 use bytes::Bytes;
@@ -42,14 +43,14 @@ pub async fn measure(
     for in_flight in args.in_flight.iter().copied() {
         let without = async |seconds| plain.book(in_flight, seconds).await;
         let with = async |seconds| checked.book(in_flight, seconds).await;
-        let (without, with) = interleave(args.scale.seconds, without, with).await?;
+        let (without, with) = interleave(args.scale.size.seconds, without, with).await?;
         let parameters = json!({
             "in_flight": in_flight, "people": args.people,
             "operation": "one booking (hold and confirm in one command)",
         });
-        print_line(&without.to_json("booking-unjudged", &parameters));
-        print_line(&with.to_json("booking-judged", &parameters));
-        print_line(&json!({
+        report(&without.to_json("booking-unjudged", &parameters));
+        report(&with.to_json("booking-judged", &parameters));
+        report(&json!({
             "measurement": "judged_to_unjudged", "in_flight": in_flight,
             "ratio": with.ratio_to(&without),
         }));
@@ -57,8 +58,25 @@ pub async fn measure(
     Ok(())
 }
 
-/// One of the two clusters that are compared (with and without a policy), and the people registered
-/// in it.
+/// Measures bookings for registered people on a cluster with TLS, tokens and a policy, alternately
+/// with calls to the echo server.
+pub async fn measure_production(secured: &TestBed, args: &PeopleArgs) -> Result<(), DemoError> {
+    let cluster = ClusterUnderTest::open(secured, args).await?;
+    install_immediate_policy(&cluster.connections).await?;
+    for in_flight in args.in_flight.iter().copied() {
+        let echo = async |seconds| Ok(secured.measure_echo(in_flight, seconds).await);
+        let book = async |seconds| cluster.book(in_flight, seconds).await;
+        let (echoed, booked) = interleave(args.scale.size.seconds, echo, book).await?;
+        report(&echoed.to_json("echo", &json!({ "in_flight": in_flight })));
+        let parameters = json!({
+            "in_flight": in_flight, "people": args.people, "to_echo": booked.ratio_to(&echoed),
+        });
+        report(&booked.to_json("production", &parameters));
+    }
+    Ok(())
+}
+
+/// A cluster, and the people registered in it.
 struct ClusterUnderTest<'a> {
     test_bed: &'a TestBed,
     connections: Connections,

@@ -1,9 +1,10 @@
 //! Referral benchmark: one referral per call, for which the cluster ranks candidates, holds a place
 //! and makes an offer.
 
-use super::command::{TestBed, print_line};
 use super::interleave::interleave;
 use super::measurement::Measurement;
+use super::results::report;
+use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use crate::arguments::UnaryArgs;
 use crate::limits::CALL_TIMEOUT;
@@ -40,20 +41,20 @@ impl TestBed {
                 round += 1;
                 Ok(measure_referrals(&connections, &places, calls(seconds), round).await)
             };
-            let (booked, referred) = interleave(args.scale.seconds, book, refer).await?;
+            let (booked, referred) = interleave(args.scale.size.seconds, book, refer).await?;
             let parameters =
                 |operation: &str| json!({ "in_flight": in_flight, "operation": operation });
-            print_line(
+            report(
                 &booked
                     .to_json("unary", &parameters("one booking (hold and confirm in one command)")),
             );
-            print_line(&referred.to_json(
+            report(&referred.to_json(
                 "refer",
                 &parameters(
                     "one referral: requested, ranked, a bed held and offered; latency of a call",
                 ),
             ));
-            print_line(&json!({
+            report(&json!({
                 "measurement": "refer_to_booking", "in_flight": in_flight,
                 "ratio": referred.ratio_to(&booked),
             }));

@@ -1,8 +1,9 @@
 //! Benchmarks with a patient registry: verification, and booking while the registry is written to
 //! checkpoints.
 
-use super::command::{TestBed, print_line};
 use super::interleave::interleave;
+use super::results::report;
+use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use super::{people, verify};
 use crate::arguments::PeopleArgs;
@@ -34,15 +35,15 @@ impl TestBed {
             };
             let verify =
                 async |seconds| Ok(verify::closed_loop(&connections, &curps, calls(seconds)).await);
-            let (echoed, measured) = interleave(args.scale.seconds, echo, verify).await?;
+            let (echoed, measured) = interleave(args.scale.size.seconds, echo, verify).await?;
             let parameters = |operation: &str| {
                 json!({
                     "in_flight": in_flight, "people": args.people, "operation": operation,
                 })
             };
-            print_line(&echoed.to_json("echo-verify", &parameters("one echoed call")));
-            print_line(&measured.to_json("verify", &parameters("one person verified by CURP")));
-            print_line(&json!({
+            report(&echoed.to_json("echo-verify", &parameters("one echoed call")));
+            report(&measured.to_json("verify", &parameters("one person verified by CURP")));
+            report(&json!({
                 "measurement": "verify_to_echo", "in_flight": in_flight,
                 "ratio": measured.ratio_to(&echoed),
             }));
@@ -69,7 +70,7 @@ impl TestBed {
         in_flight: u32,
         saving: bool,
     ) -> Result<(), DemoError> {
-        let duration = args.scale.seconds;
+        let duration = args.scale.size.seconds;
         let calls = CallOptions { in_flight, duration, steady: args.scale.steady, json: false };
         let mut durations = Vec::new();
         let booking = async {
@@ -87,7 +88,7 @@ impl TestBed {
             booking.await
         };
         self.cancel_bookings(booked).await?;
-        print_line(&measured.to_json(
+        report(&measured.to_json(
             if saving { "booking-while-saving" } else { "booking-while-not-saving" },
             &json!({
                 "in_flight": in_flight, "rate": args.rate, "people": args.people,

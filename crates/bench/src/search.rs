@@ -1,8 +1,9 @@
 //! Search benchmark: one search for the nearest suitable places per call.
 
-use super::command::{TestBed, print_line};
 use super::measurement::Measurement;
 use super::refer::fetch_hospital_positions;
+use super::results::report;
+use super::test_bed::TestBed;
 use super::unary::CallOptions;
 use crate::arguments::UnaryArgs;
 use crate::limits::CALL_TIMEOUT;
@@ -41,7 +42,7 @@ impl TestBed {
         ];
         for in_flight in args.in_flight.iter().copied() {
             for (name, need) in needs {
-                let duration = args.scale.seconds;
+                let duration = args.scale.size.seconds;
                 let calls = CallOptions { in_flight, duration, steady: false, json: false };
                 let (addresses, places) = (self.addresses.clone(), Arc::clone(&places));
                 let measured = run_on_one_thread(async move || {
@@ -49,10 +50,10 @@ impl TestBed {
                     Ok(measure_searches(&connections, &places, &need, calls).await)
                 });
                 let measured = measured.await?;
-                print_line(&measured.to_json(
+                report(&measured.to_json(
                     "search",
                     &json!({
-                        "in_flight": in_flight, "need": name, "facilities": args.scale.facilities,
+                        "in_flight": in_flight, "need": name, "facilities": args.scale.size.facilities,
                         "operation": "one search for the eight best places",
                     }),
                 ));

@@ -95,7 +95,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     let country = SyntheticCountry { seed: demo.seed, facilities: demo.facilities };
     super::past_occupancy::write(&layout, country, now)?;
     let (event_sender, events) = mpsc::unbounded_channel();
-    let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
+    let servers = Servers::start(&layout, None, RESTART_PAUSE, &event_sender)?;
     let demo_run = DemoRun {
         demo,
         layout: &layout,

@@ -80,20 +80,23 @@ enum SupervisorCommand {
 impl Servers {
     /// Starts the servers of a layout. Later exits and restarts are sent to `events`. Each
     /// server holds a clone of that sender until its process has exited for the last time.
+    /// The servers run `other_program` if it is given, and otherwise this program.
     ///
     /// # Errors
     /// Fails if a process cannot be spawned.
     pub fn start(
         layout: &Layout,
+        other_program: Option<&Path>,
         restart_pause: Duration,
         events: &mpsc::UnboundedSender<ServerEvent>,
     ) -> io::Result<Self> {
-        let program = std::env::current_exe()?;
+        let program = other_program.map_or_else(std::env::current_exe, |file| Ok(file.into()))?;
         let mut servers = Vec::new();
         for node in layout.nodes() {
             let process = ProcessSpec {
                 node: node.number,
                 program: program.clone(),
+                exits_with_parent: other_program.is_none(),
                 config: node.config.clone(),
                 log: node.log.clone(),
             };
@@ -155,6 +158,8 @@ impl Servers {
 struct ProcessSpec {
     node: u64,
     program: PathBuf,
+    /// Whether to ask the program to exit with this one. Earlier releases reject that request.
+    exits_with_parent: bool,
     config: PathBuf,
     log: PathBuf,
 }
@@ -162,7 +167,13 @@ struct ProcessSpec {
 impl ProcessSpec {
     fn start(&self) -> io::Result<Child> {
         let log = open_log_for_append(&self.log)?;
-        spawn_child(self.command().stdout(log.try_clone()?).stderr(log))
+        let mut command = self.command();
+        command.stdout(log.try_clone()?).stderr(log);
+        if self.exits_with_parent {
+            spawn_child(&mut command)
+        } else {
+            command.process_group(0).kill_on_drop(true).spawn()
+        }
     }
 
     /// Builds the server's command line, with the demo's language.
@@ -273,8 +284,13 @@ mod tests {
     #[test]
     fn servers_use_the_demos_language() {
         let path = PathBuf::from("node.toml");
-        let process =
-            ProcessSpec { node: 1, program: "cupo".into(), config: path.clone(), log: path };
+        let process = ProcessSpec {
+            node: 1,
+            program: "cupo".into(),
+            exits_with_parent: true,
+            config: path.clone(),
+            log: path,
+        };
         let command = process.command();
         let arguments: Vec<_> =
             command.as_std().get_args().map(|word| word.to_string_lossy()).collect();

@@ -237,7 +237,7 @@ pub fn run(
         }
         Command::Bench(args) => {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-            Ok(runtime.block_on(bench::run(&args, now()))?)
+            Ok(runtime.block_on(bench::run(&args, common.output, now()))?)
         }
         Command::Setup(args) => setup::run(common, &args),
         Command::Server(ServerCommand::Run(files)) => {

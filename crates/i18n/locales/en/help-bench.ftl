@@ -28,3 +28,19 @@ help-bench-operations-per-message = Operations per message
 help-bench-messages-flight-per-stream = Messages in flight per stream
 help-bench-how-often-show-servers = How often to show the servers' disk usage
 help-bench-number-times-kill-leader = Number of times to kill the leader
+help-bench-production = Bookings as in production: with TLS, a token, a registered person and the consent policy
+help-bench-compare = Compare this program with another cupo program, in alternating turns
+help-bench-other-program = The other cupo program, such as that of an earlier release
+help-bench-overload = Emergency bookings while the leader gets more searches than it can serve
+help-bench-overload-factor = The load, as a multiple of what the leader can serve
+
+## The table of results.
+
+bench-column-measurement = measurement
+bench-column-per-second = per second
+bench-column-median = median (ms)
+bench-column-p99 = p99 (ms)
+bench-column-failed = failed
+bench-column-details = details
+bench-progress-starting = starting the servers and loading the sample data
+bench-progress-measuring = measuring; last result: { $measurement }

@@ -28,3 +28,19 @@ help-bench-operations-per-message = Operaciones por mensaje
 help-bench-messages-flight-per-stream = Mensajes enviados sin esperar respuesta, por flujo
 help-bench-how-often-show-servers = Cada cuánto mostrar el uso de disco de los servidores
 help-bench-number-times-kill-leader = Número de caídas del líder
+help-bench-production = Reservas como en producción: con TLS, un token, una persona registrada y la política de consentimiento
+help-bench-compare = Compara este programa con otro programa de cupo, por turnos alternados
+help-bench-other-program = El otro programa de cupo, por ejemplo el de una versión anterior
+help-bench-overload = Reservas de urgencia mientras el líder recibe más búsquedas de las que puede atender
+help-bench-overload-factor = La carga, como múltiplo de lo que el líder puede atender
+
+## The table of results.
+
+bench-column-measurement = medición
+bench-column-per-second = por segundo
+bench-column-median = mediana (ms)
+bench-column-p99 = p99 (ms)
+bench-column-failed = fallidas
+bench-column-details = detalles
+bench-progress-starting = iniciando los servidores y cargando los datos de ejemplo
+bench-progress-measuring = midiendo; último resultado: { $measurement }
