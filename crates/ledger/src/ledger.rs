@@ -16,13 +16,12 @@ use crate::state::{
 };
 use alloc::vec::Vec;
 
-/// The minimum eviction budget of a log entry: the number of old request IDs that it may evict. An
-/// entry with many commands gets a larger budget; this minimum keeps eviction going under light
-/// load.
+/// The minimum number of old request IDs that may be evicted while one log entry is applied. An
+/// entry with many commands may evict more; this minimum keeps eviction going under light load.
 const EVICTION_BUDGET_MIN: usize = 64;
 
-/// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as
-/// the view at its revision.
+/// The replicated state. A clone is cheap and unaffected by later writes, so readers use clones as
+/// snapshots.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     state: State,
@@ -34,14 +33,15 @@ pub type View = Ledger;
 /// A command's outcome and revision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// The revision at which it took effect; for a retry, that of the first attempt.
+    /// The revision at which the command took effect; for a retry, that of the first attempt.
     pub revision: Revision,
     /// The command's outcome.
     pub outcome: Outcome,
 }
 
 impl Ledger {
-    /// Creates an empty ledger for a cluster incarnation.
+    /// Creates an empty ledger. `incarnation` is the cluster's generation number, which changes
+    /// whenever the cluster is restored.
     #[must_use]
     pub fn new(incarnation: u64) -> Self {
         Self { state: State { incarnation, ..State::default() } }
@@ -141,7 +141,8 @@ impl Ledger {
         self.state.revision
     }
 
-    /// The cluster's incarnation, which changes on every restoration.
+    /// Returns the cluster's incarnation: a generation number that changes whenever the cluster is
+    /// restored.
     #[must_use]
     pub const fn incarnation(&self) -> u64 {
         self.state.incarnation
@@ -165,7 +166,8 @@ impl Ledger {
         self.state.catalogue_revision
     }
 
-    /// Returns the next deadline. The leader proposes an [`crate::Operation::Tick`] at that time.
+    /// Returns the time at which the next timer is due. The leader proposes an
+    /// [`crate::Operation::Tick`] at that time, so that the timer fires.
     #[must_use]
     pub fn next_timer_deadline(&self) -> Option<Moment> {
         self.state.next_timer_due()
@@ -325,7 +327,8 @@ impl Ledger {
         self.state.requests.cached_outcome(request)
     }
 
-    /// Returns the number of retained unique requests and bulk streams.
+    /// Returns the sizes of the deduplication cache: the number of requests with a unique ID, and
+    /// the number of bulk streams.
     #[must_use]
     pub fn request_counts(&self) -> (usize, usize) {
         self.state.requests.len()

@@ -12,7 +12,7 @@ pub enum Limit {
     Facilities = 2,
     /// The number of services of a facility.
     Services = 3,
-    /// The number of alias codes of a facility.
+    /// The number of a facility's former or alternative CLUES codes.
     Aliases = 4,
     /// A position's latitude or longitude.
     Position = 5,
@@ -26,11 +26,12 @@ pub enum Limit {
     /// The bed counts in a ward's report disagree: the total by physical state (free, occupied and
     /// so on) differs from the total by usability (open, blocked and so on).
     BedTotals = 9,
-    /// A report has more available beds than free or open ones.
+    /// A ward's report lists more available beds than it has free beds or usable (`open`) beds.
     Available = 10,
     /// The number of slots of an agenda.
     Slots = 11,
-    /// A slot's duration: at least a second and at most the step between slots.
+    /// A slot's duration, which must be at least a second and at most the interval between the
+    /// starts of consecutive slots.
     SlotLength = 12,
     /// The interval between an agenda's rows of slots, which must be long enough that the rows do
     /// not overlap.
@@ -57,9 +58,10 @@ pub enum Limit {
     Affiliations = 23,
     /// The number of identifier tokens of a person.
     Links = 24,
-    /// The number of duplicates merged into one person.
+    /// The number of duplicate records merged into one person record.
     Merges = 25,
-    /// The number of a person's representatives, or of the people that one person represents.
+    /// The number of representatives that a person has, or the number of people that one person
+    /// represents.
     Representatives = 70,
     /// The end date of a representation.
     RepresentationDays = 71,
@@ -99,9 +101,10 @@ pub enum Limit {
     Generations = 40,
     /// The number of envelopes, or their total size.
     Envelopes = 41,
-    /// A ranking weight.
+    /// A weight that the policy uses to rank candidate places.
     Weights = 42,
-    /// A referral time limit in the policy, or its number of invitations.
+    /// One of the policy's time limits for referrals, or its maximum number of facilities invited
+    /// at once.
     ReferralTimes = 43,
     /// A patient's need has no valid position to search from, or has an empty time window.
     Need = 44,
@@ -109,7 +112,7 @@ pub enum Limit {
     Referrals = 45,
     /// The number or order of the candidates or exclusion reasons in a routing decision.
     Decision = 46,
-    /// The number of facilities invited at once.
+    /// The number of facilities that are invited at once to accept a referred patient.
     Invitations = 47,
     /// The journal's retention period in days.
     JournalDays = 48,

@@ -50,7 +50,8 @@ pub enum Done {
         /// The number of commitments without a bed.
         by: u32,
     },
-    /// The person's ID: the proposed one, or the existing one if the token was already linked.
+    /// The person's ID: the one given in the command or, if the identifier token was already linked
+    /// to a person, that person's ID.
     Person(PersonId),
     /// A batch of an institution's affiliation feed was applied.
     FeedApplied {
@@ -62,9 +63,10 @@ pub enum Done {
     },
     /// The consent's ID.
     Consent(ConsentId),
-    /// A consent was revoked.
+    /// A legal basis was withdrawn or refused, or a patient decided about a booking that had lost
+    /// its basis. The fields count the affected commitments.
     Withdrawn {
-        /// The number of bookings that depended on the consent and were kept, on another legal
+        /// The number of bookings that depended on the lost legal basis and were kept, on another
         /// basis or by the patient's decision.
         kept: u32,
         /// Holds and bookings that were released.
@@ -83,8 +85,8 @@ pub enum Done {
         referral: ReferralId,
         /// Its stage.
         stage: Stage,
-        /// The referral's round (its count of changes), which the next command that proposes offers
-        /// must quote.
+        /// The referral's change counter. The next command that proposes offers must carry this
+        /// value.
         round: u32,
         /// The hold or booking that currently reserves a place for the referral.
         commitment: Option<CommitmentId>,
@@ -101,11 +103,11 @@ pub enum Done {
 /// The commitments granted by one command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Granted {
-    /// The first item's commitment; the others are consecutive.
+    /// The ID of the first commitment granted. The others have the IDs that follow it.
     pub first: CommitmentId,
     /// The fencing token shared by these commitments, which a confirmation must present.
     pub fencing: Revision,
-    /// The number of items.
+    /// The number of commitments granted: one for each item of the command.
     pub items: u8,
     /// For each item of the command, the zero-based index of the candidate place that was granted.
     pub choices: [u8; HOLD_ITEMS_MAX],

@@ -52,7 +52,7 @@ pub enum Rejection {
     23 FacilityClosed,
     /// The service is closed.
     24 ServiceClosed,
-    /// The codes given belong to different facilities; merge them first.
+    /// The CLUES codes in the command belong to different facilities. Merge those facilities first.
     25 CodesDisagree {
         /// One of the two conflicting facility codes.
         1 one one: Clues,
@@ -87,7 +87,7 @@ pub enum Rejection {
     // Reports.
     /// The operation does not apply to this kind of service (beds or appointments).
     40 WrongKind,
-    /// The report refers to another incarnation of the cluster.
+    /// The report is for another incarnation of the cluster. Each restore starts a new incarnation.
     41 OtherIncarnation {
         /// The current incarnation.
         1 one incarnation: u64,
@@ -98,7 +98,7 @@ pub enum Rejection {
         /// The previous report's `accounted_through`.
         1 one accounted_through: u64,
     },
-    /// The report accounts for commitments that were never granted.
+    /// The ward's report claims to include commitments that were never granted.
     43 WatermarkAhead {
         /// The newest commitment's number.
         1 one last_number: u64,
@@ -128,13 +128,13 @@ pub enum Rejection {
     60 UnknownAgenda,
     /// No such slot.
     61 UnknownSlot,
-    /// The slot has begun.
+    /// The slot's start time has already passed.
     62 SlotBegun,
     /// The slot or bed is blocked.
     63 Blocked,
-    /// The facility has not reported for too long.
+    /// The ward's last bed report is too old for its beds to be booked.
     64 StaleFacility,
-    /// No candidate has free capacity.
+    /// None of the candidate beds or slots has free capacity.
     65 Taken,
     /// The slots overlap slots that the service already has.
     66 AgendaOverlaps {
@@ -152,9 +152,9 @@ pub enum Rejection {
     },
     /// The service has no schedule.
     69 NoSchedule,
-    /// The person is not on the waiting list, or their entry does not match.
+    /// The person is not on the waiting list, or the slot cannot be offered to them.
     70 NotWaiting,
-    /// One visit of the series could not be booked, so none was.
+    /// One visit of the series could not be booked, so none of the visits was booked.
     71 SeriesBroken {
         /// The start time of that visit.
         1 one starts: Moment,
@@ -220,7 +220,7 @@ pub enum Rejection {
         /// same command.
         1 maybe hold: CommitmentId,
     },
-    /// The appointment is too far in the future for an arrival or a completed visit.
+    /// The appointment is too far in the future to record an arrival or a completed visit.
     97 TooEarly {
         /// The appointment's start time.
         1 one starts: Moment,
@@ -267,14 +267,14 @@ pub enum Rejection {
         /// The next expected sequence number.
         1 one expected: u64,
     },
-    /// The person has no credential, or its status does not allow this change.
+    /// The person has no credential, or the credential's status does not allow this change.
     117 CredentialIs {
         /// The credential's status; `None` if there is no credential.
         1 maybe status: CredentialStatus,
     },
-    /// Enrolment is not open yet for this year of birth.
+    /// People born in this year cannot get a credential (health card) yet.
     118 CohortClosed {
-        /// The time at which it opens; [`Moment::MAX`] if no date is set.
+        /// The time from which the credential can be issued; [`Moment::MAX`] if no date is set.
         1 one opens: Moment,
     },
     /// The person has died.
@@ -302,15 +302,15 @@ pub enum Rejection {
     },
     /// The legal basis ends before the visit.
     131 PermissionTooShort {
-        /// The time at which it ends.
+        /// The time at which the legal basis ends.
         1 one until: Moment,
     },
     /// The applicable legal basis takes effect only at a later date.
     132 NotYetLawful {
-        /// The time at which it takes effect.
+        /// The time at which the legal basis takes effect.
         1 one from: Moment,
     },
-    /// The order has not been countersigned.
+    /// The judicial order has not been countersigned by a second officer.
     133 NotCountersigned {
         /// The order.
         1 one order: OrderId,
@@ -326,7 +326,7 @@ pub enum Rejection {
     136 ConsentOver,
     /// No such judicial order.
     137 UnknownOrder,
-    /// The order was ended or has expired.
+    /// The judicial order was ended or has expired.
     138 OrderOver,
     /// A judicial order must be countersigned by a different officer than the one who entered it.
     139 SameOfficer,
@@ -334,7 +334,7 @@ pub enum Rejection {
     140 UnknownConsentRequest,
     /// The booking is not awaiting the patient's decision.
     141 NothingToDecide,
-    /// No such justification is pending.
+    /// No emergency booking awaits a justification with this ID.
     142 UnknownJustification,
     /// The policy has changed since it was read.
     143 PolicyMoved {
@@ -346,7 +346,7 @@ pub enum Rejection {
     /// A consent needs a witness if it is given through a channel where the person does not sign in
     /// themselves (counter, telephone or paper).
     145 WitnessMissing,
-    /// The booking has no envelope.
+    /// The booking has no envelope (encrypted patient identity) attached.
     146 NoEnvelope,
     /// The envelope is encrypted with a key that is not one of the facility's.
     147 WrongEnvelopeKey,
@@ -402,7 +402,7 @@ pub enum Rejection {
     },
     /// Booking without the facility's answer is allowed only in an emergency.
     168 NotAnEmergency,
-    /// The ward's last beds are reserved for its own institution's affiliates.
+    /// The ward's last free beds are reserved for patients covered by its own institution.
     169 Reserved,
     /// The hold belongs to a referral and cannot be changed directly. Answer the referral's offer
     /// or close the referral instead.
@@ -482,13 +482,13 @@ impl Rejection {
 pub enum Denial {
     /// There is no legal basis.
     NoPermission = 1,
-    /// The legal basis ends too early.
+    /// The legal basis expires before the visit, or before the patient is due to arrive.
     TooShort = 2,
     /// The legal basis takes effect only at a later date.
     NotYetLawful = 3,
-    /// The order has not been countersigned.
+    /// The judicial order that would permit the action has not been signed by a second officer.
     NotCountersigned = 4,
-    /// The person has not answered.
+    /// The person has not yet answered the request for their consent.
     Unanswered = 5,
 }
 

@@ -75,7 +75,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
             .fold(Digest::default(), |sum, (number, record)| sum.plus(record_hash(number, record)))
     }
 
-    /// The record with this number.
+    /// Returns the record at index `number`, if any.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&T> {
         if overflow_bits::<LEAF>(number, self.height) > 0 {
@@ -127,7 +127,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         }
     }
 
-    /// Changes a record in place; `None` when there is none with this number.
+    /// Applies `change` to the record at index `number`. Returns `None` if there is no such record.
     pub fn update<R>(&mut self, number: u64, change: impl FnOnce(&mut T) -> R) -> Option<R> {
         let record = find(self.root.as_mut()?, self.height, number)?.as_mut()?;
         let before = record_hash(number, record);
@@ -158,7 +158,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         Some(record)
     }
 
-    /// The records from this number on, in order.
+    /// Iterates over the records in index order, starting at index `number`.
     pub fn iter_from(&self, number: u64) -> impl Iterator<Item = (u64, &T)> {
         Iter { array: self, leaf: None, next: number }
     }

@@ -14,7 +14,8 @@ const BRANCH_WIDTH: usize = 16;
 /// every write copies one.
 const LEAF_MAX: usize = 48;
 
-/// The number of four-bit digits in a key. A leaf at that depth holds one record.
+/// The number of four-bit digits in a key. It is also the tree's maximum depth, at which a leaf
+/// holds a single record.
 const KEY_DIGITS: u32 = 32;
 
 /// A map with random keys and an incrementally maintained digest.
@@ -150,7 +151,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
         Some(record)
     }
 
-    /// The records from this key on, in order.
+    /// Iterates over the records in key order, starting at `key`.
     pub fn iter_from(&self, key: u128) -> impl Iterator<Item = (u128, &T)> {
         Iter { map: self, leaf: &[], next: Some(key) }
     }

@@ -14,8 +14,8 @@ impl Digest {
         Self(self.0.wrapping_add(hash))
     }
 
-    /// Adds the digest of a table that was introduced in a later version. An empty table leaves the
-    /// sum unchanged.
+    /// Adds the digest of a table, unless the table is empty. It is used for tables that were
+    /// introduced in a later release, so that older states keep their digest.
     #[must_use]
     pub fn plus_if_nonempty(self, table: Self) -> Self {
         if table == Self::default() { self } else { self.plus(record_hash(1 << 17, &table)) }
@@ -68,13 +68,13 @@ pub trait Digestible {
     }
 }
 
-/// The state of a record hash. Each word is mixed in by a 128-bit multiplication whose halves are
-/// combined.
+/// A hasher that computes a record's hash. It mixes in each 64-bit word with a 128-bit
+/// multiplication, and XORs the two halves of the product.
 #[derive(Debug)]
 pub struct Digester(u64);
 
 impl Digester {
-    /// Mixes in one word.
+    /// Mixes one 64-bit word into the hash.
     #[inline]
     pub const fn word(&mut self, word: u64) {
         let product = (self.0 ^ word) as u128 * 0xa076_1d64_78bd_642f_u128;

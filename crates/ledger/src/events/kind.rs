@@ -24,17 +24,17 @@ pub enum EventKind {
     /// A facility was closed.
     #[allow(missing_docs, reason = "the only field names the subject")]
     FacilityClosed { clues: Clues } = 3,
-    /// A duplicate facility was merged into another.
+    /// A duplicate facility record was merged into another facility.
     FacilityMerged {
         /// The duplicate's code.
         clues: Clues,
-        /// The facility that it was merged into.
+        /// The facility that the duplicate was merged into.
         into: FacilityId,
     } = 4,
     /// A service was closed.
     #[allow(missing_docs, reason = "the only field names the subject")]
     ServiceClosed { service: ServiceId } = 5,
-    /// A number of beds was proposed by an import or a first report.
+    /// An import or a ward's first report proposed a bed total, pending an operator's confirmation.
     CapacityProposed {
         /// The service.
         service: ServiceId,
@@ -70,7 +70,8 @@ pub enum EventKind {
         /// The sequence number of the ward's latest report.
         sequence: u64,
     } = 9,
-    /// An agenda's slots were published. Repeated whenever a weekly agenda gains or loses weeks.
+    /// An agenda's slots were published. The event is emitted again whenever a weekly agenda gains
+    /// or loses weeks.
     AgendaPublished {
         /// The service.
         service: ServiceId,
@@ -89,7 +90,7 @@ pub enum EventKind {
         first: u16,
         /// The number of slots.
         count: u16,
-        /// `true` if they were blocked, `false` if unblocked.
+        /// `true` if the slots were blocked, `false` if they were unblocked.
         blocked: bool,
     } = 21,
     #[allow(missing_docs, reason = "the field is documented on the operation `WithdrawAgenda`")]
@@ -110,7 +111,7 @@ pub enum EventKind {
     /// A closed service was opened again.
     #[allow(missing_docs, reason = "the only field names the subject")]
     ServiceReopened { service: ServiceId } = 25,
-    /// A display name changed, a service was added, or a finding was reviewed.
+    /// A display name or account changed, a service was added, or an auditor reviewed an access.
     Staff(StaffEvent) = 160,
     /// A facility published a new public key for encrypting the envelopes (patient identity data)
     /// that are sent to it.
@@ -128,7 +129,7 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The bed or slot.
         place: Place,
-        /// The service it belongs to.
+        /// The service that the bed or slot belongs to.
         service: ServiceId,
         /// The commitment's sequence number in its ward; 0 for a slot.
         number: u64,
@@ -136,7 +137,7 @@ pub enum EventKind {
         start: Moment,
         /// The commitment's position in the group of commitments that one command granted.
         group: GroupPosition,
-        /// Whether it was booked directly, without a hold.
+        /// Whether the place was booked directly, without a hold.
         booked: bool,
         /// When the hold expires or, for a booked bed, when the patient must have arrived.
         deadline: Moment,
@@ -146,9 +147,9 @@ pub enum EventKind {
         basis: Option<Basis>,
         /// The earlier commitment that this one replaces, if the patient was transferred.
         transferred_from: Option<CommitmentId>,
-        /// Whether it was granted over capacity.
+        /// Whether the place was granted even though there was no free capacity.
         overcapacity: bool,
-        /// The reason for granting it over capacity. Absent in events of older releases.
+        /// The reason for granting the place over capacity. Absent in events of older releases.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 30,
     /// A hold became a booking.
@@ -179,11 +180,11 @@ pub enum EventKind {
         /// The booking.
         commitment: CommitmentId,
     } = 34,
-    /// A facility disputed a commitment.
+    /// A facility reported that it cannot honour a booking, or never agreed to it.
     Disputed {
         /// The commitment.
         commitment: CommitmentId,
-        /// The reason; absent in older events.
+        /// The facility's reason for the dispute. Absent in events of older releases.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 35,
     /// A commitment ended.
@@ -194,7 +195,7 @@ pub enum EventKind {
         place: Place,
         /// The commitment's sequence number in its ward; 0 for a slot.
         number: u64,
-        /// How it ended.
+        /// How the commitment ended.
         ending: Ending,
         /// The patient, included so that a per-person history needs no second lookup.
         person: Option<PersonId>,
@@ -212,7 +213,7 @@ pub enum EventKind {
     Corrected {
         /// The booking.
         commitment: CommitmentId,
-        /// The ending that was undone; `None` if an arrival was undone.
+        /// The ending (such as a no-show) that was undone; `None` if an arrival was undone.
         ended: Option<Ending>,
         /// The booking's new sequence number among its ward's commitments; 0 for a slot.
         number: u64,
@@ -231,7 +232,7 @@ pub enum EventKind {
         place: Place,
         /// The booking's sequence number among the commitments of its new ward.
         number: u64,
-        /// The booking that had this place before.
+        /// The other booking of the exchange, which had this place before.
         with: CommitmentId,
     } = 39,
     /// A person was registered.
@@ -246,7 +247,7 @@ pub enum EventKind {
     PersonLinked {
         /// The person.
         person: PersonId,
-        /// The version of the key that produced the token.
+        /// The version of the gateway key with which the identifier token was computed.
         version: u8,
     } = 51,
     /// A person was erased, so no identifier resolves to them.
@@ -258,7 +259,7 @@ pub enum EventKind {
     PersonsMerged {
         /// The duplicate.
         person: PersonId,
-        /// The surviving record.
+        /// The person record that the duplicate was merged into.
         into: PersonId,
     } = 53,
     /// An institution reported a person's coverage.
@@ -294,14 +295,14 @@ pub enum EventKind {
     PersonUnlinked {
         /// The person.
         person: PersonId,
-        /// The version of the key that produced the token.
+        /// The version of the gateway key with which the identifier token was computed.
         version: u8,
     } = 57,
     /// A death was recorded, or a mistaken death record was undone.
     PersonDied {
         /// The person.
         person: PersonId,
-        /// The explanation of the mistake, if the record was undone.
+        /// If a mistaken death record was undone, the explanation of the mistake; otherwise `None`.
         mistake: Option<Text<REASON_BYTES_MAX>>,
     } = 58,
     /// A person was authorised to act on behalf of another person.
@@ -318,9 +319,9 @@ pub enum EventKind {
         purposes: Purposes,
         /// The number of institutions that the consent covers; 0 means all institutions.
         institutions: u8,
-        /// The end of its validity.
+        /// The time at which the consent expires.
         until: Moment,
-        /// The channel through which it was given.
+        /// The channel through which the consent was given.
         channel: Channel,
         /// The evidence that the person agreed.
         evidence: AddedField<Evidence>,
@@ -346,7 +347,7 @@ pub enum EventKind {
         request: ConsentRequestId,
         /// The person.
         person: PersonId,
-        /// The consent that was given; `None` if they declined.
+        /// The consent that was given; `None` if the person declined.
         consent: Option<ConsentId>,
     } = 63,
     /// A consent request expired unanswered.
@@ -363,14 +364,14 @@ pub enum EventKind {
         /// The person that it concerns.
         person: PersonId,
     } = 65,
-    /// A second officer countersigned an order.
+    /// A second officer countersigned a judicial order.
     OrderCountersigned {
         /// The order.
         order: OrderId,
         /// The person that it concerns.
         person: PersonId,
     } = 66,
-    /// An order was ended early.
+    /// A judicial order was ended before its expiry.
     #[allow(missing_docs, reason = "the field names are self-explanatory")]
     OrderEnded { order: OrderId, person: PersonId } = 67,
     /// A commitment's legal basis changed.
@@ -379,7 +380,7 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The patient.
         person: PersonId,
-        /// The new basis; `None` if it no longer needs one.
+        /// The new legal basis; `None` if the commitment no longer needs one.
         basis: Option<Basis>,
     } = 68,
     /// A booking lost its legal basis and awaits the patient's decision to keep or release it.
@@ -440,9 +441,9 @@ pub enum EventKind {
         /// The new level.
         level: FeatureLevel,
     } = 75,
-    /// A caller's existing tokens were revoked.
+    /// All access tokens issued to a caller so far were revoked.
     TokensRevoked {
-        /// The caller.
+        /// The caller whose tokens were revoked.
         of: Author,
     } = 76,
     /// An envelope with a patient's encrypted identity was attached.
@@ -451,7 +452,7 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The patient.
         person: PersonId,
-        /// SHA-256 of the sealed bytes.
+        /// The SHA-256 hash of the encrypted envelope.
         hash: [u8; 32],
     } = 80,
     /// A facility was given access to a booking's envelope (the patient's encrypted identity).
@@ -460,9 +461,9 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The patient.
         person: PersonId,
-        /// SHA-256 of the sealed bytes.
+        /// The SHA-256 hash of the encrypted envelope.
         hash: [u8; 32],
-        /// The legal basis; `None` within the patient's own institution.
+        /// The legal basis for the access; `None` if the reader is the patient's own institution.
         basis: Option<Basis>,
     } = 81,
     /// A booking's envelope (the patient's encrypted identity) was destroyed.
@@ -476,7 +477,7 @@ pub enum EventKind {
         institution: Option<InstitutionCode>,
         /// The purpose of the disclosure.
         purpose: Purpose,
-        /// The legal basis; `None` within the person's own institution.
+        /// The disclosure's legal basis; `None` if the reader is the person's own institution.
         basis: Option<Basis>,
     } = 83,
     /// A bulk export with data about all patients was made.

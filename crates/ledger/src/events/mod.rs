@@ -17,8 +17,8 @@ use crate::model::{
 /// a legal basis is recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Event {
-    /// The revision of the command that caused it. An event caused by a timer gets the revision of
-    /// the first command in its log entry.
+    /// The revision of the command that caused the event. An event caused by a timer gets the
+    /// revision of the first command in its log entry.
     pub revision: Revision,
     /// The time of the event.
     pub moment: Moment,

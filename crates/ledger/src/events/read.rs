@@ -9,8 +9,8 @@ pub enum ReadEvent {
     ListRead {
         /// The facility.
         facility: FacilityId,
-        /// The time of the read. If the cluster had no quorum then, the event may have been
-        /// recorded much later.
+        /// The time of the read. The event may be recorded much later if the cluster had no quorum
+        /// at that time.
         at: Moment,
     },
     /// A calendar feed got a new URL or was removed.

@@ -31,10 +31,10 @@ pub enum ReferralEvent {
         round: u32,
         /// The number of offers.
         offers: u8,
-        /// Whether services that were skipped for declining or not answering became candidates
-        /// again.
+        /// Whether the search was widened to include services that had earlier declined an offer or
+        /// not answered.
         widened: bool,
-        /// The record of the ranking.
+        /// The audit record of how the candidate places were ranked.
         decision: Arc<Decision>,
     } = 3,
     /// A place was offered.
@@ -53,7 +53,7 @@ pub enum ReferralEvent {
         /// offer.
         basis: Option<Basis>,
     } = 4,
-    /// A facility accepted, and the patient's consent was requested.
+    /// A facility accepted an offer, but the place stays only held until the patient consents.
     Agreed {
         /// The offer's number.
         offer: u32,
@@ -81,10 +81,11 @@ pub enum ReferralEvent {
         service: ServiceId,
         /// The facility's reason.
         reason: DeclineReason,
-        /// Whether the service had reported free capacity.
+        /// Whether the service declined even though it had reported free capacity.
         contradicts_report: bool,
     } = 7,
-    /// An offer timed out, lost to another one, or was no longer needed.
+    /// An offer ended because it timed out, another facility accepted first, or the place was no
+    /// longer needed.
     OfferEnded {
         /// The offer's number.
         offer: u32,
@@ -109,7 +110,7 @@ pub enum ReferralEvent {
         /// The stage that timed out.
         stage: Stage,
     } = 10,
-    /// The referral lost its place and is searching again.
+    /// The referral's booking ended, so the search for a place has resumed.
     Reopened {
         /// The booking that ended.
         commitment: CommitmentId,
@@ -123,7 +124,8 @@ pub enum ReferralEvent {
         /// The deadline for arranging the return.
         due: Moment,
     } = 12,
-    /// The patient's return to the referring facility was arranged or waived.
+    /// The patient's follow-up visit at the referring facility was booked, or a reason for not
+    /// booking one was recorded.
     Returned {
         /// The patient's visit at the referring facility; `None` if the return was waived.
         commitment: Option<CommitmentId>,

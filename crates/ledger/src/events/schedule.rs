@@ -17,11 +17,11 @@ pub enum ScheduleEvent {
         /// The new schedule.
         timetable: Arc<Timetable>,
     },
-    /// The schedule's booking horizon moved forward, opening later slots for booking.
+    /// The period that is open for booking was extended, so later slots can now be booked.
     Rolled {
         /// The service.
         service: ServiceId,
-        /// The new horizon.
+        /// How far ahead slots are now open for booking.
         horizon: Horizon,
     },
     /// Slots were removed from the schedule, or restored to it.
@@ -32,7 +32,7 @@ pub enum ScheduleEvent {
         first: u16,
         /// The number of slots.
         count: u16,
-        /// `true` if they were removed, `false` if restored.
+        /// `true` if the slots were removed from the schedule, `false` if they were restored to it.
         dropped: bool,
     },
     /// A patient confirmed attendance.
@@ -69,8 +69,8 @@ pub enum ScheduleEvent {
         /// overbooking.
         sessions: Option<Arc<Sessions>>,
     },
-    /// The agenda's list of slots that must stay blocked changed. It lists the slots that were
-    /// blocked manually and then removed from the schedule.
+    /// An agenda's list of manually blocked slots that were later removed from the schedule has
+    /// changed. These slots stay blocked if a later schedule includes them again.
     KeptClosed {
         /// The agenda.
         agenda: AgendaId,
@@ -101,7 +101,8 @@ pub enum ScheduleEvent {
         /// The number of bookings.
         count: u32,
     },
-    /// A booking was moved, so a new booking replaces it, also in its series if it has one.
+    /// A booking was moved to another place, which replaces it with a new booking. If the old
+    /// booking was part of a series, the new one joins that series.
     Replaced {
         /// The old booking.
         commitment: CommitmentId,
@@ -112,7 +113,7 @@ pub enum ScheduleEvent {
     Called {
         /// The appointment.
         commitment: CommitmentId,
-        /// Whether they spoke to the patient.
+        /// Whether staff reached the patient.
         reached: bool,
     },
     /// A patient used the link in a message to confirm or decline. The events caused by that answer

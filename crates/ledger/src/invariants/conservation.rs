@@ -1,4 +1,5 @@
-//! Used capacity equals the live commitments: no place is counted twice or leaked.
+//! Checks that the capacity in use matches the live holds and bookings, so that no place is counted
+//! twice or leaked.
 
 use super::Violation;
 use crate::model::{AgendaId, CommitmentId, Moment, Place, ServiceId};
@@ -6,8 +7,8 @@ use crate::state::State;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// The occupancy that the commitment records imply. Beds are keyed by ward and the commitment's
-/// number in that ward, and slots by agenda and slot index.
+/// The occupancy of wards and agendas, as recomputed from the commitment records. Beds are keyed by
+/// ward and the commitment's number in that ward, and slots by agenda and slot index.
 #[derive(Default)]
 struct ExpectedOccupancy {
     wards: BTreeMap<ServiceId, BTreeMap<u64, CommitmentId>>,

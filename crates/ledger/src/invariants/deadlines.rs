@@ -1,5 +1,5 @@
-//! Every hold expires: the deadline index contains exactly the records that have a deadline. Live
-//! commitments are also indexed by person.
+//! Checks that the deadline index contains exactly the records that have a deadline, so that every
+//! hold expires. Also checks that live commitments are indexed by person.
 
 use super::Violation;
 use crate::model::{CommitmentId, ConsentRequestId, Moment, Status};

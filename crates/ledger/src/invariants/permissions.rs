@@ -1,4 +1,5 @@
-//! Every legal basis is indexed, and every live commitment's basis exists.
+//! Checks that every legal basis is indexed, and that the legal basis of every live commitment
+//! exists.
 
 use super::Violation;
 use crate::model::{BasisKind, CommitmentId, ConsentId, ConsentRequestId, Moment, OrderId, Status};

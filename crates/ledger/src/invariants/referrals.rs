@@ -1,5 +1,5 @@
-//! Every referral has a timer, is accepted by at most one facility, and has at most one commitment.
-//! That commitment refers back to the referral.
+//! Checks that every referral has a timer, is accepted by at most one facility, and has at most one
+//! commitment, which refers back to the referral.
 
 use super::Violation;
 use crate::limits::OFFERS_MAX;
@@ -61,7 +61,7 @@ fn commitment_is_consistent(state: &State, id: ReferralId, referral: &Referral) 
     stored.referral() == Some(id) && referral.stage.commitment_status() == Some(stored.status)
 }
 
-/// Checks that each live commitment's referral refers back to it.
+/// Checks that, if a live commitment names a referral, that referral points back to the commitment.
 fn check_commitments(state: &State) -> Option<Violation> {
     state.commitments.iter_from(0).find_map(|(number, commitment)| {
         let referral = commitment.referral().filter(|_| commitment.status.is_live())?;

@@ -46,7 +46,7 @@ pub const REPORT_EXCEPTIONS_MAX: usize = 256;
 /// and 400 for mornings only.
 pub const SLOTS_PER_AGENDA_MAX: u32 = 4_096;
 
-/// Seconds from one row of a weekly agenda to the next.
+/// The number of seconds in a week, which is the interval between the rows of a weekly agenda.
 pub const WEEK_SECONDS: u32 = 7 * 86_400;
 
 /// Maximum current agendas per service.
@@ -60,7 +60,7 @@ pub const SLOT_CAPACITY_MAX: u8 = 200;
 /// restorations.
 pub const AGENDA_ID_RESTORE_GAP: u32 = 1 << 24;
 
-/// How far ahead an agenda may reach, in seconds: two years.
+/// How far in the future an agenda's slots may be, in seconds: two years.
 pub const AGENDA_AHEAD_SECONDS_MAX: u64 = 2 * 366 * 86_400;
 
 /// Maximum shifts per service: enough for three on each day of the week, in three seasons.
@@ -69,14 +69,15 @@ pub const SHIFTS_MAX: usize = 64;
 /// Maximum holidays per institution: enough for several years.
 pub const HOLIDAYS_MAX: usize = 128;
 
-/// Maximum current closures and extra sessions per service.
+/// Maximum number of exceptions (closures and extra sessions) in one service's schedule.
 pub const EXCEPTIONS_PER_SCHEDULE_MAX: usize = 256;
 
-/// Maximum open slots per schedule. A year of 10-minute slots around the clock is 52,704.
+/// Maximum number of slots that one schedule may have open for booking. A year of 10-minute slots
+/// around the clock is 52,704.
 pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 
-/// How many seconds before a session's first slot the facility's counter may start booking any of
-/// the session's slots, including the walk-in ones.
+/// Staff at a facility's own counter may book any slot of a session, including those reserved for
+/// walk-in patients, from this many seconds before the session starts.
 pub const COUNTER_LEAD_SECONDS: u64 = 3_600;
 
 /// Two slots belong to separate sessions if the gap between them is at least this many seconds.
@@ -91,8 +92,8 @@ pub const COUNTER_LATE_SECONDS_MAX: u64 = 12 * 3_600;
 /// still fits in a byte.
 pub const OVERBOOKING_PERCENT_MAX: u8 = 20;
 
-/// The no-show rate is computed as if a service had had at least this many visits, because the
-/// first few visits are not representative.
+/// The minimum denominator of a service's no-show rate. A service with fewer visits is treated as
+/// having this many, because the first few visits are not representative.
 pub const ATTENDANCE_VISITS_MIN: u32 = 50;
 
 /// The number of visits at which attendance counts are halved, to give recent visits more weight.
@@ -107,7 +108,7 @@ pub const UTC_OFFSETS_MAX: usize = 32;
 /// How long a one-time code is valid, in seconds (NIST SP 800-63B, 5.1.3.2).
 pub const CODE_VALID_SECONDS: u64 = 600;
 
-/// Wrong guesses after which a one-time code is void.
+/// The number of wrong guesses after which a one-time code becomes invalid.
 pub const CODE_GUESSES_MAX: u8 = 5;
 
 /// Maximum one-time codes per person in [`CODE_PERIOD_SECONDS`]. Together with
@@ -132,7 +133,8 @@ pub const WAITING_ENTRIES_TRIED_MAX: usize = 16;
 /// Maximum time on a waiting list, in seconds: a year.
 pub const WAITING_SECONDS_MAX: u64 = 366 * 86_400;
 
-/// Maximum offers per waiting-list entry, so that a patient who accepts none stops blocking slots.
+/// Maximum number of slots offered to one patient on a waiting list, so that a patient who never
+/// accepts does not keep tying up slots.
 pub const WAITING_OFFERS_MAX: usize = 5;
 
 /// Duration of a hold for a waiting patient, in seconds.
@@ -153,7 +155,7 @@ pub const SAME_DAY_SECONDS: u64 = 12 * 3_600;
 /// five months of dialysis.
 pub const SERIES_VISITS_MAX: usize = u64::BITS as usize;
 
-/// Maximum places that one command can take atomically.
+/// Maximum number of beds or slots that one command can hold or book atomically.
 pub const HOLD_ITEMS_MAX: usize = 8;
 
 /// Maximum candidate places per item of a booking.
@@ -169,15 +171,16 @@ pub const HOLD_SECONDS_MAX: u32 = 2 * 3_600;
 /// Default hold duration in seconds, when no consent request is involved.
 pub const HOLD_SECONDS_DEFAULT: u32 = 300;
 
-/// Maximum seconds until the patient of a booked bed must arrive. The booking is then overdue, but
-/// keeps the bed until the ward resolves it or the policy's limit passes.
+/// Maximum time, in seconds, that a bed booking may allow for the patient to arrive. After its
+/// arrival deadline a booking is overdue, but keeps the bed until the ward resolves it or the
+/// policy's limit passes.
 pub const ARRIVAL_SECONDS_MAX: u32 = 7 * 86_400;
 
 /// Default seconds until the patient of a booked bed must arrive.
 pub const ARRIVAL_SECONDS_DEFAULT: u32 = 4 * 3_600;
 
-/// Seconds after an agenda's end within which booking outcomes can be reported: three days, to
-/// cover a weekend.
+/// For how many seconds after an agenda ends staff can still report whether its appointments took
+/// place: three days, to cover a weekend.
 pub const OUTCOME_WINDOW_SECONDS: u64 = 3 * 86_400;
 
 /// A ward ranks lower in searches once it has sent no bed report for this many seconds.
@@ -219,8 +222,8 @@ pub const RADIUS_GROWTH_MAX: u8 = 10;
 /// of relying on its timer having fired.
 pub const EXPIRIES_PER_ENTRY_MAX: usize = 1_024;
 
-/// Retention of an ended commitment in seconds, so that a late confirmation gets *expired* rather
-/// than *unknown*. Its history stays in the journal.
+/// How long an ended commitment is kept, in seconds, so that a late confirmation is rejected as
+/// *expired* rather than *unknown*. Its history stays in the journal.
 pub const COMMITMENT_RETENTION_SECONDS: u64 = 600;
 
 /// Retention of an ended commitment in seconds once [corrections](crate::operations::Correct) are
@@ -233,10 +236,10 @@ pub const ENDED_COMMITMENTS_MAX: u64 = 262_144;
 /// Maximum live commitments in the ledger: several times the country's open bookings.
 pub const COMMITMENTS_MAX: u64 = 50_000_000;
 
-/// Maximum request IDs retained: a day and a half at 1.2 million daily bookings with a hold and a
-/// confirmation each. At the limit, the oldest IDs are evicted and the *floor* (the oldest ID
-/// timestamp still accepted) rises past them. Requests older than the floor are rejected, so a
-/// retry never books twice.
+/// Maximum number of request IDs kept to detect retries. It covers a day and a half at 1.2 million
+/// daily bookings with a hold and a confirmation each. At the limit, the oldest IDs are evicted,
+/// and requests whose IDs are as old as the evicted ones are rejected, so a retry never books
+/// twice.
 pub const REQUESTS_MAX: usize = 4_194_304;
 
 /// Retention of a request ID in seconds, unless it is evicted early.
@@ -245,10 +248,11 @@ pub const REQUEST_RETENTION_SECONDS: u64 = 86_400;
 /// Maximum seconds by which a request ID's timestamp may be ahead of the log's time.
 pub const REQUEST_SKEW_SECONDS_MAX: u64 = 300;
 
-/// Maximum bulk streams retained. A stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At
-/// the limit, the least recently used stream is evicted if it has been idle for longer than
-/// [`REQUEST_SKEW_SECONDS_MAX`]. Unknown streams whose ID is as old as the evicted one are then
-/// rejected, so the evicted stream's commands are never applied twice.
+/// Maximum number of bulk streams (one sender's numbered commands) tracked to detect retries. A
+/// stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At the limit, the least recently used
+/// stream is evicted if it has been idle for longer than [`REQUEST_SKEW_SECONDS_MAX`]. Unknown
+/// streams created no later than the evicted one are then rejected, so its commands are never
+/// applied twice.
 pub const STREAMS_MAX: usize = 8_192;
 
 /// Outcomes cached per bulk stream (one sender's numbered commands) to answer retries. A sender may
@@ -270,7 +274,7 @@ pub const ADDRESS_BYTES_MAX: usize = 300;
 /// area code and extension.
 pub const TELEPHONE_BYTES_MAX: usize = 48;
 
-/// Maximum outcomes cached across all streams.
+/// Maximum number of command outcomes that are cached to answer retries, across all bulk streams.
 pub const STREAM_OUTCOMES_MAX: u64 = 4_194_304;
 
 /// Maximum commands per log entry. The commands of a batch share one disk sync.
@@ -290,20 +294,20 @@ pub const DETAILS_RETENTION_DAYS_DEFAULT: u16 = 90;
 /// Maximum retention of details after a person's last activity, in days: two years.
 pub const DETAILS_RETENTION_DAYS_MAX: u16 = 730;
 
-/// Maximum size of an encrypted detail or case summary. The longest value, an e-mail address of
-/// 254 bytes, fits with its padding, nonce and tag.
+/// Maximum bytes of an encrypted patient detail or case summary. The longest value, an e-mail
+/// address of 254 bytes, fits with its padding, nonce and tag.
 pub const ENCRYPTED_BYTES_MAX: usize = 320;
 
-/// Maximum number of people in one command that audits a read. It is enough for one screen of a
-/// facility's patient lists.
+/// Maximum number of people in one command that records a read of personal data. It is enough for
+/// one screen of a facility's patient lists.
 pub const DISCLOSURES_MAX: usize = 256;
 
 /// Maximum affiliations per person, including past ones: one for each institution that reported
 /// them.
 pub const AFFILIATIONS_PER_PERSON_MAX: usize = 16;
 
-/// Maximum identifier tokens per person: the national identifier under each key during rotation,
-/// plus the temporary identifiers of merged records.
+/// Maximum identifier tokens per person. A person has one token of their national identifier for
+/// each gateway key in use, plus the tokens of temporary records that were merged into theirs.
 pub const LINKS_PER_PERSON_MAX: usize = 32;
 
 /// Maximum duplicates merged into one person.
@@ -316,7 +320,8 @@ pub const REPRESENTATIVES_MAX: usize = 4;
 /// business of reselling appointments.
 pub const REPRESENTED_PEOPLE_MAX: usize = 16;
 
-/// Maximum duration of a representation without new documents, in days: 18 years.
+/// How many days a person's authority to act for another may last before documents must be
+/// presented again: 18 years.
 pub const REPRESENTATION_DAYS_MAX: u16 = 6_575;
 
 /// Maximum lines per command of an institution's affiliation feed.
@@ -366,8 +371,8 @@ pub const CONSENT_REQUESTS_PER_PERSON_MAX: usize = 8;
 /// blocks an emergency.
 pub const JUSTIFICATIONS_MAX: u64 = 1_000_000;
 
-/// Maximum bytes of a sealed envelope. The transfer note that NOM-004 requires takes a few
-/// kilobytes as structured fields.
+/// Maximum bytes of an envelope (a patient's encrypted identity). The transfer note that NOM-004
+/// requires takes a few kilobytes as structured fields.
 pub const ENVELOPE_BYTES_MAX: usize = 20_480;
 
 /// Maximum envelope keys per facility: a new one each year, plus older ones that envelopes in
@@ -384,7 +389,7 @@ pub const TOTAL_ENVELOPE_BYTES_MAX: u64 = 1 << 30;
 /// clock skew is under an hour.
 pub const REVOCATION_RETENTION_SECONDS: u64 = 25 * 3_600;
 
-/// Maximum callers with a retained token revocation.
+/// Maximum number of callers for whom a token revocation is stored at one time.
 pub const REVOCATIONS_MAX: usize = 1 << 20;
 
 /// Maximum number of policy versions.
@@ -399,8 +404,8 @@ pub const COHORTS_MAX: usize = 128;
 /// Minimum time that a policy may allow for answering, deciding or justifying, in seconds: a
 /// minute.
 pub const POLICY_TIMEOUT_SECONDS_MIN: u32 = 60;
-/// Maximum time that a policy may allow, in seconds: ninety days. See
-/// [`POLICY_TIMEOUT_SECONDS_MIN`].
+/// Maximum time that a policy may allow for answering, deciding or justifying, in seconds: ninety
+/// days. The minimum is [`POLICY_TIMEOUT_SECONDS_MIN`].
 pub const POLICY_TIMEOUT_SECONDS_MAX: u32 = 90 * 86_400;
 
 /// An emergency is a legal basis only for care that starts within this many seconds. An appointment
@@ -411,9 +416,9 @@ pub const EMERGENCY_LEAD_SECONDS_MAX: u64 = 86_400;
 /// (5.4) requires for clinical records. No policy may set a shorter retention, so an operator
 /// cannot erase their own audit trail by changing the policy.
 pub const JOURNAL_DAYS_MIN: u16 = 5 * 365 + 2;
-/// Maximum referrals, counting open ones and those closed within a day. Scaling from Minas Gerais
-/// (4,575 daily transfer requests for 21 million people) gives 28,000 a day nationwide, each open
-/// for months at most.
+/// Maximum referrals, counting open ones and those closed within the last day. The Brazilian state
+/// of Minas Gerais has 4,575 daily transfer requests for 21 million people. That rate gives 28,000
+/// a day in Mexico, each open for months at most.
 pub const REFERRALS_MAX: u64 = 2_000_000;
 
 /// Maximum open referrals per person.
@@ -426,17 +431,18 @@ pub const URGENT_REFERRALS_PER_PERSON_MAX: usize = 64;
 /// Maximum offers retained per referral. Finished ones are evicted, oldest first.
 pub const OFFERS_MAX: usize = 32;
 
-/// Maximum facilities invited at once, regardless of the policy.
+/// Maximum number of facilities that may be invited at once to accept a referred patient,
+/// regardless of the policy.
 pub const INVITATIONS_MAX: usize = 8;
 
 /// Maximum candidate places in one search result for a referral. It equals the number of candidates
 /// that the audit record of a routing decision can hold.
 pub const OFFER_CANDIDATES_MAX: usize = DECISION_CANDIDATES_MAX;
 
-/// Maximum candidates in a decision record.
+/// Maximum number of ranked candidates in the audit record of a routing decision.
 pub const DECISION_CANDIDATES_MAX: usize = 8;
 
-/// Maximum exclusion reasons in a decision record.
+/// Maximum number of reasons for excluding services in the audit record of a routing decision.
 pub const EXCLUSION_REASONS_MAX: usize = 32;
 
 /// Maximum services that a referral's search skips because they declined or did not answer. At the
@@ -459,7 +465,7 @@ pub const ADMISSION_TIMEOUT_SECONDS: u64 = 12 * 3_600;
 /// day early, but keeps a mistyped booking ID from ending a visit in another week.
 pub const ARRIVAL_EARLY_SECONDS_MAX: u64 = 36 * 3_600;
 
-/// How much later than announced a patient on the way may arrive, in seconds.
+/// The grace period after a travelling patient's announced arrival time, in seconds.
 pub const ARRIVAL_MARGIN_SECONDS: u64 = 30 * 60;
 
 /// Retention of a closed referral in seconds: a day, so that a facility that answers an offer late
@@ -487,7 +493,7 @@ const _: () = {
     // A referral must be able to retain all of its open offers.
     assert!(INVITATIONS_MAX <= OFFER_CANDIDATES_MAX && OFFER_CANDIDATES_MAX < OFFERS_MAX);
     assert!(OFFER_CANDIDATES_MAX <= CANDIDATES_MAX);
-    // A stream must cache enough outcomes to answer a retry of all its commands in one full log
+    // A stream must cache enough outcomes to answer retries even if its commands fill a whole log
     // entry.
     assert!(STREAM_WINDOW >= 2 * COMMANDS_PER_ENTRY_MAX as u64);
 };

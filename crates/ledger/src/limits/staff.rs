@@ -22,8 +22,8 @@ pub const ACCOUNTS_MAX: usize = 1 << 20;
 pub const ACCOUNTS_PER_FACILITY_MAX: usize = 4_096;
 
 /// The minimum time for which a revoked account is kept, so that its recent actions can be traced
-/// to the logins that invited it. After that, it may be removed to make room when its facility
-/// reaches the account limit.
+/// to the logins that invited it. After that, the account may be removed to make room when its
+/// facility reaches the account limit.
 pub const REVOKED_ACCOUNT_SECONDS_MIN: u64 = 90 * 24 * 60 * 60;
 
 /// The maximum number of inviters (logins that sent an invitation) stored per account; the most
@@ -33,8 +33,8 @@ pub const INVITERS_MAX: usize = 8;
 /// How long an invitation is valid: long enough to reach staff who work only at weekends.
 pub const INVITATION_SECONDS: u64 = 7 * 24 * 60 * 60;
 
-/// The number of consecutive failed sign-ins that first locks an account. It allows for typing
-/// errors.
+/// The number of consecutive failed sign-ins after which an account is temporarily locked. It
+/// leaves room for typing errors.
 pub const SIGN_IN_FAILURES_BEFORE_LOCK: u8 = 5;
 
 /// The duration of an account's first lock. Each further failure doubles it.

@@ -9,7 +9,8 @@ use crate::model::people::details::Encrypted;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
-/// An account's ID, which is also the principal number of its login.
+/// An account's ID. It is also the caller ID (`Author::principal`) with which the account's holder
+/// acts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct AccountId(pub u64);
 
@@ -37,7 +38,7 @@ impl AccountProfile {
         matches!(role, Role::Desk | Role::Facility)
     }
 
-    /// Returns the login of the account with this profile.
+    /// Returns the caller identity (ID and role) with which the holder of this account acts.
     #[must_use]
     pub const fn login(&self, account: AccountId) -> Author {
         Author { principal: account.0, role: self.role }
@@ -49,15 +50,16 @@ impl AccountProfile {
 pub struct Account {
     /// The account's username, facility and permissions.
     pub profile: AccountProfile,
-    /// The logins that have invited this account, the latest last. Each saw an invitation link, so
-    /// each may have registered the account itself.
+    /// The callers who have issued an invitation for this account, oldest first. Each of them saw
+    /// an invitation link, and so could have used it to take over the account.
     pub inviters: Vec<Author>,
     /// The ledger revision at which the latest invitation was issued. The gateway derives the
     /// invitation link from this revision.
     pub invitation: Revision,
     /// When the invitation expires; [`Moment::ZERO`] once it is used or revoked.
     pub invitation_expires: Moment,
-    /// The password's hash and the authenticator's key, once the invitation is accepted.
+    /// The password's hash and the authenticator app's key, encrypted. Set once the invitation is
+    /// accepted.
     pub secrets: Option<Encrypted>,
     /// Tokens that were issued up to this time are invalid.
     pub sessions_ended: Moment,
@@ -102,11 +104,11 @@ pub enum AccountStatus {
     Invited,
     /// The account has neither a valid invitation nor a password.
     Expired,
-    /// Its holder can sign in.
+    /// The account's holder can sign in.
     Active,
     /// The account is locked after too many failed sign-ins.
     Locked,
-    /// It was revoked.
+    /// The account was revoked.
     Revoked,
 }
 
@@ -119,7 +121,7 @@ pub enum AccountChange {
     /// The account got a new invitation, which invalidated its password, authenticator and
     /// sessions.
     Reinvited = 2,
-    /// The invitation was accepted.
+    /// The holder accepted the invitation, and set up a password and an authenticator app.
     Registered = 3,
     /// The holder signed in.
     SignedIn = 4,

@@ -59,9 +59,9 @@ pub enum Ending {
     Fulfilled = 4,
     /// The patient did not come.
     NoShow = 5,
-    /// The patient was moved to another place in the same commit.
+    /// The patient was moved to another place, and a new booking replaced this one.
     Transferred = 6,
-    /// The slot is long past and no outcome was reported.
+    /// The appointment is long past, and nobody reported whether it took place.
     Unreported = 7,
     /// The commitment depended on a consent that the patient declined or revoked.
     Withdrawn = 8,
@@ -92,7 +92,8 @@ pub struct Commitment {
     pub status: Status,
     /// Its position in the group that was granted together.
     pub group: GroupPosition,
-    /// Whether this is a bed booking whose patient is late. It still uses capacity.
+    /// Whether this is a bed booking whose patient missed the arrival deadline. The booking still
+    /// occupies the bed.
     pub overdue: bool,
     /// The fencing token: the revision of the last grant or extension. A confirmation must present
     /// this token, so that a caller who is unaware that their hold expired cannot act on it.
@@ -103,7 +104,7 @@ pub struct Commitment {
     pub deadline: Moment,
     /// The time at which it was granted.
     pub granted: Moment,
-    /// Seconds for which a booked bed is reserved until the patient arrives; 0 for a slot.
+    /// How many seconds the patient has to arrive once the bed is booked; 0 for a slot.
     pub arrival_seconds: u32,
     /// The patient, if known.
     pub person: Option<PersonId>,
@@ -119,7 +120,7 @@ pub struct Commitment {
 pub struct CommitmentExtras {
     /// The legal basis for cross-institution care.
     pub basis: Option<Basis>,
-    /// The reason why it was granted over capacity.
+    /// The reason why the place was granted without free capacity, if it was.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
     /// The facility's reason for disputing the commitment, if it did.
     pub dispute: Option<Text<REASON_BYTES_MAX>>,
@@ -143,7 +144,8 @@ pub struct CommitmentExtras {
     pub delivery: AddedField<Delivery>,
     /// The time at which staff last reached the patient by telephone.
     pub called: AddedField<Moment>,
-    /// The teleconsultation's modality, if it was changed.
+    /// How the teleconsultation is held (video, telephone or in person), if that was changed after
+    /// booking.
     pub modality: AddedField<Modality>,
     /// The series of visits that it belongs to, identified by the ID that the first visit had when
     /// the series was booked.
@@ -206,7 +208,8 @@ impl Commitment {
         self.status == Status::Arrived && arrived.is_none_or(|arrived| arrived <= moment)
     }
 
-    /// Returns the teleconsultation's modality, if it was changed.
+    /// Returns how the teleconsultation is held (video, telephone or in person), if that was
+    /// changed after booking.
     #[must_use]
     pub fn modality(&self) -> Option<Modality> {
         self.extras.as_deref().and_then(|extras| extras.modality.0)

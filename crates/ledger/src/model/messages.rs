@@ -52,8 +52,8 @@ pub struct PatientMessage {
     /// A hash of the appointment's time, place and modality as stated in the message. It is used to
     /// detect that they have changed since.
     pub facts_hash: u32,
-    /// Identifies the last reminder that was covered by this or an earlier message, by how many
-    /// hours before the appointment it was due; 0 if there was none.
+    /// How many hours before the appointment the latest reminder was due. A reminder counts once
+    /// this or an earlier message has served as that reminder. 0 if there has been none.
     pub lead_hours: u16,
     /// A bit mask of the [`Medium`] values by which to send the message; 0 if the patient cannot be
     /// reached.
@@ -92,7 +92,7 @@ pub struct OneTimeCode {
     pub issued: Moment,
     /// The number of wrong guesses.
     pub guesses: u8,
-    /// Set once the code has been entered correctly: the ID of that request. No other request may
+    /// The ID of the request in which the code was entered correctly, if any. No other request may
     /// use the code.
     pub used_by: Option<[u8; 16]>,
     /// The start of the current rate-limit period, during which `count` is accumulated.

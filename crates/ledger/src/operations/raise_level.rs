@@ -10,7 +10,7 @@ use crate::state::ApplyContext;
 /// have checked that every member supports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct RaiseLevel {
-    /// The minimum level from now on.
+    /// The feature level to enable. If the cluster's level is already higher, it is unchanged.
     pub to: FeatureLevel,
 }
 

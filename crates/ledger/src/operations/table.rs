@@ -46,7 +46,7 @@ macro_rules! each_operation {
     31 BlockSlots: ANY, Base;
     /// Withdraw a published agenda.
     32 WithdrawAgenda: ANY, Base;
-    /// Hold or book the first available candidate of each item.
+    /// Hold or book one or more places atomically, each chosen from a list of candidates.
     40 Hold: ANY, Base;
     /// Turn a hold into a booking.
     41 Confirm: ANY, Base;
@@ -100,7 +100,7 @@ macro_rules! each_operation {
     142 RewrapDetail: ANY_AUTHENTICATED, PatientDetails;
     /// Set or remove the patient summary of a referral, hold or booking.
     143 PutSummary: STAFF, PatientDetails;
-    /// Audit a read of several people's details or summaries.
+    /// Record in the journal a read of several people's details or case summaries.
     144 RecordDisclosures: STAFF_AND_PATIENTS, PatientDetails;
     /// Record a consent.
     70 GrantConsent: STAFF_AND_PATIENTS, Base;
@@ -140,7 +140,7 @@ macro_rules! each_operation {
     162 ReviewFinding: AUDITORS, AccessReviews;
     /// Create a staff account with an invitation.
     163 InviteAccount: STAFF, StaffAccounts;
-    /// Replace an account's password and authenticator with a new invitation.
+    /// Invalidate an account's password and authenticator, and issue a new invitation.
     164 ReinviteAccount: STAFF, StaffAccounts;
     /// Revoke an account.
     165 RevokeAccount: STAFF, StaffAccounts;
@@ -162,7 +162,7 @@ macro_rules! each_operation {
     94 RecordExport: OPERATORS_AND_AUDITORS, OwnershipChecks;
     /// Record a read of personal data that needed no legal basis.
     95 RecordRead: ANY, OwnershipChecks;
-    /// Audit a read of a facility's lists.
+    /// Record in the journal that a facility's bookings or events were read.
     96 ReadList: ANY, ListReadAudit;
     /// Create, replace or remove a calendar feed.
     97 PutCalendar: STAFF_AND_PATIENTS, CalendarFeeds;
@@ -182,7 +182,7 @@ macro_rules! each_operation {
     106 ReturnReferral: STAFF, Base;
     /// Set a service's schedule.
     110 PutSchedule: ANY, Schedules;
-    /// Advance a service's booking horizon.
+    /// Open a service's schedule for booking further ahead.
     111 RollSchedule: ANY, Schedules;
     /// Confirm attendance at an appointment.
     112 Attend: ANY, Schedules;

@@ -37,7 +37,7 @@ impl Ledger {
         self.state().accounts.iter_from(first)
     }
 
-    /// Returns the facility whose accounts a login manages, given the facility at which it works.
+    /// Returns the facility whose staff accounts `login` may manage, if any.
     #[must_use]
     pub fn managed_facility(
         &self,
@@ -60,9 +60,9 @@ impl Ledger {
         invite.check(self.state(), (login, works_at), self.moment()).map(drop)
     }
 
-    /// Whether the holder of `current` may also have acted as `earlier`: they are the same login,
-    /// one of them invited the other's account, or the same facility login or manager invited both
-    /// accounts.
+    /// Whether the logins `earlier` and `current` could be controlled by the same person: they are
+    /// equal, one of them invited the other's account, or the same facility login or manager
+    /// invited both accounts.
     #[must_use]
     pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
         earlier == current || self.state().accounts.may_be_same_person(earlier, current)

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 /// institution.
 pub type CoveringInstitution<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
-/// The details of a request for a place that determine its legal basis.
+/// The patient and options of a booking request, from which its legal basis is determined.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Requester {
     /// The patient, if known.
@@ -188,7 +188,8 @@ impl Ledger {
     #[must_use]
     pub fn tokens_revoked_at(&self, author: Author) -> Option<Moment> {
         let account = self.account_by_login(author);
-        // A node whose clock is ahead may have issued a token dated after the revocation.
+        // Treat all tokens of a revoked account as revoked, whatever their date, because a node
+        // whose clock is ahead may have issued one dated after the revocation.
         let ended = account.map(|it| if it.revoked { Moment::MAX } else { it.sessions_ended });
         self.state().revocations.revoked_at(author).max(ended.filter(|at| *at > Moment::ZERO))
     }

@@ -98,8 +98,9 @@ impl Ledger {
         self.state().availability.services_by_opening(class)
     }
 
-    /// Whether a slot needed by this commitment, or by another commitment of the same appointment,
-    /// is blocked and has not ended yet. The patient must then be rescheduled.
+    /// Whether the patient must be rescheduled because a slot that their appointment needs is
+    /// blocked and has not ended yet. This includes slots booked together with `id` for the same
+    /// time.
     #[must_use]
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
         self.state().is_stranded(id)
@@ -161,7 +162,8 @@ impl Ledger {
         self.state().latest_offer_start(service, entry)
     }
 
-    /// The booking that a waiting patient gives up by accepting an offer that starts at `offered`.
+    /// Returns the booking that a waiting patient would give up by accepting an offered slot that
+    /// starts at `offered`.
     #[must_use]
     pub fn booking_to_replace(
         &self,

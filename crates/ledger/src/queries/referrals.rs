@@ -129,9 +129,9 @@ impl Ledger {
         matching.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// Returns the searching referrals whose need this service suits, in priority order, except
-    /// those that have the service in `skipped_services`. Examines at most `limit` referrals of the
-    /// service's class.
+    /// Returns the queued referrals that this service could take, in priority order. Referrals that
+    /// have the service in `skipped_services` are left out. Examines at most `limit` referrals of
+    /// the service's class.
     pub fn referral_queue_for(
         &self,
         service: ServiceId,

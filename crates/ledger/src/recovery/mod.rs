@@ -1,4 +1,5 @@
-//! Disaster recovery: journal replay, withdrawals that outlast a restore, and new incarnations.
+//! Disaster recovery: replaying the journal, reapplying erasures and revocations after a restore to
+//! an earlier time, and starting a new incarnation of the cluster.
 
 pub(crate) mod incarnation;
 pub(crate) mod replay;

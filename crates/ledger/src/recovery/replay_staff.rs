@@ -9,7 +9,8 @@ impl ApplyContext<'_> {
     /// Applies a staff event from the journal to the state. Returns whether it could be replayed.
     pub(super) fn replay_staff_event(&mut self, event: &StaffEvent) -> bool {
         match event.clone() {
-            // An inviter gives an account its first name, but could not set it with the operation.
+            // Set an account's display name directly. The event may come from the account's
+            // inviter, whom `PutDisplayName` would not allow to set another login's name.
             StaffEvent::NamePut { member: member @ StaffMember::Login { author }, name }
                 if self.state.accounts.by_login(author).is_some()
                     && self.state.display_names.has_room_for(member) =>

@@ -1,5 +1,5 @@
-//! The changes that a restore to an earlier time must not undo, because that would give back an
-//! access or revive personal data.
+//! Withdrawals: changes such as erasures and revocations that a restore to an earlier time must not
+//! undo, because undoing them would grant access again or bring back personal data.
 //!
 //! To add one, give it a [`Withdrawal`], an arm in [`Withdrawal::from_event`] and one in `reapply`,
 //! and a row in `cluster/docs/backup.md`.
@@ -15,7 +15,8 @@ use crate::state::{ApplyContext, State};
 use crate::{DetailsEvent, Event, EventKind, ReadEvent, StaffEvent};
 use alloc::vec::Vec;
 
-/// A kind of change that survives a restore to an earlier time.
+/// A kind of change, such as an erasure or revocation, that is applied again after a restore to an
+/// earlier time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Withdrawal {
     /// A person was erased.
@@ -24,13 +25,15 @@ pub enum Withdrawal {
     Consent,
     /// A judicial order was ended.
     Order,
-    /// A caller's logins were ended, or a staff account's link, password or app became invalid.
+    /// A caller's tokens were revoked, or a staff account's invitation link, password or
+    /// authenticator app became invalid.
     Login,
-    /// A representation was ended, shortened or changed in kind.
+    /// A person's authority to act for another was ended, shortened or changed to another kind.
     Representation,
     /// A calendar feed was removed or replaced.
     Calendar,
-    /// A credential changed. Every change counts, so that a lost card's number is never reissued.
+    /// A person's credential (health card) changed. Every such change is applied again, so that a
+    /// lost card's number is never reissued.
     Credential,
     /// An identifier was unlinked from a person.
     Identifier,
@@ -41,7 +44,7 @@ pub enum Withdrawal {
 }
 
 impl Withdrawal {
-    /// Returns the kind of withdrawal that an event may record.
+    /// If this event may record a change that must survive a restore, returns the kind of change.
     #[must_use]
     pub const fn from_event(event: &EventKind) -> Option<Self> {
         Some(match event {
@@ -75,13 +78,15 @@ impl Withdrawal {
 }
 
 impl Ledger {
-    /// Applies a withdrawal again, as the next revision, to a ledger that is being restored to a
-    /// time before `event`. `latest` is the newest state known; it supplies the data that events
-    /// leave out. Returns the resulting events, or none if there was nothing to withdraw.
+    /// Applies the erasure, revocation or other [`Withdrawal`] in `event` again, as the next
+    /// revision of a ledger that is being restored to an earlier time. `latest` is the newest state
+    /// known; it supplies the data that events leave out. Returns the resulting events, which are
+    /// empty if nothing changed.
     pub fn reapply_withdrawal(&mut self, event: &Event, latest: &Self) -> Vec<Event> {
         let moment = self.moment().max(latest.moment());
         let state = self.state_mut();
-        // The journal continues after `latest`, and its timestamps must not decrease.
+        // New events are appended to the journal of `latest`, and timestamps must not decrease, so
+        // advance this ledger's time to match.
         state.refresh_earliest_openings(moment);
         state.moment = moment;
         let (before, revision) = (state.digest(), state.revision.next());
@@ -108,12 +113,13 @@ impl Ledger {
 }
 
 impl ApplyContext<'_> {
-    /// Repeats what `event` withdrew. Operations may be rejected here, because their subject did
-    /// not exist yet; there is then nothing to withdraw.
+    /// Applies the erasure, revocation or other withdrawal in `event` again. Rejections are
+    /// ignored: they mean that the affected record does not exist in the restored state.
     fn reapply(&mut self, event: &Event, latest: &State) {
         match &event.kind {
             EventKind::PersonErased { person } => {
-                // Records that were merged into this one since are separate again.
+                // Duplicates that were merged into this person after the restore point are separate
+                // records in the restored state, so erase each of them.
                 for person in latest.people.ids_of(*person) {
                     self.author = event.author;
                     self.erase_despite_commitments(person, latest);
@@ -173,7 +179,8 @@ impl ApplyContext<'_> {
     fn reapply_data_withdrawal(&mut self, event: &EventKind, latest: &State) {
         match event {
             EventKind::Read(ReadEvent::CalendarPut { owner, calendar }) => {
-                // Replace a feed, but do not create one: its owner may not exist yet.
+                // Replace the calendar feed only if the restored state has one. Do not create a
+                // feed, because its owner may not exist at the restore point.
                 let before = self.state.digest();
                 self.state.calendars.put(*owner, None);
                 if self.state.digest() != before {
@@ -211,8 +218,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Erases a person. The commitments that would prevent it were settled before the original
-    /// erasure: they are kept if they are still live in `latest`, and released otherwise.
+    /// Erases a person, even if live commitments depend on their consents or orders. Each such
+    /// booking is kept if it is still live in `latest` or its patient has arrived. Other bookings,
+    /// and all such holds, are released.
     fn erase_despite_commitments(&mut self, person: PersonId, latest: &State) {
         while let Err(Rejection::HasCommitments { named, .. }) =
             (ErasePerson { person }).erase(self)
@@ -234,8 +242,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Replaces a staff account with its newest version, so that no earlier link, password or
-    /// session works again.
+    /// Replaces a staff account with its version in `latest`, so that no earlier invitation link,
+    /// password or session works again.
     fn copy_account(&mut self, id: AccountId, latest: &State) {
         match (self.state.accounts.get(id), latest.accounts.get(id)) {
             (Some(_), Some(newest)) => self.state.accounts.insert(id, newest.clone()),
@@ -270,15 +278,17 @@ impl ApplyContext<'_> {
         self.put_credential(id, next);
     }
 
-    /// Removes the identifier tokens that a person no longer has in `latest`. Also adds the new
-    /// ones, because a key rotation unlinks the only token that the person had.
+    /// Makes a person's identifier tokens match those in `latest`. It removes the unlinked tokens
+    /// and also adds the new ones, because after a key rotation the person would otherwise have no
+    /// token.
     fn copy_identifiers(&mut self, person: PersonId, latest: &State) {
         let (Ok((id, record)), Ok((newest_id, newest))) =
             (self.state.people.person(person), latest.people.person(person))
         else {
             return;
         };
-        // After a merge, some of the new tokens belong to the other record.
+        // If a merge happened after the restore point, do not add the new tokens: some of them
+        // belong to the other merged record.
         let was_merged = id != newest_id || record.merged_from() != newest.merged_from();
         let is_removed = |link: &&Link| !newest.links().any(|kept| kept == *link);
         let removed: Vec<Link> = record.links().filter(is_removed).copied().collect();

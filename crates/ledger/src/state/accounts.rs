@@ -55,9 +55,9 @@ impl Accounts {
         self.by_facility.range(first..).filter_map(|(_, id)| Some((*id, self.get(*id)?)))
     }
 
-    /// Whether an invitation could have let the holder of `current` also act as `earlier`: one
-    /// login invited the other, or the same login invited both. An operator who invited both does
-    /// not count, because operators can issue any credentials anyway.
+    /// Whether one person could control both logins, because an inviter can use the invitation
+    /// link: one login invited the other, or the same login invited both. An operator who invited
+    /// both does not count, because operators can issue any credentials anyway.
     pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
         let current_inviter = self.by_login(current).and_then(Account::inviter);
         let is_shared = |inviter: &Author| {
@@ -162,8 +162,8 @@ impl State {
             || self.managed_facility(login, works_at) == Some(self.surviving_facility(facility))
     }
 
-    /// Whether a login may invite an account with this profile. An inviter could register the
-    /// account itself, so the account must grant nothing that the inviter lacks.
+    /// Whether `login` may invite an account with this profile. The inviter could accept the
+    /// invitation and use the account, so the account must have no rights that the inviter lacks.
     pub fn may_invite(
         &self,
         login: Author,

@@ -13,8 +13,9 @@ const SERVICES_PER_WORD: u64 = 16;
 /// tree shallow for a quarter of a million services.
 const WORDS_PER_RECORD: u64 = 8;
 
-/// How many services `refresh_earliest_openings` updates in one call, among those whose first free slot is
-/// now in the past. At ten calls a second, all 310,000 services are covered within an hour.
+/// The most services that one call of `refresh_earliest_openings` updates, among those whose first
+/// free slot is now in the past. At ten calls a second, all 310,000 services are covered within an
+/// hour.
 const OPENINGS_PER_REFRESH_MAX: usize = 16;
 
 /// The availability summaries of all services. Derived from the services and their agendas.
@@ -117,7 +118,8 @@ impl State {
         }
     }
 
-    /// Must be called when a service gets a new agenda whose first slot starts at `start`.
+    /// Updates a service's `earliest_opening` for a new agenda whose first slot starts at `start`.
+    /// Must be called whenever an agenda is added.
     pub fn on_agenda_added(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let bound = self.availability.earliest_opening(id);
         if bound <= now || start < bound {
@@ -156,7 +158,8 @@ impl State {
         }
     }
 
-    /// Must be called whenever a service's availability summary may have changed.
+    /// Recomputes a service's entry in the availability index. Must be called whenever its
+    /// availability may have changed.
     pub fn refresh_availability(&mut self, id: ServiceId) {
         let Some(service) = self.services.get(u64::from(id.0)) else {
             return;

@@ -11,12 +11,13 @@ use crate::model::{
     JustificationId, Moment, Place, ReferralId, Status,
 };
 
-/// The subject of a timer.
+/// Identifies a timer by its kind and the record that it belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub(crate) enum Timer {
     /// A commitment's deadline.
     Commitment(CommitmentId),
-    /// The eviction of an agenda, or of one of its weeks, after the period for reporting outcomes.
+    /// The time to remove a past agenda, or one of its weeks, from memory, once the period for
+    /// reporting its visits' outcomes is over.
     Agenda(AgendaId),
     /// The patient's deadline to keep or release a booking that lost its legal basis.
     Undecided(CommitmentId),

@@ -12,7 +12,8 @@ pub struct Meta {
     pub moment: Moment,
     /// The revision of the last command.
     pub revision: Revision,
-    /// The cluster's incarnation.
+    /// The cluster's incarnation: a generation number that changes whenever the cluster is
+    /// restored.
     pub incarnation: u64,
     /// The feature level in force.
     pub level: FeatureLevel,

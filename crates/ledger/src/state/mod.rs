@@ -102,7 +102,7 @@ pub(crate) struct State {
     pub requests: Requests,
 }
 
-/// The head of the journal, which is part of the replicated state.
+/// The journal's length and latest hash. They are part of the replicated state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Journal {
     /// The total number of events written.

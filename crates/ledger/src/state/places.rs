@@ -57,8 +57,8 @@ impl State {
         self.check_capacity_for(Booker::default(), place, now, taken, overcapacity)
     }
 
-    /// Like `check_capacity`, but applies the slot quotas and booking cut-off for `booker`.
-    /// `check_capacity` assumes a desk at another facility.
+    /// Like `check_capacity`, but uses the slot quotas and the latest booking time that apply to
+    /// `booker`. `check_capacity` uses those for a desk at another facility.
     pub fn check_capacity_for(
         &self,
         booker: Booker,
@@ -104,7 +104,8 @@ impl State {
         live.filter(|commitment| commitment.is_overcapacity()).count() < policy.beds as usize
     }
 
-    /// Checks that a ward has more free beds than it reserves for its own institution's affiliates.
+    /// Checks that a patient from another institution may take a bed: the ward must have more free
+    /// beds than it reserves for its own institution's patients.
     pub fn check_affiliate_reserve(&self, place: Place, taken: usize) -> Result<(), Rejection> {
         let Place::Bed(id) = place else { return Ok(()) };
         let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
@@ -297,7 +298,7 @@ impl ApplyContext<'_> {
             // Clone the previous state only for the few commitments that have a referral.
             let before_end = commitment.referral().map(|_| commitment.clone());
             commitment.status = Status::Ended(ending);
-            // From here on, the deadline holds the end time.
+            // Once a commitment has ended, its `deadline` field holds the time at which it ended.
             commitment.deadline = moment;
             let (place, number, person) = (commitment.place, commitment.number, commitment.person);
             (place, number, person, commitment.basis().copied(), before_end)

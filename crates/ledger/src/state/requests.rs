@@ -130,10 +130,10 @@ impl Requests {
         }
     }
 
-    /// Whether the stream table is full and no stream has been idle long enough to evict. A stream
-    /// must have been idle for longer than the allowed clock skew, because evicting it raises
-    /// `stream_floor_millis` past its ID's timestamp, and that must not lock out a stream created
-    /// now.
+    /// Whether the stream table is full and no stream has been idle long enough to evict. Evicting
+    /// a stream makes the ledger reject all unknown streams with older IDs. A stream must therefore
+    /// have been idle for longer than the allowed clock skew, or its eviction could lock out a
+    /// stream created now.
     fn is_stream_table_full(&self, now: Moment) -> bool {
         let idle = self
             .least_recently_used()

@@ -8,8 +8,8 @@ use crate::{EventKind, Operation};
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
-/// Persons 1 and 2 are covered by the institution IMS; the agenda belongs to another institution,
-/// IMB.
+/// Test setup in which persons 1 and 2 are covered by the institution IMS, and the agenda belongs
+/// to another institution, IMB.
 const SETUP: &str = "
     0 o1 level 3 => ok
     0 o1 policy consent:all:all asking:hold:all emergency:hold+book+receive:booking => policy 1
@@ -108,7 +108,7 @@ fn named_person_must_match_the_record() {
     );
 }
 
-/// A facility user who names their facility can act only on its patients.
+/// A facility user whose command states where they work can act only on that facility's patients.
 #[test]
 fn facility_admits_only_its_own_patients() {
     let script = run_table_after_setup(

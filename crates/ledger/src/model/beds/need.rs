@@ -20,7 +20,7 @@ pub struct Need {
     pub sex: Sex,
 }
 
-/// A bed or a slot.
+/// The kind of place that a patient needs (a bed or an appointment slot), with its requirements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum NeedKind {
     /// A bed.
@@ -49,8 +49,8 @@ pub enum NeedKind {
 }
 
 impl NeedKind {
-    /// Returns the time after which the need cannot be met: the end of a slot's window, or never
-    /// for a bed.
+    /// Returns the time after which the need cannot be met: the end of the requested time window
+    /// for a slot, or [`Moment::MAX`] for a bed.
     pub(crate) const fn deadline(self) -> Moment {
         match self {
             Self::Bed { .. } => Moment::MAX,
@@ -71,8 +71,8 @@ impl NeedKind {
 }
 
 impl Need {
-    /// Whether the need can be searched for: it has a valid origin and, for a slot, a non-empty
-    /// time window.
+    /// Whether the need can be searched for: it has a valid position to search from and, for a
+    /// slot, a non-empty time window.
     #[must_use]
     pub fn is_valid(&self) -> bool {
         let window = match self.kind {

@@ -17,10 +17,11 @@ use alloc::sync::Arc;
 /// comes from an import or a first report, and an operator confirms it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub enum Registered {
-    /// No number has been given.
+    /// The service's number of beds is not known yet.
     #[default]
     Unknown,
-    /// Taken from an import or a first report. No beds are granted until it is confirmed.
+    /// The number of beds comes from an import or the ward's first report. No beds can be booked
+    /// until an operator confirms it.
     Proposed(u32),
     /// Confirmed by an operator. If the ward reports more beds than this, the extra beds cannot be
     /// booked.
@@ -41,7 +42,7 @@ pub struct BedCount {
     pub cleaning: u32,
     /// Broken or removed.
     pub out_of_order: u32,
-    /// Usable.
+    /// Beds that are in service and can be used for patients.
     pub open: u32,
     /// Not usable, for example for lack of staff or oxygen, building work, or a neighbour in
     /// isolation.
@@ -82,14 +83,14 @@ pub struct WardReport {
     pub accounted_through: u64,
     /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: BTreeSet<u64>,
-    /// Set only if this report is a manual bed count, which does not say which commitment numbers
-    /// it includes. The value is `accounted_through` of the last full report; the next full report
-    /// may continue from that number.
+    /// Set only for a manual bed count, which does not say which commitments it includes. It holds
+    /// the `accounted_through` of the last regular report, which is the lowest value that the next
+    /// regular report may have.
     pub reported_through: AddedField<u64>,
 }
 
 impl WardReport {
-    /// Whether another report has the same figures, regardless of whether they were recounted.
+    /// Whether `other` has the same bed counts and includes the same commitments as this report.
     #[must_use]
     pub fn has_same_counts(&self, other: &Self) -> bool {
         self.beds == other.beds
@@ -128,14 +129,14 @@ pub struct ExcessClaim {
 pub struct Ward {
     /// The registered number of beds.
     pub registered: Registered,
-    /// The latest report. Beds beyond the confirmed number are not offered: see
+    /// The ward's latest report. Reported beds beyond the confirmed number cannot be booked: see
     /// [`Ward::gross_free_beds`].
     pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<ExcessClaim>,
-    /// The time of the last fresh information: a changed report, a count or a heartbeat. A report
-    /// that repeats the previous numbers is fresh only if the beds were recounted. [`Moment::ZERO`]
-    /// before the first report and after the service is closed.
+    /// When the ward last sent fresh information: a changed report, a manual count or a heartbeat.
+    /// A report that repeats the previous numbers is fresh only if the beds were recounted.
+    /// [`Moment::ZERO`] before the first report and after the service is closed.
     pub last_heard: Moment,
     /// The time at which the beds were last counted. If the report gave no such time, the time at
     /// which the report arrived.
@@ -181,9 +182,10 @@ impl Ward {
         self.counted.0.unwrap_or(self.last_heard)
     }
 
-    /// Returns the free beds before subtracting unreported commitments: those reported available,
-    /// plus those returned since, minus those beyond the confirmed total. Unconfirmed beds are
-    /// conservatively assumed to be among the free ones.
+    /// Returns the number of free beds, before the commitments that the report does not include are
+    /// subtracted. That is the beds reported as available, plus those acknowledged as free since,
+    /// minus those beyond the confirmed total. Unconfirmed beds are conservatively assumed to be
+    /// free ones.
     #[must_use]
     pub fn gross_free_beds(&self) -> u32 {
         let (Registered::Confirmed(beds), Some(report)) = (self.registered, self.current_report())
@@ -222,10 +224,10 @@ impl Ward {
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }
 
-    /// Counts the patients whose arrival status in the ledger contradicts the ward's report. These
-    /// are patients recorded as arrived that the report omits or shows no occupied bed for, and
-    /// late patients who appear to occupy a bed although no arrival was recorded. A bed set aside
-    /// for a late patient is reported as free but not available, which is no contradiction.
+    /// Counts the patients whose arrival status in the ledger contradicts the ward's report. Either
+    /// the patient is recorded as arrived, but the report omits them or shows no occupied bed for
+    /// them; or the patient is overdue, but the report shows their bed as occupied. A bed set aside
+    /// for an overdue patient is reported as free but not available, which is no contradiction.
     pub(crate) fn count_contradictions<'a>(
         &self,
         lookup: impl Fn(CommitmentId) -> Option<&'a Commitment>,

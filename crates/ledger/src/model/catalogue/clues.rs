@@ -63,13 +63,13 @@ impl Clues {
         core::str::from_utf8(&self.0).unwrap_or_default()
     }
 
-    /// The state's two letters.
+    /// Returns the first two letters of the code, which identify the Mexican state.
     #[must_use]
     pub fn state(&self) -> &str {
         &self.as_str()[..2]
     }
 
-    /// The institution's three letters.
+    /// Returns the three letters of the code that identify the institution.
     #[must_use]
     pub fn institution(&self) -> &str {
         &self.as_str()[2..5]

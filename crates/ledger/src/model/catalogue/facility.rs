@@ -118,7 +118,7 @@ pub struct Facility {
     pub profile: FacilityProfile,
     /// Its operating status.
     pub status: FacilityStatus,
-    /// Its other codes, oldest first.
+    /// The facility's former or alternative CLUES codes, oldest first.
     pub aliases: Vec<Alias>,
     /// Its services, ordered by code.
     pub services: Vec<(ServiceCode, ServiceId)>,

@@ -77,6 +77,6 @@ pub struct Holiday {
     pub day: Day,
     /// Its display name.
     pub name: Text<NAME_BYTES_MAX>,
-    /// The labour contract or circular that establishes it.
+    /// The labour contract or official notice that establishes the holiday.
     pub source: Text<NAME_BYTES_MAX>,
 }

@@ -51,7 +51,7 @@ impl fmt::Display for ServiceCode {
 /// provide the same kind of care, but may differ in details such as age group or isolation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub enum ServiceClass {
-    /// Beds of an area.
+    /// Beds in one hospital area, such as intensive care.
     Bed(BedArea),
     /// Consultation in person.
     Outpatient(Specialty),
@@ -129,7 +129,8 @@ pub struct BedType {
 }
 
 impl BedType {
-    /// Returns the standard bed of an area: censable, for any age, without isolation or ventilator.
+    /// Returns the default bed type of an area: counted in the hospital census (`censable`), for
+    /// any age, and without isolation or ventilator.
     #[must_use]
     pub const fn standard(area: BedArea) -> Self {
         Self { area, age: AgeGroup::Any, isolation: false, ventilator: false, censable: true }
@@ -202,14 +203,14 @@ numbered!(Sex: Any, Female, Male);
 pub struct Intake {
     /// The sex to which the service is restricted, if any.
     pub sex: Sex,
-    /// The number of beds reserved for the institution's own affiliates. Other patients get these
-    /// last free beds only in an emergency or by judicial order.
+    /// The number of beds reserved for patients who are covered by the facility's own institution.
+    /// Other patients get these last free beds only in an emergency or by judicial order.
     pub reserved: u16,
-    /// Whether an offer is accepted as soon as it is made.
+    /// Whether the service accepts referral offers automatically, or staff answer each one.
     pub accepts: Acceptance,
 }
 
-/// How a service answers an offer.
+/// Whether a service's referral offers are answered by staff or accepted automatically.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Acceptance {
@@ -233,14 +234,14 @@ pub struct Unreliability {
 }
 
 impl Unreliability {
-    /// Returns the decayed count at `now`.
+    /// Returns the count at `now`, after halving it for each week since the last incident.
     #[must_use]
     pub const fn count_at(&self, now: Moment) -> u16 {
         let weeks = now.seconds_since(self.since) / UNRELIABILITY_HALF_LIFE_SECONDS;
         if weeks >= 16 { 0 } else { self.count >> weeks }
     }
 
-    /// Records one more incident.
+    /// Counts one more offer that the service declined or ignored despite reporting free capacity.
     pub const fn record_incident(&mut self, now: Moment) {
         self.count = self.count_at(now).saturating_add(1);
         self.since = now;
@@ -278,7 +279,7 @@ pub struct Service {
     pub intake: Intake,
     /// The count of offers that the service declined or ignored despite reporting free capacity.
     pub unreliability: Unreliability,
-    /// Its bed state, if it is a bed service.
+    /// The service's beds, reports and bed commitments; `None` for an appointment service.
     pub ward: Option<Ward>,
     /// Its schedule, if it has one.
     pub timetable: AddedField<Arc<Timetable>>,

@@ -95,8 +95,8 @@ impl Role {
         Self::ALL.into_iter().find(|role| role.as_str() == name)
     }
 
-    /// Whether this role reads personal data without acting for an institution: citizens (their own
-    /// data), operators and auditors.
+    /// Whether this role reads personal data in its own right, rather than on behalf of an
+    /// institution. That is true of citizens (for their own data), operators and auditors.
     #[must_use]
     pub const fn reads_without_institution(self) -> bool {
         matches!(self, Self::Citizen | Self::Operator | Self::Auditor)

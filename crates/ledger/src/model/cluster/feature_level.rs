@@ -54,17 +54,19 @@ features! {
     PlaceProtection = 2,
     /// Only the patient or their provider may act on the patient's records.
     OwnershipChecks = 3,
-    /// A bed count carries the time at which it was made.
+    /// A ward's bed count states the time at which the beds were counted.
     BedCounts = 3,
     /// A booking status that was entered by mistake can be undone.
     Corrections = 3,
     /// Tokens can be revoked before they expire.
     TokenRevocation = 4,
-    /// Rejects a second bed, overlapping visits, and bookings after a patient's death.
+    /// The ledger rejects a second bed or an overlapping visit for the same patient, and any
+    /// booking after the patient's death.
     PatientConflicts = 4,
     /// Schedules in local time, attendance confirmation, waiting lists and series.
     Schedules = 5,
-    /// Any desk of a facility can continue the facility's referrals.
+    /// Any referral desk of a facility can manage the referrals that the facility's other desks
+    /// made.
     SharedReferrals = 5,
     /// People can act on behalf of their children and relatives, and a desk can change the bookings
     /// of a patient who is at its counter.
@@ -77,7 +79,7 @@ features! {
     ListReadAudit = 6,
     /// When a teleconsultation is rescheduled, the bookings of all its participants move together.
     TeleconsultationMoves = 7,
-    /// A freed slot is offered to the waiting list in the same commit.
+    /// A freed slot is offered to the waiting list by the same command that frees it.
     ImmediateOffers = 7,
     /// Recording a death cancels the patient's future bookings.
     CancelOnDeath = 7,
@@ -87,7 +89,7 @@ features! {
     InstitutionHolidays = 7,
     /// Facilities have street addresses.
     FacilityAddresses = 7,
-    /// One agenda holds the slots of the same shift for all weeks.
+    /// One agenda can hold the slots of a recurring shift for many consecutive weeks.
     WeeklyAgendas = 8,
     /// When a teleconsultation is rescheduled, a participant's new slot may be longer than the old
     /// one.
@@ -102,8 +104,8 @@ features! {
     AddedServices = 9,
     /// The journal records auditors' reviews of unusual access, and their exported reports.
     AccessReviews = 9,
-    /// Slots name their practitioner, so that a practitioner cannot be booked in two services at
-    /// the same time.
+    /// Each slot records its practitioner, so that a practitioner cannot be booked in two services
+    /// at the same time.
     PractitionerResources = 9,
     /// Links waiting lists to bookings: booking a visit narrows the time window of the patient's
     /// waiting-list entry or ends the entry, and accepting an offered slot replaces the patient's

@@ -5,13 +5,13 @@ use core::fmt;
 /// A command's idempotency key. A retry gets the outcome of the first attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum RequestId {
-    /// No key is needed, because repeating the operation has no further effect (a ward report has a
-    /// sequence number, a patient arrives only once, and a clock tick only advances time).
+    /// The command has no idempotency key, because repeating it has no further effect. For example,
+    /// a ward report has its own sequence number, and a patient arrives only once.
     Natural,
-    /// A UUIDv7 (RFC 9562). Its first 48 bits are a millisecond timestamp, which determines when it
-    /// expires.
+    /// A unique ID for one command: a UUIDv7 (RFC 9562). Its first 48 bits are a millisecond
+    /// timestamp, which determines when the ID expires.
     Unique(u128),
-    /// One command of a bulk stream.
+    /// One command of a bulk stream, in which a sender numbers its commands consecutively.
     Stream {
         /// The stream's ID: a UUIDv7 generated when it was first opened.
         stream: u128,

@@ -2,9 +2,9 @@
 
 use crate::model::moment::Revision;
 
-/// One restoration of the cluster as a new incarnation. Everything after revision `last` was lost,
-/// although clients may have seen it. The new incarnation starts numbering at `first`, so that lost
-/// IDs are never reused.
+/// A record of one restore from backup, which starts a new incarnation (generation) of the cluster.
+/// Everything after revision `last` was lost, although clients may have seen it. The new
+/// incarnation starts numbering at `first`, so that lost IDs are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Restoration {
     /// The incarnation that this restoration started.
@@ -21,7 +21,7 @@ pub struct Restoration {
 }
 
 impl Restoration {
-    /// Whether this revision is in the lost range.
+    /// Whether `revision` was lost in this restoration: it lies between `last` and `first`.
     #[must_use]
     pub const fn is_lost(&self, revision: Revision) -> bool {
         self.last.0 < revision.0 && revision.0 < self.first

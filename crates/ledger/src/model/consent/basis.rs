@@ -29,7 +29,7 @@ pub enum BasisKind {
     ConsentRequest = 4,
     /// The booking lost its legal basis but was kept: by the patient's decision, by the policy's
     /// default, or because the patient had already arrived. [`Basis::reference`] is the ID of the
-    /// lost basis, or 0 if what the patient lost was coverage by their own institution.
+    /// lost basis, or 0 if the patient's coverage by the facility's institution ended.
     Kept = 5,
 }
 
@@ -131,7 +131,7 @@ pub enum ExportKind {
 numbered!(ExportKind: Journal, Events, Backup, Watch, Report);
 
 impl ExportKind {
-    /// Whether this export is consumed by unattended clients, which may be anonymous.
+    /// Whether this kind of export is requested by automated clients, which may be anonymous.
     #[must_use]
     pub const fn is_automated(self) -> bool {
         matches!(self, Self::Backup | Self::Watch)

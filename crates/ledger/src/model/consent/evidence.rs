@@ -49,8 +49,9 @@ impl Attestation {
     }
 }
 
-/// The purposes for which a staff statement suffices. A consent given with the person's own
-/// account, credential or one-time code suffices for all.
+/// The policy's rules on which purposes a consent may be used for when its only evidence is a staff
+/// member's statement. A consent given with the person's own account, credential or one-time code
+/// is accepted for all purposes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EvidenceRules {
     /// Purposes for which one staff member's statement suffices.
@@ -90,7 +91,7 @@ pub struct ConsentDispute {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum ConsentReview {
-    /// A second staff member confirmed the statement.
+    /// A second staff member confirmed a colleague's statement that the person consented.
     Countersigned = 1,
     /// The person reported that they did not give the consent.
     Disputed = 2,

@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 pub struct Policy {
     /// The legal source: a decree and its date.
     pub source: Text<NAME_BYTES_MAX>,
-    /// The rules that map legal bases to permitted actions. If several match, the first is cited.
+    /// The rules that map legal bases to permitted actions. If several match, the first is used.
     pub rules: Vec<Rule>,
     /// The institution that covers people without any affiliation.
     pub unaffiliated: Option<InstitutionCode>,
@@ -42,18 +42,20 @@ pub struct Policy {
     pub order_roles: Roles,
     /// Validity period of a credential, in days.
     pub credential_days: u16,
-    /// When enrolment opens for each range of birth years.
+    /// For each range of birth years, the time from which those people can get a credential (health
+    /// card).
     pub cohorts: Vec<Cohort>,
     /// The weights used to rank places.
     pub routing: Routing,
-    /// The time limits of the referral stages. Behind a pointer, so that they do not increase the
-    /// size of every command.
+    /// The time limits of the referral stages. They are in an `Arc`, so that they do not increase
+    /// the size of every command.
     pub referral: Arc<ReferralTimes>,
     /// The journal's retention period.
     pub journal_days: JournalDays,
-    /// Seconds for which an overdue patient's bed stays booked before it ends as a no-show. For
-    /// bookings already overdue when this is set, the period starts then. If unset, the bed stays
-    /// booked until a no-show is reported.
+    /// For how many seconds a bed stays booked after the patient misses the arrival deadline. The
+    /// booking then ends as a no-show. For bookings that are already overdue when this limit is
+    /// introduced, the period starts at that time. If unset, the bed stays booked until a no-show
+    /// is reported.
     pub overdue_seconds: AddedField<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
     pub evidence: AddedField<EvidenceRules>,
@@ -139,13 +141,14 @@ impl Rule {
     }
 }
 
-/// A range of birth years and the time at which its enrolment opens.
+/// A range of birth years, and the time from which people born in them can get a credential (health
+/// card).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Cohort {
     /// The first year of birth.
     pub born_from: u16,
     /// The last year of birth.
     pub born_through: u16,
-    /// The time at which enrolment opens.
+    /// The time from which the people of this cohort can get a credential.
     pub opens: Moment,
 }

@@ -77,7 +77,7 @@ pub struct Consent {
     pub scope: Scope,
     /// The channel through which it was given.
     pub channel: Channel,
-    /// The witness's caller ID, never a name.
+    /// The caller ID of the staff member who witnessed the consent. Their name is never stored.
     pub witness: Option<u64>,
     /// The time at which it was given.
     pub granted: Moment,
@@ -157,8 +157,8 @@ pub struct ConsentRequest {
     pub purposes: Purposes,
     /// The institutions that the consent would cover.
     pub institutions: Vec<InstitutionCode>,
-    /// The time of the last visit that the request covers or, for a bed, the latest arrival time.
-    /// The consent must remain valid beyond this time.
+    /// The consent must remain valid beyond this time: the start of the last visit that the request
+    /// covers or, for a bed, the latest arrival time.
     pub through: Moment,
     /// The deadline for an answer.
     pub deadline: Moment,

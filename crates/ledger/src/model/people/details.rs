@@ -112,8 +112,9 @@ pub enum Case {
 pub struct CaseSummary {
     /// The patient, if known.
     pub person: Option<PersonId>,
-    /// The case that `value` was encrypted for. It can differ from the case that the summary is
-    /// stored under, because a moved booking inherits the old booking's summary.
+    /// The referral, hold or booking that `value` was encrypted for. It can differ from the one
+    /// that the summary is stored under, because a moved booking inherits the old booking's
+    /// summary.
     pub written_for: Case,
     /// The encrypted summary.
     pub value: Encrypted,

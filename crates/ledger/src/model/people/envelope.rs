@@ -7,7 +7,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// Ciphertext and its wrapped key, which only the receiving facility can decrypt.
+/// An envelope's encrypted contents, together with the encrypted key that protects them. Only the
+/// receiving facility can decrypt them.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Sealed(Arc<[u8]>);
 
@@ -25,11 +26,11 @@ impl Sealed {
     }
 }
 
-/// An envelope attached to a booking and retained as long as the booking is. The journal stores
-/// only its hash, so the contents can be destroyed.
+/// A patient's encrypted identity, attached to a booking and retained as long as the booking is.
+/// The journal stores only its hash, so the contents can be destroyed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Envelope {
-    /// SHA-256 of the sealed bytes.
+    /// The SHA-256 hash of the encrypted contents.
     pub hash: [u8; 32],
     /// The encrypted contents.
     pub sealed: Sealed,
@@ -57,7 +58,8 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// A public key that a facility published for encrypting its envelopes.
+/// A public key that a facility published, so that others can encrypt envelopes (patient identity
+/// data) for that facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EnvelopeKey {
     /// The facility code that was published with the key. Each envelope is cryptographically bound

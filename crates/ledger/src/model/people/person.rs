@@ -49,7 +49,7 @@ pub enum PersonStatus {
     /// A duplicate that was merged into another person record. All references to the duplicate
     /// resolve to that record.
     Merged = 5,
-    /// Erased: no identifier resolves to this record.
+    /// The person's identifying data was erased, so no identifier resolves to this record.
     Erased = 6,
 }
 

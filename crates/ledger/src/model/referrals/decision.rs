@@ -37,13 +37,13 @@ pub struct RankedCandidate {
     pub travel_seconds: u32,
     /// Wait until the place is available, in seconds.
     pub wait_seconds: u32,
-    /// Occupancy in thousandths. A ward of isolation beds is treated as full if the patient does
-    /// not need isolation.
+    /// The service's occupancy, in thousandths. A ward of isolation beds is ranked as if it were
+    /// full when the patient does not need isolation.
     pub load_permille: u16,
     /// Seconds since the service last reported.
     pub report_age_seconds: u32,
     /// The number of offers that the service had declined or ignored despite reporting free
-    /// capacity, after decay over time.
+    /// capacity. The count halves for each week without a new incident.
     pub unreliability: u16,
     /// The number of discrepancies in the ward's data: beds reported beyond those registered, beds
     /// committed beyond capacity, and patients whose recorded arrival contradicts the last report.
@@ -56,7 +56,7 @@ pub struct RankedCandidate {
     pub cost: u32,
 }
 
-/// The number of services excluded for one reason.
+/// The number of services that a search excluded for one particular reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Excluded {
     /// The router's code for the exclusion reason.

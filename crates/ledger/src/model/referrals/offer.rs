@@ -20,7 +20,7 @@ pub struct Offer {
     pub kind: OfferKind,
     /// The deadline for an answer.
     pub deadline: Moment,
-    /// How long a bed waits for the patient once booked, in seconds; 0 for the default.
+    /// How many seconds the patient has to arrive once the bed is booked; 0 for the default.
     pub arrival_seconds: u32,
     /// The offer's outcome so far.
     pub answer: OfferAnswer,
@@ -67,7 +67,7 @@ pub enum OfferAnswer {
     /// The facility accepted, but nothing is booked yet: the patient's consent is pending, or the
     /// place was unavailable.
     Agreed = 2,
-    /// It was accepted, and the place is booked.
+    /// The offer was accepted, and the place is booked.
     Accepted = 3,
     /// The facility declined.
     Refused(DeclineReason) = 4,
@@ -77,8 +77,8 @@ pub enum OfferAnswer {
     Lost = 6,
     /// The offer is obsolete: the place was released or is no longer needed.
     Ended = 7,
-    /// The patient declined consent, or did not answer while the place was held. They are not asked
-    /// about this institution again in this search.
+    /// The patient refused consent, or did not answer while the place was held. The patient is not
+    /// asked again to consent to this institution during this search.
     Declined = 8,
 }
 

@@ -4,10 +4,11 @@ use crate::model::consent::basis::Triage;
 use crate::model::moment::Moment;
 use crate::model::referrals::times::QUEUE_DELAY_SECONDS;
 
-/// A priority in the queue; lower values go first. Red always precedes orange, and orange precedes
-/// all other levels, regardless of waiting time. Among the other levels, more urgent ones only get
-/// a head start. A non-emergency request is therefore never overtaken by another one made more than
-/// the largest [`QUEUE_DELAY_SECONDS`] later.
+/// A referral's priority in the queue; lower values go first. Triage level red always precedes
+/// orange, and orange precedes all other levels, regardless of waiting time. The other levels are
+/// ordered by request time plus a delay that is longer for less urgent ones. A non-emergency
+/// request is therefore never overtaken by another one made more than the largest
+/// [`QUEUE_DELAY_SECONDS`] later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct QueuePriority {
     /// The priority class. Red and orange each form their own class; yellow, green and blue all

@@ -80,7 +80,8 @@ pub struct Referral {
     pub expected_arrival: Moment,
     /// The estimated arrival time announced by the transport; [`Moment::ZERO`] if none.
     pub announced_arrival: Moment,
-    /// The time of the last escalation; `None` while the stage's timer is running.
+    /// The time at which the referral was last escalated to the staff worklist; `None` if its
+    /// current stage has not timed out.
     pub escalated: Option<Moment>,
     /// The hold or booking that currently reserves a place for this referral.
     pub commitment: Option<CommitmentId>,
@@ -99,8 +100,8 @@ pub struct Referral {
     pub triaged_by: AddedField<Author>,
 }
 
-/// The triage level that a rule set derives from a questionnaire. It can raise the urgency assigned
-/// by a person, but never lower it.
+/// The triage level that a rule set derives from a questionnaire. It can raise the urgency that a
+/// staff member assigned, but never lower it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Suggestion {
     /// The suggested level.
@@ -122,8 +123,8 @@ pub(crate) struct StageTimeouts {
 }
 
 impl Referral {
-    /// Returns the more urgent of the assigned and the suggested level, or `None` until a person
-    /// has assigned one.
+    /// Returns the more urgent of the assigned and the suggested triage level, or `None` until a
+    /// staff member has assigned one.
     #[must_use]
     pub fn urgency(&self) -> Option<Triage> {
         let suggested = self.suggested.map(|suggestion| suggestion.triage);
@@ -149,9 +150,9 @@ impl Referral {
         QueuePriority::new(self.urgency().unwrap_or(Triage::Blue), self.requested)
     }
 
-    /// Returns the priority that this referral has when it is escalated: the patient's urgency
-    /// until admission, and the lowest priority afterwards. A patient who has not been triaged may
-    /// be in danger, and so counts as at least yellow.
+    /// Returns this referral's priority on the worklist of escalated referrals: the patient's
+    /// triage level until admission, and the lowest priority afterwards. A patient who has not been
+    /// triaged may be in danger, and so counts as at least yellow.
     #[must_use]
     pub fn escalation_priority(&self) -> Triage {
         if self.stage >= Stage::Admitted {
@@ -180,7 +181,8 @@ impl Referral {
         self.open_offers().find(|offer| offer.kind == OfferKind::Held(hold))
     }
 
-    /// Whether its place was booked in an emergency, so that the facility was only notified.
+    /// Whether the referral's place was booked as an emergency, in which the facility is notified
+    /// instead of being asked to accept.
     #[must_use]
     pub fn was_booked_in_emergency(&self) -> bool {
         let is_notified = |offer: &Offer| matches!(offer.kind, OfferKind::Notified(_));

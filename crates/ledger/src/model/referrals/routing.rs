@@ -25,7 +25,8 @@ pub struct Routing {
     pub night_permille: u16,
     /// The penalty per second of waiting for a slot, in thousandths of a second.
     pub wait_permille: u16,
-    /// The penalty for a full ward, scaled linearly by occupancy.
+    /// The ranking penalty for a full ward, in seconds of travel. A partly occupied ward gets a
+    /// proportional share of it.
     pub load_seconds: u32,
     /// The penalty per second since the ward last reported, in thousandths of a second.
     pub age_permille: u16,

@@ -9,7 +9,7 @@ use crate::model::numbered::numbered;
 pub enum Stage {
     /// Waiting for triage.
     Requested = 1,
-    /// In the queue while a place is searched for.
+    /// The referral is queued while the search for a place runs.
     Searching = 2,
     /// Offers to facilities are awaiting an answer.
     Offered = 3,
@@ -82,7 +82,8 @@ impl Stage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum CloseReason {
-    /// The patient was referred back to the origin, or a reason for not doing so was recorded.
+    /// The patient was referred back to the referring facility, or a reason for not doing so was
+    /// recorded.
     Returned = 1,
     /// The patient was discharged, and there is no referring facility to return to.
     Discharged = 2,
@@ -116,7 +117,7 @@ pub enum ReturnReason {
     FollowedHere = 2,
     /// The patient declined.
     Declined = 3,
-    /// The origin cannot provide the care.
+    /// The referring facility cannot provide the follow-up care.
     OriginUnable = 4,
     /// The patient died.
     Died = 5,

@@ -39,8 +39,8 @@ pub struct ReferralTimes {
     /// Seconds from the request within which a place must be found, per triage level. After that
     /// the referral is escalated to the region's worklist.
     pub within: ByTriage,
-    /// Overrides of `within` per institution, sorted by institution code. A referral uses those of
-    /// the referring facility's institution.
+    /// Overrides of `within` per institution, sorted by institution code. A referral uses the
+    /// limits of the institution that its referring facility belongs to.
     pub institutions: Vec<InstitutionTimes>,
     /// Seconds that a facility has to answer an offer, per triage level.
     pub answer: ByTriage,
@@ -48,7 +48,8 @@ pub struct ReferralTimes {
     pub invitations: u8,
     /// How long a request may wait for its triage, in seconds.
     pub triage_seconds: u32,
-    /// Seconds after a discharge within which the return must be arranged.
+    /// Seconds after a discharge within which the patient's follow-up visit at the referring
+    /// facility must be arranged.
     pub return_seconds: u32,
     /// Seconds after an escalation until an open referral expires or its owner is reminded again.
     pub expire_seconds: u32,

@@ -143,7 +143,8 @@ pub struct Agenda {
     pub closed: AddedField<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
     pub sessions: AddedField<Arc<Sessions>>,
-    /// The slot index of each visit that has been completed in this agenda.
+    /// The slot index of each completed visit. It is kept so that the place still counts as used
+    /// after its booking has ended.
     pub served: AddedField<Arc<SlotList>>,
     /// The number of past weeks that have been removed from memory (evicted); set only for a
     /// *weekly* agenda. A weekly agenda is generated from a schedule and has one row of slots per
@@ -227,7 +228,8 @@ impl Agenda {
         if self.is_practitioner_busy(index) { 0 } else { self.free_places_ignoring_busy(index) }
     }
 
-    /// Like `free_places`, but ignores whether the practitioner is busy.
+    /// Returns the free places in a slot, like `free_places`, but even if the slot's practitioner
+    /// has a patient in another service at that time.
     pub(crate) fn free_places_ignoring_busy(&self, index: u16) -> u8 {
         if self.blocked.contains(&index) || !self.slot_range().contains(&index) {
             return 0;

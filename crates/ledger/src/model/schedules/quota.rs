@@ -73,7 +73,7 @@ pub struct Session {
     pub practitioner: AddedField<u32>,
 }
 
-/// A session's recurrence in a weekly agenda, whose weeks are opened one at a time.
+/// How a session repeats in the following weeks of a weekly agenda.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Weekly {
     /// The number of following weeks in which the session repeats.
@@ -83,7 +83,7 @@ pub struct Weekly {
 }
 
 impl Session {
-    /// Returns the single occurrence `weeks` weeks later.
+    /// Returns this session as it occurs `weeks` weeks later, without repetitions.
     fn weeks_later(&self, weeks: u64) -> Self {
         let later = |moment: Moment| moment.plus_seconds(weeks * u64::from(WEEK_SECONDS));
         let weekly = AddedField(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
@@ -94,7 +94,7 @@ impl Session {
         self.weekly.0.map_or(0, |weekly| weekly.repeats.into())
     }
 
-    /// Returns each occurrence.
+    /// Iterates over the individual weekly occurrences of this session.
     pub fn occurrences(self) -> impl Iterator<Item = Self> {
         (0..=self.repeat_count()).map(move |weeks| self.weeks_later(weeks))
     }
@@ -115,7 +115,7 @@ impl Session {
     }
 }
 
-/// Sessions that have quotas or are overbooked.
+/// The sessions (occurrences of a shift) that have slot quotas or allow overbooking.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Sessions {
     /// The sessions, sorted by time; in a command, by practitioner and then time.
@@ -138,7 +138,8 @@ pub struct Booker {
 }
 
 impl Agenda {
-    /// Returns a slot's session and the slot's offset into it, in seconds.
+    /// Returns the session that a slot belongs to, and the number of seconds from the session's
+    /// start to the slot's start.
     pub(crate) fn session(&self, index: u16) -> Option<(Session, u64)> {
         let list = &self.sessions.0.as_ref()?.list;
         let start = self.shape.slot_start(index);
@@ -234,7 +235,8 @@ impl Agenda {
         }
     }
 
-    /// Like `places_left`, but ignores whether the practitioner is busy.
+    /// Returns the places left in a slot, like `places_left`, but even if the slot's practitioner
+    /// has a patient in another service at that time.
     pub(crate) fn places_left_ignoring_busy(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used =

@@ -24,7 +24,8 @@ pub struct Shift {
     pub buffer_minutes: u16,
     /// Number of patients per slot.
     pub capacity: u8,
-    /// The shift recurs every this many weeks, counted from the day `first`.
+    /// The number of weeks between occurrences of the shift (1 for every week), counted from the
+    /// day `first`.
     pub every_weeks: u8,
     /// Which occurrences of the weekday within a month have this shift, as a bit mask: bits 0 to 3
     /// for the first to the fourth, and bit 4 for the last. 0 means all.
@@ -41,7 +42,7 @@ pub struct Shift {
     pub practitioner: AddedField<u32>,
 }
 
-/// A range of days that is closed, entirely or for the same hours of each day.
+/// A range of days on which a clinic is closed, either all day or for the same hours of each day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Closure {
     /// The first day.
@@ -53,7 +54,8 @@ pub struct Closure {
     /// The minute of the day at which the closure ends. If it is not after `from_minute`, the
     /// closure ends on the next day.
     pub until_minute: u16,
-    /// The absent practitioner. If set, only their shifts lose slots.
+    /// The staff number of an absent practitioner. If set, the closure removes only that
+    /// practitioner's slots.
     pub practitioner: AddedField<u32>,
 }
 

@@ -47,7 +47,8 @@ impl Agenda {
         self.staffing.0.as_ref().is_some_and(|staffing| staffing.busy.contains(&index))
     }
 
-    /// The practitioners of its slots, possibly repeated.
+    /// Iterates over the staff numbers of the agenda's practitioners. A number may appear more than
+    /// once.
     pub(crate) fn practitioners(&self) -> impl Iterator<Item = u32> + use<'_> {
         let runs = self.staffing.0.iter().flat_map(|staffing| &staffing.runs);
         runs.filter_map(|run| run.practitioner)

@@ -14,9 +14,11 @@ pub struct WaitingList {
 /// A patient's entry on a waiting list.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct WaitingEntry {
-    /// The patient, by the ID that they had when they joined.
+    /// The ID that the patient had when they joined the list. Their record may have been merged
+    /// since.
     pub person: PersonId,
-    /// The caller who added the entry. Holds for it are made in this caller's name.
+    /// The caller who added the entry. Slots offered to the patient are held on this caller's
+    /// behalf.
     pub author: Author,
     /// The time at which the patient joined.
     pub since: Moment,

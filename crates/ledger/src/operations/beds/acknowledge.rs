@@ -12,7 +12,7 @@ use crate::state::ApplyContext;
 pub struct Acknowledge {
     /// The bed service.
     pub service: ServiceId,
-    /// The cluster incarnation in which the commitment was granted.
+    /// The cluster's incarnation (which changes on every restore) when the commitment was granted.
     pub incarnation: u64,
     /// The commitment's number in the ward.
     pub number: u64,

@@ -6,13 +6,13 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Records that a facility checked its last reports and they are still accurate. Every ward of the
-/// facility that has a valid report then counts as heard from just now.
+/// Records that a facility checked its last bed reports and they are still accurate. Each valid
+/// report of the facility's wards is then treated as fresh again.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Heartbeat {
     /// The facility.
     pub facility: FacilityId,
-    /// The cluster incarnation that the sender expects.
+    /// The cluster incarnation (which changes on every restore) that the sender expects.
     pub incarnation: u64,
 }
 

@@ -21,7 +21,8 @@ pub struct Report {
     pub service: ServiceId,
     /// The report's sequence number, which must increase. At most [`REPORT_SEQUENCE_MAX`].
     pub sequence: u64,
-    /// The cluster incarnation that its commitment numbers refer to.
+    /// The cluster incarnation (which changes on every restore) that the report's commitment
+    /// numbers belong to.
     pub incarnation: u64,
     /// The bed counts.
     pub beds: BedCount,
@@ -111,8 +112,8 @@ impl Report {
         Ok(())
     }
 
-    /// Replaces the ward's previous report with this one, and resets the beds that were
-    /// acknowledged as free since the previous report.
+    /// Replaces the ward's previous report with this one. Also resets the count of beds
+    /// acknowledged as free since the previous report, because the new report includes them.
     fn replace_ward_report(
         &self,
         context: &mut ApplyContext<'_>,

@@ -25,8 +25,8 @@ impl Attend {
 }
 
 impl ApplyContext<'_> {
-    /// Returns an appointment that has not started. Rejections, in order: those of
-    /// [`ApplyContext::active_booking`], [`Rejection::WrongKind`] for a bed,
+    /// Returns the booking `id` if it is an appointment that has not started. Rejections, in order:
+    /// those of [`ApplyContext::active_booking`], [`Rejection::WrongKind`] for a bed,
     /// [`Rejection::AlreadyArrived`], [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that
     /// a patient does not travel to a closed slot.
     pub(crate) fn upcoming_appointment(&self, id: CommitmentId) -> Result<Commitment, Rejection> {

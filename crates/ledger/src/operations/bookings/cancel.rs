@@ -5,7 +5,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Cancels a booking and the rest of its group, before the patient has arrived.
+/// Cancels a booking and those that were granted together with it. This is allowed only before the
+/// patient has arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Cancel {
     /// The booking.

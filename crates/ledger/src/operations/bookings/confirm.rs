@@ -7,7 +7,7 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Turns a hold and the rest of its group into bookings.
+/// Turns a hold, and the holds that were granted together with it, into bookings.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Confirm {
     /// The hold.

@@ -24,7 +24,8 @@ const CANCELLED: Status = Status::Ended(Ending::Cancelled);
 pub struct Correct {
     /// The booking.
     pub commitment: CommitmentId,
-    /// The ending to undo, or `None` to undo the arrival.
+    /// The ending (such as a cancellation or no-show) to undo, or `None` to undo the patient's
+    /// arrival.
     pub ended: Option<Ending>,
     /// The reason for the correction.
     pub reason: Text<REASON_BYTES_MAX>,
@@ -105,7 +106,7 @@ impl Correct {
     }
 }
 
-/// Rejects a cancelled booking whose patient has died, or has since booked a conflicting place.
+/// Refuses to undo a cancellation if the patient has died, or has since booked a conflicting place.
 fn check_can_uncancel(context: &ApplyContext<'_>, booking: &Commitment) -> Result<(), Rejection> {
     context.state.check_alive(booking.person)?;
     let mut booked =

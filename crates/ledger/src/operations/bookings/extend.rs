@@ -8,7 +8,7 @@ use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Extends a hold and the rest of its group. They get a new fencing token.
+/// Extends a hold, and the holds that were granted together with it. They get a new fencing token.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Extend {
     /// The hold.

@@ -1,4 +1,4 @@
-//! Hold or book places atomically: the first available candidate of each item.
+//! Hold or book one or more places atomically, each chosen from a list of candidates.
 
 use crate::limit_kind::Limit;
 use crate::limits::{
@@ -18,10 +18,9 @@ use crate::state::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Atomically takes one place per item, choosing the first candidate that has free capacity now.
-/// Candidates that were ranked on outdated data can therefore lead to a worse choice, but never to
-/// overbooking. Capacity stays reserved for the open invitations of higher-priority referrals until
-/// the invited ward answers.
+/// Atomically takes one place per item: the first candidate that has free capacity now. An outdated
+/// ranking can therefore cause a worse choice, but never overbooking. If a higher-priority referral
+/// has an open invitation to a ward, capacity stays reserved for it until the ward answers.
 ///
 /// A person can have one hold per service class at a time, and that hold can contain only one bed
 /// of the class, so that undecided patients do not block others. Several slots may be held together
@@ -33,12 +32,11 @@ use alloc::vec::Vec;
 /// explicitly.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Hold {
-    /// The places to take together. A teleconsultation takes two: a slot at the patient's clinic
-    /// and a slot with the remote specialist.
+    /// The places to take together, such as a teleconsultation's local room and remote specialist.
     pub items: Vec<HoldItem>,
     /// Whether to hold the places, and for how long, or book them directly.
     pub terms: Terms,
-    /// How long a booked bed waits for its patient, in seconds; 0 for the default.
+    /// How many seconds the patient has to arrive once the bed is booked; 0 for the default.
     pub arrival_seconds: u32,
     /// The patient, if known.
     pub person: Option<PersonId>,
@@ -49,8 +47,7 @@ pub struct Hold {
     pub request_consent: bool,
     /// Whether to allow a conflict with the patient's existing bookings.
     pub allow_conflict: AddedField<bool>,
-    /// If set, the places are granted even without free capacity, and this is recorded as the
-    /// reason.
+    /// The reason for granting the places even without free capacity; `None` requires capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
 }
 
@@ -261,8 +258,8 @@ impl Hold {
             if holder.is_some() && index + 1 < self.items.len() {
                 held.extend(context.state.held_bed_class(item.candidates[usize::from(choice)]));
             }
-            // Let later items of this command conflict with this place only if it is a bed. Slots
-            // at the same time may belong together, as in a teleconsultation.
+            // Check later items for conflicts with this place only if it is a bed. Simultaneous
+            // slots may belong together, as in a teleconsultation.
             let taken = item.candidates[usize::from(choice)];
             if checks_conflicts && matches!(taken, Place::Bed(_)) {
                 booked.push((taken, None));
@@ -410,16 +407,15 @@ pub(crate) struct PlaceSearch<'a, W, T> {
     pub overcapacity: bool,
     pub person: Option<PersonId>,
     pub patient: Option<Patient<'a>>,
-    /// The requester's queue priority, compared with pending invitations. `None` skips that check.
+    /// The requester's priority, to compare with open referral invitations; `None` to ignore them.
     pub requester: Option<QueuedRequester>,
     /// The service classes in which the patient already has a hold.
     pub held: &'a [HeldServiceClass],
     /// The patient's bookings, which a new place must not conflict with.
     pub booked: &'a [BookedPlace],
-    /// The booking that is being moved, if any. It is ignored when checking whether a practitioner
-    /// is busy.
+    /// The booking being moved, if any. It does not count as keeping its practitioner busy.
     pub moving_booking: Option<CommitmentId>,
-    /// Builds the access request for a place.
+    /// Builds the request for a place's legal-basis check.
     pub access: W,
     /// Returns how many of the same command's earlier items already take a given place.
     pub taken: T,
@@ -450,8 +446,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
 
     fn check_candidate(&self, place: Place) -> Result<Option<Basis>, Rejection> {
         let basis = self.require_legal_basis(place)?;
-        // Check conflicts last, so that an unauthorised caller learns nothing about the patient's
-        // holds.
+        // Check conflicts last, so that unauthorised callers cannot learn the patient's holds.
         self.state.check_no_second_hold(place, self.held)?;
         let is_taken = (self.taken)(&place) > 0;
         self.state.check_slot_not_duplicated(place, self.person, is_taken, self.now)?;

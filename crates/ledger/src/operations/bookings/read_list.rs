@@ -1,4 +1,4 @@
-//! Audit a read of a facility's lists.
+//! Record in the journal that a facility's bookings or events were read.
 
 use crate::model::{FacilityId, Moment};
 use crate::state::ApplyContext;

@@ -5,7 +5,7 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Releases a hold and the rest of its group.
+/// Releases a hold, and the holds that were granted together with it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Release {
     /// The hold.

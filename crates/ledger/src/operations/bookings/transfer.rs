@@ -21,7 +21,7 @@ pub struct Transfer {
     pub commitment: CommitmentId,
     /// The candidate places, best first.
     pub candidates: Vec<Place>,
-    /// If the new place is a bed, how long it waits for the patient, in seconds; 0 for the default.
+    /// If the new place is a bed, how many seconds the patient has to arrive; 0 for the default.
     pub arrival_seconds: u32,
 }
 
@@ -134,7 +134,7 @@ impl Transfer {
 }
 
 impl ApplyContext<'_> {
-    /// Builds the booking that replaces another at this place.
+    /// Builds the new booking that replaces a moved one.
     pub(crate) fn build_replacement(
         &self,
         (id, booking): (CommitmentId, &Commitment),

@@ -17,9 +17,10 @@ use crate::state::{ApplyContext, State};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Registers a facility, or updates the one that any of the codes resolves to. If the facility's
-/// current code is given as an alias, the facility takes the new code and keeps the old one as an
-/// alias. Services that are not listed are unchanged, and closed ones stay closed.
+/// Registers a facility or, if `clues` or one of the `aliases` is already known, updates that
+/// facility. If its current code is given as an alias, the facility takes the new code and keeps
+/// the old one as an alias. Services that are not listed are unchanged, and closed ones stay
+/// closed.
 ///
 /// Imported catalogues keep listing a facility's former codes with outdated data. So if `clues` is
 /// a former code, the command changes nothing, unless it reinstates that code by listing the
@@ -43,7 +44,7 @@ pub struct PutService {
     pub code: ServiceCode,
     /// Its catalogue data. The kind cannot change later.
     pub profile: ServiceProfile,
-    /// Its number of beds, if the source has it.
+    /// The service's number of beds, if the imported data gives one.
     pub beds: Option<u32>,
     /// Whether `beds` is confirmed by an operator. Otherwise the number is only proposed, and no
     /// beds can be booked until it is confirmed.
@@ -125,7 +126,8 @@ impl PutFacility {
         Err(Rejection::OutOfBounds { bound })
     }
 
-    /// Returns the single facility that the codes resolve to, if any.
+    /// Returns the existing facility that has `clues` or one of the `aliases`, if any. Rejects if
+    /// these codes belong to different facilities.
     fn find_existing(&self, state: &State) -> Result<Option<FacilityId>, Rejection> {
         let mut found: Option<(Clues, FacilityId)> = None;
         let codes = [self.clues].into_iter().chain(self.aliases.iter().map(|a| a.clues));

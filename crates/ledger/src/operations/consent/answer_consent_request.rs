@@ -30,7 +30,7 @@ pub struct AnswerConsentRequest {
 /// An answer to a consent request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum ConsentAnswer {
-    /// The person consents to the requested scope.
+    /// The person gives the consent that was requested.
     Yes {
         /// The end of the consent's validity.
         until: Moment,

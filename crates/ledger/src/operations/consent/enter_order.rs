@@ -10,8 +10,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, BasisRecord};
 
-/// Enters a duly justified judicial order. It permits nothing until a second officer has
-/// countersigned it.
+/// Records a judicial order as a legal basis for cross-institution care. The order has no effect
+/// until a second officer has countersigned it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EnterOrder {
     /// The person that the order concerns.

@@ -83,7 +83,7 @@ impl ApplyContext<'_> {
         }))
     }
 
-    /// Validates a scope.
+    /// Checks a consent's or order's purposes, institutions and validity period.
     pub(crate) fn validate_scope(&self, scope: &Scope) -> Result<(), Rejection> {
         let bound = if !scope.purposes.is_valid() {
             Limit::Purposes

@@ -15,7 +15,7 @@ use crate::state::ApplyContext;
 /// dates, so a rule for next year can be added today.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutPolicy {
-    /// The version that it replaces; `None` for the first.
+    /// The policy version that this one replaces; `None` if there is no policy yet.
     pub replaces: Option<PolicyVersion>,
     /// The policy.
     pub policy: Policy,

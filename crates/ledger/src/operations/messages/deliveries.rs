@@ -17,8 +17,8 @@ pub struct QueueMessage {
 }
 
 impl QueueMessage {
-    /// Has no effect unless the message is the next in sequence. Rejections:
-    /// [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`].
+    /// Does nothing unless the message's sequence number directly follows that of the previous
+    /// message. Rejections: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let previous = context.state.find_commitment(self.commitment)?.delivery();
         let previous = previous.map_or(0, |delivery| delivery.message.sequence);

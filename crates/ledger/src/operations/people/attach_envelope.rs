@@ -18,7 +18,7 @@ use crate::state::ApplyContext;
 pub struct AttachEnvelope {
     /// The booking.
     pub commitment: CommitmentId,
-    /// SHA-256 of the sealed bytes, computed by the node that received them.
+    /// The SHA-256 hash of the encrypted contents, computed by the node that received them.
     pub hash: [u8; 32],
     /// The encrypted contents.
     pub sealed: Sealed,

@@ -19,8 +19,8 @@ pub struct ChangeCredential {
 /// A change to a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum CredentialChange {
-    /// Issue the first credential, if enrolment is open for the year of birth. The year is checked
-    /// but not stored.
+    /// Issue the person's first credential, if the policy already allows that for their year of
+    /// birth. The year is checked but not stored.
     Issue {
         /// The year of birth.
         born: u16,
@@ -111,7 +111,7 @@ fn issue_next_credential(
     Ok(Credential { generation, until, status: CredentialStatus::Active })
 }
 
-/// Checks that enrolment is open for this year of birth.
+/// Checks that the policy already allows issuing credentials to people born in this year.
 fn check_enrolment_open(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Rejection> {
     let cohorts = policy.map_or(&[][..], |policy| &policy.cohorts);
     let matching = cohorts.iter().filter(|c| (c.born_from..=c.born_through).contains(&born));

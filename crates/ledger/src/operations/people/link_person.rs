@@ -6,8 +6,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
 
-/// Adds an identifier token to a person. It is either the token of a known identifier computed with
-/// a newer gateway key, or the token of a further identifier for a temporary record.
+/// Adds an identifier token to a person. This is used after a key rotation, to link the same
+/// identifier under the new gateway key, and to add another identifier to a temporary record.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct LinkPerson {
     /// The person.

@@ -11,8 +11,9 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
 
-/// Merges a temporary or duplicate record into another, to which all references then resolve.
-/// Holds, bookings and queue positions are preserved under the ID that they were made with.
+/// Merges a temporary or duplicate person record into another. References to the duplicate then
+/// resolve to the surviving record. Holds, bookings and queue positions are preserved, and keep the
+/// person ID that they were made with.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MergePersons {
     /// The duplicate record.

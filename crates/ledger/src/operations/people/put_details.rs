@@ -10,7 +10,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Sets or clears some fields, leaves the others as they are, and restarts the retention period.
+/// Sets or clears some of a person's details (name, phone and so on), leaves the others unchanged,
+/// and restarts their retention period.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutDetails {
     /// The person.

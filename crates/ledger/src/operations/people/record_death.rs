@@ -7,9 +7,9 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Records a death, which ends the person's referrals and holds and prevents new ones. With
-/// `mistake`, it undoes the record: the person can book again, but nothing that was released is
-/// restored.
+/// Records a death, which ends the person's referrals and holds and prevents new ones. If `mistake`
+/// is set, it undoes an earlier death record instead: the person can book again, but nothing that
+/// was released is restored.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordDeath {
     /// The person.

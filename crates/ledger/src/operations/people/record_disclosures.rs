@@ -1,4 +1,4 @@
-//! Audit a read of several people's details or case summaries.
+//! Record in the journal a read of several people's details or case summaries.
 
 use crate::events::EventKind;
 use crate::limit_kind::Limit;

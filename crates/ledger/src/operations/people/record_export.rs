@@ -6,13 +6,13 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Journals an export of the journal or the state before it is made, so that everyone named in it
-/// can find out who received it.
+/// Records a bulk export of the journal or the state before the export is made, so that everyone
+/// whose data it contains can find out who received it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordExport {
     /// The kind of export.
     pub kind: ExportKind,
-    /// Its first revision.
+    /// The first revision exported.
     pub first: Revision,
     /// The last revision exported; for an ongoing stream of events, the revision of the newest
     /// event so far.

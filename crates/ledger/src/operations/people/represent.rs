@@ -7,9 +7,10 @@ use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Operation, Rejection};
 
 impl Representation {
-    /// Replaces any existing representation of the same pair. Rejections, in order:
-    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::SamePerson`],
-    /// [`Rejection::PersonDied`], [`Rejection::OutOfBounds`].
+    /// Authorises the representative to act for the person, replacing any existing representation
+    /// between the two. Rejections, in order: [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`], [`Rejection::SamePerson`], [`Rejection::PersonDied`],
+    /// [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (people, today) = (&context.state.people, Day::from_moment(context.moment));
         let (person, one) = people.person(self.person)?;
@@ -40,7 +41,8 @@ impl Representation {
     }
 }
 
-/// Ends a representation. The bookings and consents made under it stay.
+/// Ends one person's authority to act for another. The bookings and consents that the
+/// representative made remain valid.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EndRepresentation {
     /// The represented person.

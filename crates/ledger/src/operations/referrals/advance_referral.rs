@@ -27,8 +27,8 @@ pub enum Progress {
         expected: Moment,
     },
     /// The patient has departed. A booked bed is reserved at least until the estimated arrival plus
-    /// a margin, so that the booking does not expire while the patient is travelling. Repeat this
-    /// to correct the estimate.
+    /// a margin, so that the booking does not expire while the patient is travelling. Send
+    /// `Departed` again to correct the estimate.
     Departed {
         /// The estimated arrival time.
         expected: Moment,

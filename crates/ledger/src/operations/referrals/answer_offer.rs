@@ -29,8 +29,8 @@ pub enum OfferReply {
     Accept,
     /// Decline the offer.
     Decline(DeclineReason),
-    /// Accept even over capacity, for this reason. The caller is recorded as declaring the
-    /// overcapacity.
+    /// Accept the patient even without free capacity, for the given reason. The caller is recorded
+    /// as responsible for exceeding the capacity.
     Overcapacity(Text<REASON_BYTES_MAX>),
 }
 

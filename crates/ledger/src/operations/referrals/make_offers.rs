@@ -12,7 +12,7 @@ use crate::state::ApplyContext;
 pub struct MakeOffers {
     /// The referral.
     pub referral: ReferralId,
-    /// The referral's round (its count of changes) at the time of the search.
+    /// The value of the referral's change counter (`Referral::round`) when the search ran.
     pub round: u32,
     /// The search result.
     pub offering: Offering,

@@ -27,16 +27,16 @@ pub struct Offering {
     pub mode: OfferMode,
     /// The places, best first; empty if none is available now.
     pub candidates: Vec<Place>,
-    /// Seconds allowed for an answer; 0 for the policy's value.
+    /// Seconds that a facility has to answer an offer; 0 for the policy's value.
     pub seconds: u32,
-    /// How long a bed waits for the patient once booked, in seconds; 0 for the default.
+    /// How many seconds the patient has to arrive once the bed is booked; 0 for the default.
     pub arrival_seconds: u32,
     /// Whether the search was widened, so that services that were skipped for declining or not
     /// answering may get an offer again.
     pub widened: bool,
     /// The reason for granting a place over capacity in an emergency.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
-    /// The record of the ranking.
+    /// The audit record of how the candidate places were ranked.
     pub decision: Arc<Decision>,
 }
 
@@ -65,12 +65,12 @@ pub enum OfferMode {
 numbered!(OfferMode: Held, Invited, Notified);
 
 impl Offering {
-    /// Makes the offers for this round, or changes nothing. Rejections, in order:
-    /// [`Rejection::WrongStage`], [`Rejection::NotAnEmergency`], [`Rejection::UnknownAgenda`],
-    /// [`Rejection::UnknownSlot`], [`Rejection::UnknownService`], [`Rejection::PassedOver`],
-    /// [`Rejection::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or
-    /// the first candidate's rejection for lack of a legal basis if no invitation could be
-    /// accepted.
+    /// Turns this search result into offers for the referral `id`. A rejection changes nothing.
+    /// Rejections, in order: [`Rejection::WrongStage`], [`Rejection::NotAnEmergency`],
+    /// [`Rejection::UnknownAgenda`], [`Rejection::UnknownSlot`], [`Rejection::UnknownService`],
+    /// [`Rejection::PassedOver`], [`Rejection::AlreadyHeld`]. Last, in the modes that hold or book
+    /// a place, come the rejections of a [`Hold`](super::Hold). In invitation mode, if the patient
+    /// has no legal basis for any candidate, the first candidate's rejection is returned.
     pub(crate) fn make_offers(
         &self,
         context: &mut ApplyContext<'_>,
@@ -114,7 +114,8 @@ impl Offering {
         Ok(())
     }
 
-    /// Rejects with the first limit that is exceeded.
+    /// Checks this search result against the limits on candidates, invitations, durations and the
+    /// decision record. The rejection names the first limit that is exceeded.
     pub(crate) fn check_limits(&self, context: &ApplyContext<'_>) -> Result<(), Rejection> {
         let invited = if self.mode == OfferMode::Invited { self.candidates.len() } else { 0 };
         let seconds = HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX;

@@ -72,8 +72,8 @@ impl ApplyContext<'_> {
     }
 
     /// Marks an offer as accepted and its place as booked. The referral's other open offers end as
-    /// `Lost`. In an emergency, the places of the same kind that the patient's other referrals have
-    /// are released.
+    /// `Lost`. If the referral is an emergency, the patient's other referrals give up any place of
+    /// the same kind.
     pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let Some(record) = self.state.commitments.get(booking.0) else {
             unreachable!("the booking was just created")

@@ -22,7 +22,8 @@ pub struct ReturnReferral {
     pub method: Return,
 }
 
-/// The way in which a return is completed.
+/// How a discharged patient's referral is completed: by a follow-up visit at the referring
+/// facility, or without one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Return {
     /// Book the first available of these places at the referring facility.
@@ -30,7 +31,7 @@ pub enum Return {
         /// The places, best first.
         candidates: Vec<Place>,
     },
-    /// Waive the return for this reason.
+    /// Book no follow-up visit at the referring facility, for the given reason.
     Waived(ReturnReason),
 }
 

@@ -66,7 +66,8 @@ impl TriageReferral {
         context.referral_result(self.referral)
     }
 
-    /// Returns the referral after this triage, without updating its offers or deadline.
+    /// Returns a copy of the referral with the new triage levels applied. Its offers and deadline
+    /// are not updated.
     #[must_use]
     pub fn triaged_referral(
         &self,
@@ -106,8 +107,9 @@ impl Referral {
         self.urgency().zip(before.urgency()).is_some_and(|(now, before)| now < before)
     }
 
-    /// Makes services that did not answer an offer candidates again. An emergency patient is placed
-    /// without waiting for an answer, and one of those services may be the nearest.
+    /// Lets the search consider again the services that were skipped for not answering an offer. An
+    /// emergency patient is placed without waiting for an answer, and one of those services may be
+    /// the nearest.
     fn retry_unanswered_services(&mut self) {
         let offers = &self.offers;
         self.skipped_services.retain(|service| {

@@ -8,8 +8,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Blocks or unblocks slots. Existing commitments stay, except holds that were offered to patients
-/// on the waiting list.
+/// Blocks or unblocks slots. Blocking keeps the slots' existing holds and bookings, except holds
+/// that were offered to patients on the waiting list.
 ///
 /// Slots that were removed from the service's schedule stay blocked.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]

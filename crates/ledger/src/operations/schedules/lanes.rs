@@ -25,9 +25,10 @@ pub(crate) struct PractitionerLane {
     /// The slots in time order, as rows (runs of evenly spaced slots), excluding slots that have
     /// started.
     pub rows: Vec<AgendaShape>,
-    /// The number of rows at the start of `rows` that may overlap a slot of an existing agenda.
+    /// How many of the first entries of `rows` may overlap a slot of an existing agenda.
     pub near: usize,
-    /// The individual slots of the first `near` rows.
+    /// The individual slots of the first `near` rows, which must be compared with the existing
+    /// slots.
     pub desired: Vec<DesiredSlot>,
 }
 

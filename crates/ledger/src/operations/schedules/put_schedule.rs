@@ -24,12 +24,13 @@ pub struct PutSchedule {
     pub timetable: Arc<Timetable>,
     /// The schedule's slots, in time order.
     pub shapes: Vec<AgendaShape>,
-    /// The quotas of these slots, and the most overbooking that the clinic accepts.
+    /// The quotas of the slots in `shapes`, and the highest overbooking percentage that the clinic
+    /// accepts.
     pub sessions: AddedField<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.
     pub practitioners: AddedField<Practitioners>,
-    /// Whether existing bookings may lose their slots.
+    /// Whether to apply the schedule even if it removes slots that are already booked.
     pub allow_stranding: bool,
 }
 

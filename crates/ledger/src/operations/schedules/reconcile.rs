@@ -175,8 +175,8 @@ impl ReconcilePlan {
                 self.changes.entry(*id).or_default().kept_closed = Some(still_closed);
             }
         }
-        // Decide which existing slots are matched to the schedule's slots first: booked slots, then
-        // those that were not already removed from the schedule.
+        // Sort the existing slots in the order in which they are matched to the new schedule:
+        // booked slots first, then slots that the old schedule still included.
         replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
             (agenda.taken.count_at(*index) == 0, agenda.is_dropped(*index))
         });

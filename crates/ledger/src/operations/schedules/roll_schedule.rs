@@ -11,8 +11,8 @@ use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
 /// Opens a service's schedule for booking further ahead, by adding the slots of the next days.
-/// However often it is proposed, it takes effect only once, and not before it is due. It only adds
-/// slots, and never at a time when the service already has one.
+/// Proposing the same command again has no effect, nor does proposing it before those days are due
+/// to open. It only adds slots, and skips any time at which the service already has a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RollSchedule {
     /// The service.
@@ -23,7 +23,8 @@ pub struct RollSchedule {
     pub horizon: Horizon,
     /// The slots of the newly opened period, in time order.
     pub shapes: Vec<AgendaShape>,
-    /// The quotas of these slots, and the most overbooking that the clinic accepts.
+    /// The quotas of the slots in `shapes`, and the highest overbooking percentage that the clinic
+    /// accepts.
     pub sessions: AddedField<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.

@@ -11,9 +11,9 @@ use alloc::vec::Vec;
 pub(crate) struct AgendaExtension {
     /// The agenda's ID, if it already exists.
     pub agenda: Option<AgendaId>,
-    /// Its previous number of slots.
+    /// The number of slots that the agenda had before it was extended.
     pub previous_slots: u16,
-    /// Its new shape.
+    /// The agenda's time grid, including the added slots.
     pub shape: AgendaShape,
 }
 

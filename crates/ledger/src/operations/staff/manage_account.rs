@@ -71,8 +71,9 @@ impl InviteAccount {
     }
 }
 
-/// Gives an account a new invitation, for example after a lost phone. Its password, authenticator,
-/// sessions and earlier link stop working. This also reinstates a revoked account.
+/// Gives an account a new invitation, for example after a lost phone. The account's password,
+/// authenticator, sessions and previous invitation link stop working. This also reinstates a
+/// revoked account.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReinviteAccount {
     /// The account's username.

@@ -13,11 +13,12 @@ use crate::{Done, Rejection};
 pub struct AcceptInvitation {
     /// The account.
     pub account: AccountId,
-    /// The invitation whose link the gateway verified.
+    /// The revision that identifies the invitation whose link the gateway verified.
     pub invitation: Revision,
     /// The password's hash and the authenticator's key.
     pub secrets: Encrypted,
-    /// The time step of the code that confirmed the authenticator.
+    /// The time step (RFC 6238) of the code that the holder entered to prove that their
+    /// authenticator app works.
     pub step: u64,
 }
 
@@ -43,8 +44,8 @@ impl AcceptInvitation {
 pub struct SignIn {
     /// The account.
     pub account: AccountId,
-    /// The revision of the invitation under which the password and authenticator that the gateway
-    /// checked were registered.
+    /// The account's `invitation` value when the gateway checked the password and code. The sign-in
+    /// is rejected if the account has been invited again since.
     pub invitation: Revision,
     /// The time step (RFC 6238) of the authenticator code that was entered.
     pub step: u64,
@@ -54,7 +55,8 @@ pub struct SignIn {
 }
 
 impl SignIn {
-    /// Rejects with [`Rejection::SignInRejected`] if the account is not active or the code is used.
+    /// Rejects with [`Rejection::SignInRejected`] if the account is not active, or the
+    /// authenticator code was already used.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         account_if_unchanged(context, self.account, self.invitation, AccountStatus::Active)
             .filter(|account| self.step > account.last_step)
@@ -77,14 +79,14 @@ impl SignIn {
 pub struct RecordSignInFailure {
     /// The account.
     pub account: AccountId,
-    /// The revision of the invitation under which the password and authenticator that the gateway
-    /// checked were registered.
+    /// The account's `invitation` value when the gateway checked the password and code. The failure
+    /// is not counted if the account has been invited again since.
     pub invitation: Revision,
 }
 
 impl RecordSignInFailure {
-    /// Rejects with [`Rejection::SignInRejected`] if the account is not active. So attempts during
-    /// a lock do not extend it.
+    /// Rejects with [`Rejection::SignInRejected`] if the account is not active. A locked account is
+    /// not active, so failed attempts during a lock do not extend the lock.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let account =
             account_if_unchanged(context, self.account, self.invitation, AccountStatus::Active);

@@ -13,7 +13,7 @@ impl State {
     pub fn find_commitment(&self, id: CommitmentId) -> Result<&Commitment, Rejection> {
         match self.commitments.get(id.0) {
             Some(commitment) => Ok(commitment),
-            // The ID is in the range lost in a restoration.
+            // The commitment was lost when the cluster was restored from a backup.
             None if self.restorations.iter().any(|r| (r.commitment..r.first).contains(&id.0)) => {
                 Err(Rejection::UnknownCommitment)
             }

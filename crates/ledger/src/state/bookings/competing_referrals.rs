@@ -64,10 +64,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// If the referral `id` is an emergency and has just got a place, frees the places of the same
-    /// kind that the patient's other referrals have, in the same commit. Each of those referrals
-    /// resumes searching, unless it is also an emergency (and so a duplicate) or its patient is
-    /// overdue; then it is closed.
+    /// If the referral `id` is an emergency and has just got a place, makes the patient's other
+    /// referrals give up their places of the same kind. Each of those referrals resumes searching.
+    /// It is closed instead if it is also an emergency (and so a duplicate), or if its patient is
+    /// overdue.
     pub fn release_superseded_places(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if !self.state.is_emergency_referral(referral) {

@@ -27,8 +27,9 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the number among its ward's commitments that a booking gets when its ending is
-    /// undone (0 for a slot), or a rejection if its place was given away.
+    /// Returns the number in its ward's sequence of commitments that a booking gets when its
+    /// discharge, no-show or cancellation is undone (0 for a slot). Rejects if the place was given
+    /// away.
     ///
     /// If the ward has reported since the booking ended, that report already counts a patient who
     /// is in a bed, so the booking keeps its number. But if the patient has yet to arrive, the

@@ -52,11 +52,12 @@ impl State {
             && needed.any(|(_, member)| is_pending(member) && is_closed(member))
     }
 
-    /// Returns the new slot of each participant of a teleconsultation when the participant `id`
-    /// moves to `to`. Each other participant shifts by the same amount of time within its own
-    /// service, or else takes a slot that spans the whole of `to`. If the time is unchanged, the
-    /// other participants keep their slots. Groups that are not teleconsultations move as described
-    /// at [`State::plan_group_move`], if the feature level allows it.
+    /// Plans moving a teleconsultation: returns the new slot of each participant (specialist, room
+    /// or station) when the booking `id` moves to `to`. Each other participant shifts by the same
+    /// amount of time within its own service, or else takes a slot that spans the whole of `to`. If
+    /// the time is unchanged, the other participants keep their slots. Groups that are not
+    /// teleconsultations move as described at [`State::plan_group_move`], if the feature level
+    /// allows it.
     ///
     /// Rejections, in order: [`Rejection::GrantedTogether`] for a group that cannot move,
     /// [`Rejection::WrongKind`] for a bed or a slot that would change which participant is the

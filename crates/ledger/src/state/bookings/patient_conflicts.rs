@@ -92,7 +92,8 @@ impl State {
         Err(Rejection::TooManyVisits { booking })
     }
 
-    /// Whether one patient cannot use both places: two beds, or two overlapping visits.
+    /// Whether the same patient cannot have both places, because they are two beds or two
+    /// overlapping visits.
     pub(crate) fn places_conflict(&self, item: Place, other: Place) -> bool {
         let interval = |slot: SlotId| {
             let shape = &self.agenda_of(slot).ok()?.shape;
@@ -197,9 +198,9 @@ impl State {
         Ok(())
     }
 
-    /// Returns the service class of a bed, so that the command that takes the bed can be stopped
-    /// from taking a second bed of that class. Returns `None` for a slot, because one command may
-    /// take several slots of the same class.
+    /// If `place` is a bed, returns its service class, which the caller records to stop the same
+    /// command from taking a second bed of that class. Returns `None` for a slot, because one
+    /// command may take several slots of the same class.
     pub fn held_bed_class(&self, place: Place) -> Option<HeldServiceClass> {
         let Place::Bed(service) = place else { return None };
         self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))

@@ -25,7 +25,7 @@ pub(crate) struct BasisIndex(PersistentMap<()>);
 
 impl BasisIndex {
     /// Returns a person's consents, orders and consent requests, each kind oldest first. The index
-    /// stores only the first half of a person ID, so the result may include another person's
+    /// stores only the first 64 bits of a person ID, so the result may include another person's
     /// records; callers must check each record's person.
     pub fn records_of(&self, person: PersonId) -> impl Iterator<Item = BasisRecord> + use<'_> {
         let first = person.key() >> RECORD_BITS << RECORD_BITS;

@@ -37,12 +37,12 @@ impl BasisDependents {
         self.0.len()
     }
 
-    /// Adds a dependency, which must not exist yet.
+    /// Records that the commitment `id` depends on `basis`. This must not be recorded already.
     pub fn insert(&mut self, id: CommitmentId, basis: &Basis) {
         self.0.insert(key(basis.kind, basis.reference, id), ());
     }
 
-    /// Removes a dependency.
+    /// Removes the record that the commitment `id` depends on `basis`.
     pub fn remove(&mut self, id: CommitmentId, basis: &Basis) {
         self.0.remove(key(basis.kind, basis.reference, id));
     }

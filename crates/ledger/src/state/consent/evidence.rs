@@ -49,8 +49,7 @@ impl State {
 }
 
 impl AccessRequest {
-    /// Whether the action applies to, or replaces, a commitment that already depends on this
-    /// consent.
+    /// Whether the commitment that the action changes or replaces already depends on this consent.
     pub(crate) fn already_relies_on_consent(&self, id: ConsentId) -> bool {
         let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);
         current.is_some_and(|basis| basis.reference == id.0)

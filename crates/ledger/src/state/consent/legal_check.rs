@@ -14,7 +14,7 @@ use crate::state::{ApplyContext, State};
 /// An action to authorise for a patient at an institution.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct AccessRequest {
-    /// The institution that performs it.
+    /// The institution that performs the action.
     pub institution: InstitutionCode,
     /// The purpose of the action.
     pub purpose: Purpose,
@@ -34,9 +34,9 @@ pub(crate) struct AccessRequest {
 }
 
 impl AccessRequest {
-    /// Returns the time beyond which a requested consent must be valid for the hold to be
-    /// confirmed. For a bed, this adds the longest hold duration, because the time allowed for
-    /// arrival starts only at confirmation.
+    /// Returns the time until which a requested consent must stay valid, so that the hold can still
+    /// be confirmed. For a bed, this includes the longest hold duration, because the time allowed
+    /// for arrival starts only at confirmation.
     pub fn consent_required_until(&self) -> Moment {
         let has_arrival_period = self.valid_beyond > self.starts_at;
         self.valid_beyond.plus_seconds(if has_arrival_period {
@@ -62,7 +62,8 @@ pub(crate) struct Patient<'a> {
 enum BasisLookup {
     /// A legal basis exists; the value is the ID of its record.
     Found(u64),
-    /// No basis exists. Carries a specific reason, if there is one.
+    /// No legal basis of this kind exists. The value is a rejection that explains why, if there is
+    /// a specific reason.
     Missing(Option<Rejection>),
 }
 

@@ -86,7 +86,7 @@ impl LegalBases {
         all.filter(move |(_, request)| request.person == person)
     }
 
-    /// Reassigns all of one person's records to another.
+    /// Moves the consents, orders and consent requests of the person `from` to the person `into`.
     pub fn reassign(&mut self, from: PersonId, into: PersonId) {
         let consents = self.consents_of(from).map(|(id, _)| BasisRecord::Consent(id));
         let orders = self.orders_of(from).map(|(id, _)| BasisRecord::Order(id));
@@ -374,8 +374,8 @@ impl ApplyContext<'_> {
         Ok((id, deadline))
     }
 
-    /// Ensures that another consent request fits within the limits. Evicts the person's oldest
-    /// request that has no hold, so that abandoned requests do not block new ones.
+    /// Makes room for one more consent request. At the person's limit, this evicts their oldest
+    /// request for which no place is held, so that abandoned requests do not block new ones.
     fn make_room_for_consent_request(&mut self, person: PersonId) -> Result<(), Rejection> {
         let permissions = &self.state.legal_bases;
         if permissions.consent_requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {

@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 
-/// The smallest possible `Case`, used as the lower bound of range scans.
+/// The `Case` value that sorts first, used as the lower bound of range scans.
 const CASE_MIN: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 
 /// All details and summaries.

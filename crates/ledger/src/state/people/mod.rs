@@ -28,8 +28,8 @@ pub(crate) struct People {
     pub(super) by_representative: OrdSet<(PersonId, PersonId)>,
     /// How far each institution's affiliation feed has been applied.
     pub feeds: OrdMap<InstitutionCode, Feed>,
-    /// The revocation list: credentials invalidated early, sorted by the day on which they expire
-    /// anyway.
+    /// The credentials that were invalidated before their expiry date, as (expiry day, holder,
+    /// generation).
     revoked_credentials: OrdSet<(Day, PersonId, u16)>,
     revoked_digest: Digest,
 }

@@ -47,8 +47,8 @@ impl People {
         });
     }
 
-    /// Removes the representations that involve a person, as representative or as represented,
-    /// unless they are in force on `day` and match `keep`.
+    /// Removes representations in which this person is either the representative or the represented
+    /// person. Only those that are in force on `day` and match `keep` remain.
     pub fn retain_representations(
         &mut self,
         id: PersonId,
@@ -88,8 +88,8 @@ impl People {
         })
     }
 
-    /// Returns the representation with current IDs, or `None` if it has expired or either person
-    /// has died.
+    /// Returns the representation with both person IDs resolved through any merges, or `None` if it
+    /// has expired or either person has died.
     fn active_representation(&self, recorded: &Representation, day: Day) -> Option<Representation> {
         let alive =
             |id| self.person(id).ok().filter(|(_, entry)| !entry.has_died()).map(|(id, _)| id);

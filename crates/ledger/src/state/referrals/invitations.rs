@@ -43,9 +43,9 @@ impl State {
         if invited == 0 || free() > taken + invited { Ok(()) } else { Err(Rejection::Taken) }
     }
 
-    /// Counts the open invitations to a place whose referrals have a higher priority than the
-    /// requester. Returns zero if the requester's referral is invited too, because the ward then
-    /// chooses among the invited patients.
+    /// Counts the open invitations to a place that belong to referrals of higher priority than the
+    /// requester. Returns zero if the requester's own referral also has an invitation there,
+    /// because the ward then chooses among those patients.
     fn count_invitations_ahead(
         &self,
         place: Place,

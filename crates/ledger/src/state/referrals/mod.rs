@@ -201,7 +201,8 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Emits a referral event for the facility `at`, or else for the referral's origin.
+    /// Emits a referral event for the facility `at` or, if that is `None`, for the referring
+    /// facility.
     pub fn emit_referral_event(
         &mut self,
         id: ReferralId,

@@ -135,7 +135,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Increments a service's unreliability count.
+    /// Counts one more offer that a service declined or ignored despite reporting free capacity.
     pub fn record_unreliability(&mut self, service: ServiceId) {
         let now = self.moment;
         self.state

@@ -40,7 +40,8 @@ impl ApplyContext<'_> {
             (Stage::Offered, _) if !due.is_empty() => {
                 due.into_iter().for_each(|offer| self.on_offer_timer(id, &offer));
             }
-            // An arrived patient's referral never expires; its owner is reminded until they act.
+            // Once the patient has arrived, the referral never expires. It is escalated repeatedly
+            // until the receiving facility acts.
             (Stage::Arrived | Stage::Admitted, _) | (_, None) => self.escalate(id),
             (Stage::ReturnOwed | Stage::Returned, Some(_)) => {
                 self.close_referral(id, CloseReason::Unreturned);
@@ -256,8 +257,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Moves a referral to the booking that replaces its current one. The patient counts as
-    /// travelling again.
+    /// Links a referral to the new booking after its booking was moved. The patient is then treated
+    /// as not having arrived yet.
     pub fn on_booking_moved(&mut self, from: CommitmentId, to: CommitmentId) {
         self.copy_modality(from, to);
         let record = self.state.commitments.get(from.0);

@@ -20,8 +20,8 @@ impl State {
         Booker { is_public, counter, is_follow_up: false }
     }
 
-    /// If `place` is a slot whose regular capacity is used up, returns the overcapacity reason to
-    /// record on its next commitment: overbooking to offset no-shows.
+    /// If `place` is a slot whose regular capacity is used up, returns the reason that its next
+    /// booking records for exceeding the capacity: the clinic overbooks to offset no-shows.
     pub fn overbooking_reason(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let agenda = self.agenda_of(slot).ok()?;

@@ -14,9 +14,9 @@ use alloc::vec::Vec;
 
 impl State {
     /// Returns the patient's booked visits at `service` that could satisfy their waiting-list
-    /// entry, as (start, booking, whether its slot is blocked). Groups and series are excluded. So
-    /// is a visit that was already about to start when the patient joined the list, because the
-    /// patient must be waiting for a further visit.
+    /// entry, as (start, booking, whether its slot is blocked). Groups and series are excluded. A
+    /// visit that was about to start when the patient joined the list is also excluded, because the
+    /// patient is evidently waiting for a different visit.
     fn booked_visits_for_entry(
         &self,
         service: ServiceId,

@@ -30,7 +30,7 @@ enum Step {
     Notify,
     /// A commitment's patient turns up, perhaps before the ward was notified.
     AdmitPatient { which: usize },
-    /// A patient unknown to cupo occupies or leaves a bed.
+    /// A patient unknown to cupo takes a bed if `comes` is set, and otherwise leaves one.
     Outsider { comes: bool },
     /// The ward opens one more bed or closes a free one, without informing an operator.
     Resize { opens: bool },
@@ -167,8 +167,9 @@ impl Scenario {
         }
     }
 
-    /// Requests a bed. A grant is correct only if the beds reported free, plus those returned
-    /// since, exceed the live commitments that had no bed at the time of the count.
+    /// Requests a bed and checks the ledger's answer. A bed may be granted only if the beds
+    /// reported free, plus those acknowledged as free since, outnumber the live commitments that
+    /// had no bed at the time of the count.
     fn request_bed(&mut self, seconds: u32) {
         self.apply(Operation::Tick);
         let without_bed =

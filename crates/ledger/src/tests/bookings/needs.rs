@@ -1,4 +1,4 @@
-//! When a patient's need ends, all referrals and holds for it end too.
+//! When a patient gets a bed or dies, the referrals and holds that are no longer needed end.
 
 use crate::model::{CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;

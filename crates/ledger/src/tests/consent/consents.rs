@@ -8,7 +8,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Person 1 is covered by the institution IMS; the agenda belongs to another institution, IMB.
+/// Test setup in which person 1 is covered by the institution IMS, and the agenda belongs to
+/// another institution, IMB.
 const SETUP: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1
@@ -300,7 +301,7 @@ fn place_is_held_while_consent_is_requested() {
         0 d1 confirm 2 => ok
     ",
     );
-    // The consent from a request covers only what was requested.
+    // A consent given in answer to a consent request covers only what that request asked for.
     run_table_after_setup(
         "
         0 d1 hold 0-0 person=1 ask=yes => granted 0 at 0

@@ -92,7 +92,7 @@ fn emergency_declared_in_error_is_no_legal_basis() {
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          2 c1 grant 1 => consent 0
          601 f1 arrive 0 => ok",
-        // The loss of the basis also affects a transferred booking.
+        // If the booking was transferred, the new booking also loses the emergency as its basis.
         "1 d1 transfer 0 0-0 => granted 1 at 0
          2 d1 justify 0 error => kept 0 released 0 undecided 1
          3 f3 arrive 1 => NeedsPermission",

@@ -30,7 +30,8 @@ const SETUP: [&str; 10] = [
     "0 o1 policy consent:all:all order:all:all unaffiliated=IMB",
 ];
 
-/// One random step. Its indexes select among the existing records.
+/// One randomly generated action of the test. Its index fields choose which existing records it
+/// acts on.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Grant { person: usize, place: usize, until: u64 },
@@ -98,7 +99,8 @@ struct Model {
     now: u64,
     /// The person that each person resolves to after merges.
     resolves_to: [usize; 4],
-    /// Each person's coverage by each institution.
+    /// For each person and institution, whether the coverage is active; `None` if there is no
+    /// affiliation.
     coverage_of: [[Option<bool>; 3]; 4],
     consents: Vec<ModelBasis>,
     orders: Vec<ModelBasis>,
@@ -343,8 +345,8 @@ impl Scenario {
         }
     }
 
-    /// Checks that no live commitment depends on a revoked basis, unless it is undecided or its
-    /// patient has arrived.
+    /// Checks that no live commitment depends on a revoked basis, unless it awaits the patient's
+    /// decision or its patient has arrived.
     fn check_no_revoked_basis(&self) {
         for (id, commitment) in self.script.ledger.commitments_from(CommitmentId(0)) {
             let is_undecided =

@@ -43,8 +43,8 @@ fn credential_follows_its_state_transitions() {
     );
 }
 
-/// A newborn's temporary record becomes a registered one when a national identifier that is linked
-/// to it is registered.
+/// A newborn's temporary record becomes a regular one when the newborn is registered with a
+/// national identifier that is already linked to that record.
 #[test]
 fn national_identifier_upgrades_a_temporary_record() {
     let script = check(

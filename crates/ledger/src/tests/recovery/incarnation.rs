@@ -39,7 +39,7 @@ fn ids_continue_after_a_gap() {
     check_lines(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
     let booked = script.ledger.commitment(CommitmentId(FIRST_NEW_ID)).expect("the booking exists");
     assert!(booked.fencing >= Revision(FIRST_NEW_ID), "a fencing token is a revision");
-    // IDs in the lost range are unknown, as are those not assigned yet.
+    // IDs that were lost in the restore are reported as unknown, like IDs not assigned yet.
     for number in [3, FIRST_NEW_ID - 1, FIRST_NEW_ID + 1] {
         let line = alloc::format!("102 d1 cancel {number}");
         assert_eq!(script.line(&line), "UnknownCommitment");
@@ -57,7 +57,7 @@ fn old_requests_get_cached_outcome_or_are_rejected() {
     check_lines(
         &mut script,
         &[
-            // A retry of a recovered request gets its cached outcome.
+            // A retry of a request that survived the restore gets its cached outcome.
             ("101 d1 book OCIMB000011/icu id=1.1", "granted 0 at 0"),
             ("101 d1 book 0-1 stream=1/1", "granted 2 at 0"),
             // It is unknown whether these requests were applied before the data was lost, so they

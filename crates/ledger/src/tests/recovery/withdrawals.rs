@@ -1,10 +1,11 @@
-//! Restores to an earlier time. Every test table is also rolled back to each of its lines.
+//! Checks that a restore to an earlier time does not undo erasures and revocations. This is checked
+//! for every test table, by restoring to each of its lines.
 
 use crate::model::{ConsentId, Day, Moment, PersonStatus};
 use crate::{Event, Ledger, Withdrawal};
 
-/// Checks that `earlier`, with the withdrawals in `later_events` applied again, is consistent and
-/// gives back nothing that was withdrawn before `latest`.
+/// Applies the erasures and revocations in `later_events` to `earlier`. Checks that the result is
+/// consistent, and brings back no access or data that had been withdrawn in `latest`.
 pub fn check_rollback(earlier: &Ledger, later_events: &[Event], latest: &Ledger) {
     let mut restored = earlier.clone();
     restored.adopt_newest_level();

@@ -210,7 +210,7 @@ fn worklist_is_ordered_by_urgency() {
     let late: Vec<_> =
         script.ledger.escalated_referrals().map(|(id, record)| (id.0, record.escalated)).collect();
     assert_eq!(late.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 0]);
-    // Higher urgency restarts the timer, so the referral escalates again.
+    // Raising the urgency restarts the referral's timer, so it is escalated a second time.
     assert!(late[0].1 > late[2].1);
     assert_eq!(event_names(&script, 1), "Requested Triaged Escalated Triaged Escalated");
 }

@@ -19,8 +19,8 @@ pub fn check(table: &str) -> Script {
     assert_restore_round_trips(&script.ledger);
     let Script { ledger: mut copy, events } = crate::tests::check("");
     copy.replay(&script.events[events.len()..], script.ledger.revision());
-    // Removing past agendas emits no event, so replay does not do it. Apply a tick so that the copy
-    // removes them too.
+    // Removing a past agenda emits no event, so replay leaves such agendas in the copy. Apply a
+    // tick so that the copy removes them too.
     copy.apply(
         script.ledger.moment(),
         &[Command::without_request_id(Operation::Tick)],

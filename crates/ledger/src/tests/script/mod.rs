@@ -330,8 +330,8 @@ impl Script {
     }
 }
 
-/// The time that second 0 of every test table stands for, in seconds since 1970. It is well after
-/// 1970, so that tests can use request IDs created before it.
+/// The Unix time, in seconds, that corresponds to second 0 in the test tables. It is well after
+/// 1970, so that tests can use request IDs created before second 0.
 pub const START_SECONDS: u64 = 1_767_225_600;
 
 fn facility(words: &[&str], options: &BTreeMap<&str, &str>) -> PutFacility {

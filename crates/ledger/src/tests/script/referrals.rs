@@ -168,7 +168,8 @@ pub fn decision(rows: usize) -> Decision {
     }
 }
 
-/// Parses the referral time limits of a table's policy, with defaults for the rest.
+/// Parses the referral time limits from the options of a policy line in a test table. Omitted
+/// limits get their defaults.
 pub fn times(options: &Options<'_>) -> ReferralTimes {
     let defaults = ReferralTimes::standard();
     let small = |name: &str, default: u32| {
