@@ -106,7 +106,7 @@ impl Cost {
     }
 }
 
-/// Makes bookings for one round and returns their cost.
+/// Makes one measurement round's bookings at facilities of `provider`, and returns their cost.
 async fn run_round(replicas: &[Replica], provider: Provider) -> Cost {
     wait_for_indexing(replicas).await;
     let (done, started, before) = (Arc::new(AtomicU64::new(0)), Instant::now(), cpu_time());

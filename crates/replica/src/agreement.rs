@@ -50,7 +50,7 @@ impl PeerCompatibility {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns whether this node talks to a peer with this configuration fingerprint.
+    /// Returns whether this node accepts calls from a peer that has this configuration fingerprint.
     #[must_use]
     pub fn accepts_fingerprint(&self, fingerprint: &[u8]) -> bool {
         self.fingerprint == fingerprint
@@ -86,7 +86,8 @@ impl PeerCompatibility {
         self.state().current_key = version;
     }
 
-    /// Returns a peer's last report; `None` if it has sent none since this node started.
+    /// Returns what a peer last reported about its identity keys, or `None` if the peer has sent no
+    /// report since this node started.
     #[must_use]
     pub fn key_report(&self, peer: NodeId) -> Option<KeyReport> {
         self.state().reports.get(&peer).cloned()

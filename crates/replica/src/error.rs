@@ -94,7 +94,7 @@ pub enum ProposeError {
     /// The disk of the leader or of this node is nearly full. Nothing was applied.
     #[error("the disk of the leader or of this node is nearly full: free space on it")]
     DiskFull,
-    /// The call has no commands, or exceeds the limits.
+    /// The call has no commands, or its commands exceed the limit on their number or total size.
     #[error(
         "{count} commands of {bytes} bytes in one call; the limits are 1 to {count_max} commands \
          and {bytes_bound} bytes: split the call"
@@ -135,7 +135,8 @@ pub enum ReadError {
         /// This node's latest revision.
         newest: Revision,
     },
-    /// The revision was lost when the cluster was restored as a new incarnation.
+    /// The requested revision no longer exists: the cluster was restored after a disaster, from
+    /// data that did not include that revision.
     #[error(
         "revision {requested} was lost when the cluster was restored; it continues at revision \
          {first}"
@@ -143,7 +144,7 @@ pub enum ReadError {
     RevisionLost {
         /// The requested revision.
         requested: Revision,
-        /// The first revision of the current incarnation.
+        /// The first revision that the cluster issued after it was restored.
         first: Revision,
     },
     /// This node's view may be staler than allowed.
@@ -174,7 +175,8 @@ pub enum WatchError {
         /// This node's latest revision.
         newest: Revision,
     },
-    /// The consumer was too slow. It can resume the watch.
+    /// The watcher read events more slowly than they were produced. It can start a new watch after
+    /// revision `resume`.
     #[error("the reader was too slow: resume after revision {resume}")]
     ConsumerTooSlow {
         /// The revision after which to resume.
@@ -303,7 +305,8 @@ pub enum MembershipError {
         /// The requested node.
         id: NodeId,
     },
-    /// The node cannot lead, because it is drained.
+    /// The node cannot become the leader, because an operator has drained it (marked it for
+    /// maintenance).
     #[error("node {id} is drained: undrain it first")]
     Drained {
         /// The requested node.

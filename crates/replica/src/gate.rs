@@ -10,7 +10,7 @@ pub(crate) struct AdmissionGate {
     diverged: AtomicBool,
     disk_full: AtomicBool,
     out_of_space: AtomicBool,
-    /// `u64::MAX` until the disk is first measured.
+    /// The free disk space in bytes, or `u64::MAX` until it is first measured.
     free_bytes: AtomicU64,
     clock_skewed: AtomicBool,
     startup_checked: AtomicBool,
@@ -98,15 +98,15 @@ impl AdmissionGate {
         self.clock_skewed.load(Ordering::Acquire)
     }
 
-    /// Records that the startup check has passed: the peers have reported what they last knew about
-    /// this node's state.
+    /// Records that this node has passed its startup check, in which it asks its peers how much of
+    /// the log it held before, to detect a disk that was restored from an older copy.
     pub fn set_startup_checked(&self) {
         self.startup_checked.store(true, Ordering::Release);
     }
 
-    /// Returns whether the startup check has passed: the peers have reported what they last knew
-    /// about this node's state. Until then the node neither votes nor accepts entries from a
-    /// leader.
+    /// Returns whether this node has passed its startup check, in which it asks its peers how much
+    /// of the log it held before, to detect a disk that was restored from an older copy. Until then
+    /// the node neither votes nor accepts entries from a leader.
     pub fn is_startup_checked(&self) -> bool {
         self.startup_checked.load(Ordering::Acquire)
     }
@@ -118,7 +118,7 @@ impl AdmissionGate {
         }
     }
 
-    /// Returns whether this node is drained.
+    /// Returns whether an operator has drained this node (marked it for maintenance).
     pub fn is_drained(&self) -> bool {
         *self.drained.borrow()
     }

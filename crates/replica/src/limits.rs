@@ -45,8 +45,9 @@ pub const QUEUE_COMMANDS_MAX: usize = 262_144;
 /// The maximum number of bytes queued on a node.
 pub const QUEUE_BYTES_MAX: usize = 64 << 20;
 
-/// Urgent commands may exceed each limit of a node's queue by that limit divided by this number, so
-/// that a queue full of bookings does not reject an emergency. The excess fits the largest call.
+/// Sets the extra queue space that is reserved for urgent commands: each queue limit divided by
+/// this number. A queue that is full of bookings thus still accepts an emergency. The extra space
+/// is enough for the largest allowed call.
 pub const URGENT_RESERVE_DIVISOR: usize = 4;
 
 /// The maximum size of the entries in one append to a follower.
@@ -70,8 +71,8 @@ pub const JOURNAL_PAGE_BYTES: usize = 1 << 20;
 /// in one record, and in one message to a joining node.
 pub const JOURNAL_BATCH_BYTES: usize = 16 << 20;
 
-/// The capacity of the journal writer's queue, in batches. When it is full, applying waits for the
-/// disk.
+/// The capacity of the journal writer's queue, in batches. When the queue is full, the state
+/// machine stops applying log entries until the disk catches up.
 pub const JOURNAL_QUEUE_MAX: usize = 4_096;
 
 /// The capacity of the queue of watchers that are catching up from the journal. Further watchers
@@ -101,17 +102,17 @@ pub const DIGESTS_MAX: usize = 1_024;
 /// The number of newest digests sent in one gossip message.
 pub const DIGESTS_PER_GOSSIP_MAX: usize = 64;
 
-/// How far an entry's timestamp may run ahead of each of two references: the time at the start of
-/// the leader's term plus the monotonic time elapsed since, and the quorum time (the latest time
-/// that a majority of the voters' clocks have reached).
+/// How far a log entry's timestamp may be ahead of the leader's two reference times. One is the
+/// time at the start of its term plus the monotonic time elapsed since. The other is the latest
+/// time that a majority of the voters' clocks have reached.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(1);
 
 /// The maximum difference between a node's clock and the median of the nodes' clocks. A node with a
 /// larger skew refuses to lead.
 pub const CLOCK_SKEW_MAX: Duration = Duration::from_millis(500);
 
-/// How long the best sample of a peer's clock overrides new samples that show an earlier time,
-/// since those may merely have been delayed in transit. After this window they are accepted,
+/// For this long after a peer's clock is sampled, newer samples that imply an earlier time are
+/// ignored, because they may merely have been delayed in transit. After that they are accepted,
 /// because the peer's clock may really have been set back.
 pub const CLOCK_SAMPLE_WINDOW: Duration = Duration::from_secs(2);
 
@@ -169,14 +170,14 @@ pub const LEARNER_LAG_MAX: u64 = 64;
 /// The maximum number of watchers per node.
 pub const WATCHERS_MAX: usize = 4_096;
 
-/// A restored cluster starts its revisions and IDs at about the number of microseconds since this
-/// epoch: 2026-01-01, in Unix seconds. Changing the epoch would let two restores issue the same
-/// numbers.
+/// The date 2026-01-01, in Unix seconds. A restored cluster starts its revisions and IDs at about
+/// the number of microseconds since this date. Changing the date would let two restores issue the
+/// same numbers.
 pub const RESTORE_ID_EPOCH_SECONDS: u64 = 1_767_225_600;
 
-/// A restore derives the cluster's first revision and IDs from the clock, and adds this many
-/// seconds per incarnation. A later restore has a higher incarnation, so its numbers start above
-/// those of an earlier restore even if its clock is behind by this much.
+/// A restore derives the cluster's first revision and IDs from the clock, after adding this many
+/// seconds times the incarnation number (which increases with every restore). A later restore
+/// therefore starts above an earlier one even if its clock is behind by this much.
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
 /// How long a failed background task is listed in the status after its last failure.

@@ -176,7 +176,8 @@ impl ReadIndexTask {
                     let _ = waiter.send(index);
                 }
             } else {
-                // An election may be in progress. Readers that time out are dropped above.
+                // Leadership was not confirmed, perhaps because an election is in progress, so wait
+                // and retry. The next iteration drops the readers that have timed out.
                 tokio::time::sleep(self.heartbeat / 4).await;
             }
         }

@@ -21,7 +21,8 @@ pub struct Settings {
     pub transition_fingerprint: Option<[u8; 32]>,
     /// The jurisdiction that this node runs in, and those in which cluster members may run.
     pub residency: Residency,
-    /// The incarnation with which a new, empty ledger starts. It must be equal on all nodes.
+    /// The incarnation number with which a new, empty ledger starts. The number increases each time
+    /// that the cluster is restored after a disaster, and must be equal on all nodes.
     pub incarnation: u64,
     /// The highest feature level that this node supports: the binary's, or a lower one to emulate
     /// an older version.
@@ -54,10 +55,11 @@ pub struct Settings {
 pub struct ElectionTiming {
     /// The interval between a leader's heartbeats, which is also the timeout of an append.
     pub heartbeat: Duration,
-    /// The minimum time that a follower waits after the lease expires.
+    /// The minimum time that a follower waits, after the leader's lease expires, before it starts
+    /// an election.
     pub wait_min: Duration,
-    /// The maximum time that a follower waits after the lease expires. It is also the length of the
-    /// lease.
+    /// The maximum time that a follower waits, after the leader's lease expires, before it starts
+    /// an election. It is also the length of the lease.
     pub wait_max: Duration,
 }
 

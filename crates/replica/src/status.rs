@@ -44,7 +44,8 @@ pub struct Status {
     /// Whether this node's clock differs so much from the other nodes' clocks that it must not
     /// lead.
     pub clock_skewed: bool,
-    /// Whether nodes disagree about the state and no majority is known.
+    /// Whether the nodes' ledger states differ, and no state is known to be held by a majority of
+    /// the voters.
     pub diverged: bool,
 }
 

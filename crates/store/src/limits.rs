@@ -10,9 +10,9 @@ pub const SEGMENT_BYTES: u64 = 64 << 20;
 /// added 3 ms to that sync and 4 MiB added 17 ms, without making the other syncs faster.
 pub const PREALLOCATE_BYTES: u64 = 256 << 10;
 
-/// Space is preallocated only if it would last for at least this many syncs as large as the current
-/// one. Preallocating means writing zeros, and at 100 KB or more per sync, writing them costs as
-/// much time as it saves.
+/// The log preallocates space (by writing zeros) only if that space would hold at least this many
+/// syncs of the current sync's size. At 100 KB or more per sync, writing the zeros costs as much
+/// time as it saves.
 pub const PREALLOCATE_SYNCS_MIN: u64 = 4;
 
 /// The maximum configurable segment size, because offsets within a segment are 32-bit.

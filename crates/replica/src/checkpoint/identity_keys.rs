@@ -42,8 +42,9 @@ pub fn compare_fingerprints(
     let differs = |version: &u32| {
         recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
     };
-    // A version is retired if it is not recorded but a newer one is. The cluster had already
-    // dropped that key, so its absence from `given` loses nothing more.
+    // A key version is retired if the data records a fingerprint for a newer version but not for
+    // this one. The cluster had already dropped that key, so nothing more is lost if `given` lacks
+    // it.
     let was_retired = |version: &u32| {
         !recorded.contains_key(version) && recorded.keys().any(|newer| newer > version)
     };
@@ -90,7 +91,8 @@ pub struct KeyDependents {
     pub case_summaries: u64,
 }
 
-/// Counts what depends on each key version. Scans every person in the ledger.
+/// Counts the people and case summaries that need each version of the identity keys. Scans every
+/// person in the ledger.
 #[must_use]
 pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
     let mut counts: BTreeMap<u8, KeyDependents> = BTreeMap::new();

@@ -1,8 +1,8 @@
 //! Serialises a ledger into chunks of records, and restores it.
 //!
-//! Start at [`write()`] and [`CheckpointRestorer`]. A checkpoint is written from a clone of the ledger, on
-//! any thread, with one chunk in memory at a time. The next chunk is built only after the caller
-//! has consumed the previous one.
+//! Start at [`write()`] and [`CheckpointRestorer`]. A checkpoint is written from a clone of the
+//! ledger, on any thread, with one chunk in memory at a time. The next chunk is built only after
+//! the caller has consumed the previous one.
 //!
 //! Invariants: each table is divided into regions, which are ranges of record IDs, and each region
 //! starts a new chunk. So an unchanged region gives the same bytes in the next checkpoint and is
@@ -49,7 +49,8 @@ const REFERRALS_PER_CHUNK: u64 = 512;
 /// The maximum number of cached responses of one bulk stream that are stored together in one
 /// checkpoint record, called a run. Each response takes about 35 bytes.
 const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
-/// The average number of runs (see [`STREAM_OUTCOMES_PER_RUN`]) per chunk.
+/// The average number of runs per checkpoint chunk. A run is one record that holds up to
+/// [`STREAM_OUTCOMES_PER_RUN`] cached responses of a bulk stream.
 const OUTCOME_RUNS_PER_CHUNK: u128 = 8;
 
 /// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first

@@ -14,8 +14,8 @@ const DETAILS_PER_CHUNK: u64 = 512;
 /// The number of consecutive case IDs whose summaries share one checkpoint chunk. It is large
 /// because few cases (referrals, holds and bookings) have a summary.
 const SUMMARY_IDS_PER_CHUNK: u64 = 16_384;
-/// The number of expiry days whose revoked credentials share one checkpoint chunk. Each revoked
-/// credential takes about 25 bytes.
+/// Revoked credentials are grouped into checkpoint chunks by expiry date. This is the number of
+/// days that one chunk covers. Each revoked credential takes about 25 bytes.
 const REVOCATION_DAYS_PER_CHUNK: u16 = 8;
 /// Policy versions per chunk. Each takes a few kilobytes and never changes.
 const POLICIES_PER_CHUNK: u32 = 32;

@@ -20,7 +20,8 @@ const OPERATION_FIELDS: RangeInclusive<u32> = 10..=255;
 /// The typical size of a command, enough for a booking without reallocating.
 const COMMAND_BYTES_TYPICAL: usize = 96;
 
-/// Encodes a command. The bytes are forwarded and put into an entry unchanged.
+/// Encodes a command. These exact bytes are later forwarded to the leader and stored in a log
+/// entry, without being re-encoded.
 #[must_use]
 pub fn encode_command(command: &Command) -> Bytes {
     let mut out = Vec::with_capacity(COMMAND_BYTES_TYPICAL);

@@ -14,7 +14,8 @@ pub(super) fn put_value<V: Value>(number: u32, value: &V, out: &mut Vec<u8>) {
     value.write(out);
 }
 
-/// Returns the initial decoding state of a field.
+/// Returns the value that a field starts with while its message is being decoded: the default of
+/// its type.
 #[inline]
 pub(super) fn start<F: Default>(_: Input<'_>) -> F {
     F::default()

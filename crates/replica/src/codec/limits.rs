@@ -13,7 +13,8 @@ pub const COMMAND_BYTES_MAX: usize = 1024 * 1024;
 /// lists commitments.
 pub const RESPONSES_BYTES_MAX: usize = 32 * 1024 * 1024;
 
-/// The maximum size of the events decoded at once, which is that of one journal batch.
+/// The maximum size in bytes of the encoded events that are decoded in one call, which is the
+/// maximum size of one journal batch.
 pub const EVENTS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
 /// The size at which a checkpoint chunk is closed, even in the middle of a region (a range of

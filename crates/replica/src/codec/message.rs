@@ -97,7 +97,8 @@ macro_rules! messages {
 }
 pub(super) use messages;
 
-/// Lets a message be used as the value of a field.
+/// Implements `Value` for a message type, so that the message can be nested as a field of another
+/// message.
 macro_rules! nested {
     ($type:ty) => {
         impl crate::codec::value::Value for $type {

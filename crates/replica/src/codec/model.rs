@@ -76,7 +76,8 @@ listed! {
 /// `Ending`.
 const ENDED_STATUS_BASE: u8 = 10;
 
-/// The number of low bits of an encoded place that tell whether it is a bed or a slot.
+/// A place is encoded as one number. This many of its lowest bits tell whether the place is a bed
+/// or a slot.
 const PLACE_KIND_BITS: u32 = 2;
 const PLACE_BED: u64 = 0;
 const PLACE_SLOT: u64 = 1;

@@ -91,7 +91,7 @@ choices! {
     }
 }
 
-/// A chunk being written.
+/// Encodes records into the bytes of one checkpoint chunk.
 pub(crate) struct ChunkWriter(Vec<u8>);
 
 impl ChunkWriter {

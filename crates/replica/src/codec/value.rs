@@ -31,7 +31,8 @@ pub(super) trait Value: Sized {
     /// Reads a value written by [`Value::write`].
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError>;
 
-    /// Returns the value of an absent singular field, or an error if it is required.
+    /// Returns the value to use when a singular field of this type is missing from a message, or an
+    /// error if such a field is required.
     fn absent() -> Result<Self, DecodeError>;
 }
 
@@ -266,7 +267,8 @@ impl Value for FeatureLevel {
     }
 }
 
-/// Implements `Value` for required byte strings.
+/// Implements `Value` for types that are encoded as byte strings. Decoding fails if such a field is
+/// missing.
 macro_rules! bytes {
     ($($type:ty: $word:ident => $to:expr, $bytes:ident => $from:expr;)*) => {$(
         impl Value for $type {

@@ -66,9 +66,10 @@ impl Replica {
         Ok(Self { inner: Arc::new(inner) })
     }
 
-    /// Proposes commands on any node, and waits for their outcomes, which are returned in order.
-    /// The commands of one call stay together and in order. If one is [urgent](View::is_urgent),
-    /// the call overtakes the waiting calls that are not.
+    /// Proposes commands and waits for their outcomes, which are returned in order. Can be called
+    /// on any node, not only the leader. The commands of one call stay together and in order. If
+    /// any command is [urgent](View::is_urgent), the whole call is queued ahead of non-urgent
+    /// calls.
     ///
     /// # Errors
     /// Fails if the outcomes are not available. The error tells whether the commands may have been
@@ -108,8 +109,8 @@ impl Replica {
         self.inner.submit(commands, has_request_ids, false, priority, deadline).await
     }
 
-    /// Checks that the cluster has reached a feature level, using a linearizable read because this
-    /// node may not have seen the change yet.
+    /// Checks that the cluster has reached a feature level. Uses a linearizable read, because the
+    /// level may have been raised by an entry that this node has not applied yet.
     async fn check_level(
         &self,
         level: FeatureLevel,
@@ -251,7 +252,7 @@ impl Replica {
         self.inner.membership_manager.change(Change::Undrain(id)).await
     }
 
-    /// Returns whether this node is drained.
+    /// Returns whether an operator has drained this node; see [`Replica::drain`].
     #[must_use]
     pub fn is_drained(&self) -> bool {
         self.inner.core.gate.is_drained()

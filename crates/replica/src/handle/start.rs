@@ -226,7 +226,8 @@ async fn start_raft(
     let raft = Raft::new(node.0, config, network, log, machine).await;
     let raft = raft.map_err(|error| StartError::Raft { reason: error.to_string() })?;
     metrics_cell.set(raft.metrics()).expect("raft starts only once");
-    // Elections stay disabled until the peers have reported their last known state of this node.
+    // Keep elections disabled until the startup check has asked the peers whether this node's disk
+    // has lost log entries.
     raft.runtime_config().elect(false);
     Ok(Core {
         node,

@@ -52,8 +52,9 @@ pub struct StepResult {
     pub rebuilt: bool,
 }
 
-/// Indexes the journal step by step. The caller sleeps between steps as [`IndexingRate`] specifies,
-/// and waits for new entries once the index has caught up.
+/// Reads new journal batches and adds their events to the history index, one step at a time. The
+/// caller sleeps between steps as [`IndexingRate`] specifies, and waits for new entries once the
+/// index has caught up.
 pub struct JournalFollower {
     pub(super) history: Arc<History>,
     pub(super) rate: IndexingRate,
@@ -109,7 +110,8 @@ impl JournalFollower {
         Ok(StepResult { events: 0, revision: 0, revisions_behind, rebuilt: true })
     }
 
-    /// Performs one step. Returns `None` if the index does not match the journal.
+    /// Performs one indexing step, opening the index first if needed. Returns `None` if the index
+    /// does not match the journal.
     fn advance(&mut self, journal: &JournalReader) -> Result<Option<StepResult>, HistoryError> {
         if self.history.index().is_none() {
             self.history.replace(|storage| Ok(storage.open()?))?;

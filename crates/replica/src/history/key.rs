@@ -39,7 +39,8 @@ const TREE_STATE_KEY: u8 = b'T';
 /// The key that stores the summary of the Merkle tree's pruned prefix.
 const PRUNED_PREFIX_KEY: u8 = b'S';
 
-/// The size of the commitment ID at the end of a person or facility key.
+/// The size in bytes of the commitment ID that ends the index key of a person's or a facility's
+/// booking.
 const COMMITMENT_ID_BYTES: usize = 8;
 
 /// Returns the prefix of all events of a commitment.
@@ -149,8 +150,8 @@ pub(super) fn trail_prefix(trail: AuditTrailKey) -> Vec<u8> {
     }
 }
 
-/// Returns the key from which to scan an audit trail for its events at or before `revision`. Trails
-/// sort newest first, so it sorts just before those events.
+/// Returns the key from which to scan an audit trail for its events at or before `revision`. A
+/// trail's keys sort newest first, so the returned key sorts just before those events.
 pub(super) fn trail_scan_start(trail: AuditTrailKey, revision: Revision) -> Vec<u8> {
     concat(&[&trail_prefix(trail), &(!revision.0).to_be_bytes()])
 }
@@ -186,8 +187,8 @@ pub(super) fn pruned_prefix_key() -> Vec<u8> {
     vec![PRUNED_PREFIX_KEY]
 }
 
-/// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too
-/// short.
+/// Returns the commitment ID that ends the index key of a person's or a facility's booking, or
+/// `None` if the key is too short.
 pub(super) fn parse_commitment_id(key: &[u8]) -> Option<CommitmentId> {
     let bytes: &[u8; COMMITMENT_ID_BYTES] = key.last_chunk()?;
     Some(CommitmentId(u64::from_be_bytes(*bytes)))

@@ -9,7 +9,8 @@ use ledger::model::{Moment, Revision};
 use store::index::{Change, Index, IndexError, IndexedPosition};
 use store::journal::{Batch, JournalEnd};
 
-/// The summary of the pruned part of the tree.
+/// A summary of the oldest journal batches, which have been deleted (pruned). It holds what is
+/// needed to continue the journal's hash chain and Merkle tree without those batches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PrunedPrefix {
     /// The last pruned revision, and the head of the journal's hash chain at that revision.
@@ -101,16 +102,18 @@ impl PrunedPrefix {
     }
 }
 
-/// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts at `base`, when
-/// the Merkle tree over the earlier batches is unknown. The tree starts again from empty.
+/// Returns an encoded summary of earlier batches ([`PrunedPrefix`]) for a journal that starts at
+/// `base`. Use it when the Merkle tree over those batches is unknown: the summary holds an empty
+/// tree, so the journal starts a new one.
 pub(crate) fn empty_tree_summary(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
     let mark = IndexedPosition { revision: base.revision, head: base.head };
     PrunedPrefix { mark, events, moment, frontier: Frontier::default() }.encode()
 }
 
 impl History {
-    /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts after
-    /// `revision`, if an indexed batch ends at that revision.
+    /// Summarises all journal batches up to `revision` as an encoded [`PrunedPrefix`]. A new
+    /// journal that starts after `revision` stores this summary in place of those batches. Returns
+    /// `None` if no indexed batch ends exactly at `revision`, or the index cannot be read.
     pub(crate) fn pruned_summary_at(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.with_merkle_tree(|tree| {
             let leaf = tree.leaf_containing(revision)?.filter(|leaf| leaf.last == revision);

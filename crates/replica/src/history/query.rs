@@ -123,8 +123,9 @@ impl History {
 }
 
 impl HistoryPage {
-    /// Removes the events that a restore to an earlier time undid. The journal keeps them for the
-    /// audit trail, but they no longer describe any booking.
+    /// Removes from this page the events that were undone when the cluster was restored to an
+    /// earlier time. The journal keeps them for the audit trail, but they no longer describe any
+    /// booking.
     pub(crate) fn remove_undone_events(&mut self, view: &View) {
         self.entries.retain_mut(|entry| {
             entry.events.retain(|event| view.restoration_that_lost(event.revision).is_none());

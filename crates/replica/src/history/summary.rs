@@ -1,4 +1,5 @@
-//! The summary of a journal up to some batch, computed without the index.
+//! Summarises a journal's batches from its start up to a given batch, without using the history
+//! index.
 
 use super::error::HistoryError;
 use super::pruned_prefix::{PrunedPrefix, empty_tree_summary};

@@ -127,7 +127,8 @@ impl World {
         ids
     }
 
-    /// Writes the events since the last call to the journal, as one entry.
+    /// Appends the events emitted since the previous call to the journal, as the events of one log
+    /// entry.
     fn write(&mut self) {
         let events = std::mem::take(&mut self.country.events);
         let (first, last) = (self.journal.end().revision + 1, self.country.ledger.revision().0);

@@ -1,5 +1,5 @@
-//! Audit trails: the events of a staff member, of a facility or of revoked consents, and all
-//! accesses to personal data.
+//! Audit trails: lists of related events, such as the actions of one staff member, the events at
+//! one facility, all revoked consents, or all accesses to personal data.
 //!
 //! An index built by an older version of cupo lacks the trail entries for the events that it
 //! indexed. Such an index stays in use while the missing entries are added from the journal

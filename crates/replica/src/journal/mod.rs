@@ -18,7 +18,7 @@ use tokio::sync::oneshot;
 pub(crate) enum Request {
     /// Append the events of an entry.
     Append(Page),
-    /// Sync, and respond with the journal's end.
+    /// Sync the journal to disk, and respond with its last revision and the head of its hash chain.
     Sync(oneshot::Sender<Result<(u64, Head), String>>),
     /// Sync without responding.
     BackgroundSync,

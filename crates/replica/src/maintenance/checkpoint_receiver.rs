@@ -1,5 +1,6 @@
-//! Receives a checkpoint from the leader: its chunks, its ledger, and the journal up to it. Raft is
-//! notified only when all of that is ready.
+//! Receives a checkpoint from the leader: stores its chunks, restores the ledger from them, and
+//! fetches the journal up to the checkpoint's revision. Raft is notified only when all three steps
+//! are done.
 
 use crate::journal::{self, Page};
 use crate::limits::{JOURNAL_PAGE_BYTES, PEER_BODY_BYTES_MAX};

@@ -98,7 +98,8 @@ async fn monitor_disk_space(
     }
 }
 
-/// Stops the node with a fatal error if raft stops on its own. (This is raft safety guard G4.)
+/// Stops the node with a fatal error if the raft task exits without being asked to. (This is raft
+/// safety guard G4.)
 async fn monitor_raft(
     mut metrics: watch::Receiver<Metrics>,
     stopping: watch::Receiver<bool>,

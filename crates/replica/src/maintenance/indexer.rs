@@ -141,8 +141,8 @@ impl IndexScheduler {
         Some(Retention { from, after_revision: newest.revision() })
     }
 
-    /// Sends a request and waits for its result. `None` means that it failed, and the failure has
-    /// been recorded.
+    /// Sends a request to the indexer and waits for the result. Returns `None` if the request
+    /// failed, in which case the failure has already been recorded.
     async fn call<T>(
         &self,
         request: impl FnOnce(oneshot::Sender<Result<T, HistoryError>>) -> Request,

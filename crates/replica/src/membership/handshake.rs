@@ -131,7 +131,8 @@ pub(crate) fn mismatched_key_version(
     peer.iter().find(differs).map(|(version, _)| *version)
 }
 
-/// Converts a reported feature level. The first release reports none, which means the first level.
+/// Converts the number that a peer reports to a feature level. Nodes of cupo's first release do not
+/// report one, and are treated as supporting only the first level.
 pub(crate) fn reported_level(level: u32) -> FeatureLevel {
     let level = u16::try_from(level).unwrap_or(u16::MAX);
     FeatureLevel(level).max(FeatureLevel::FIRST)

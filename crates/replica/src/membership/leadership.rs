@@ -1,4 +1,4 @@
-//! The changes with which an operator decides who leads: leadership transfer and draining.
+//! Operator commands that control which node leads: transferring leadership, and draining a node.
 
 use super::MembershipManager;
 use super::quorum::check_quorum;
@@ -11,7 +11,8 @@ use tokio::sync::oneshot;
 const HANDOVER_TIMEOUT_IN_LEASES: u32 = 12;
 
 impl MembershipManager {
-    /// Drains a member. If it is this leader, waits until another node leads, if one can.
+    /// Marks a member as drained, so that it avoids leading. If the member is this node, the
+    /// current leader, also waits for another node to take over, provided that one can.
     pub(super) async fn drain(&self, id: NodeId) -> Result<(), MembershipError> {
         self.set_drained(id, true).await?;
         if id != self.core.node || self.gossip.preferred_successors().is_empty() {

@@ -50,8 +50,8 @@ const ELECTION_ATTEMPTS_MAX: u32 = 8;
 const CAMPAIGN_DELAY_IN_LEASES: u32 = 4;
 
 impl LeadershipTransfer {
-    /// Transfers leadership, to a drained voter only as a last resort. Returns false if this node
-    /// still leads, or no follower could take over.
+    /// Transfers leadership to another voter, choosing a drained one only as a last resort. Returns
+    /// false if this node still leads, or no follower could take over.
     pub async fn transfer(&self) -> bool {
         let voters = members::voters(&self.core.metrics.borrow());
         let is_drained = |id: &NodeId| members::is_drained(&self.core.metrics.borrow(), *id);
@@ -128,8 +128,9 @@ impl LeadershipTransfer {
     }
 
     /// Returns whether this node heard from a leader so recently that the leader may still be in
-    /// place, or a successor may still be elected. While this is true, a node that is drained or
-    /// has a nearly full disk does not campaign, so that better candidates can go first.
+    /// place, or the election of its successor may still be under way. While this is true, a node
+    /// that is drained or has a nearly full disk does not start an election, so that better
+    /// candidates can go first.
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);

@@ -17,8 +17,9 @@ pub(crate) struct ChangeMessage {
     /// The node to remove.
     #[prost(uint64, optional, tag = "2")]
     pub remove: Option<u64>,
-    /// Any other change. `join` and `remove` are then unset, so that an older leader rejects the
-    /// message instead of misreading it.
+    /// A change other than a join, a replacement or a removal. When this is set, `join` and
+    /// `remove` are unset, so that a leader running an older version rejects the message instead of
+    /// misreading it.
     #[prost(oneof = "OtherChangeMessage", tags = "3, 4, 5, 6, 7")]
     pub other: Option<OtherChangeMessage>,
 }

@@ -179,7 +179,8 @@ impl MembershipManager {
         if is_learner {
             self.check_promotion(id).await?;
         }
-        // For a voter, this completes a promotion that was interrupted in the joint configuration.
+        // If the node already votes, an earlier promotion may have been interrupted half-way, in
+        // raft's joint configuration. This call then completes it.
         self.add_voter(id).await
     }
 

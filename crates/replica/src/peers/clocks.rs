@@ -69,7 +69,8 @@ impl MemberClocks {
         self.skew(voters).is_some_and(|skew| skew > CLOCK_SKEW_MAX)
     }
 
-    /// Returns how far this node's clock is from the median of at least three voters' clocks.
+    /// Returns how far this node's clock is from the median of the voters' clocks, or `None` if
+    /// there are fewer than three clocks to compare.
     pub fn skew(&self, voters: &[NodeId]) -> Option<Duration> {
         let estimates = self.estimate_voter_times(voters);
         if estimates.len() < 3 {

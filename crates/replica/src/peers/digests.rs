@@ -68,7 +68,8 @@ impl Digests {
         newest.map(|(revision, digest)| (*revision, *digest)).collect()
     }
 
-    /// Records a peer's digests, and compares the voters' digests with those of this `node`.
+    /// Records the ledger digests that a peer reported, and compares the voters' digests with this
+    /// node's own. `node` is this node's ID.
     pub fn compare(
         &self,
         node: NodeId,
@@ -111,7 +112,8 @@ impl Digests {
     }
 }
 
-/// Compares one revision's digests. `own_votes` is 1 on a voter and 0 on a learner.
+/// Compares this node's ledger digest at `revision` with its peers' digests. `own_votes` is how
+/// much this node counts towards a majority: 1 if it is a voter, 0 if it is a learner.
 fn compare_revision(
     revision: Revision,
     own: Digest,

@@ -1,6 +1,6 @@
-//! The header of every peer call: format, cluster id, configuration fingerprint, sender and target
-//! store id. It keeps a node from acting on a message from another cluster, or on one addressed to
-//! data that it has lost.
+//! The header of every peer call: format, cluster ID, configuration fingerprint, sender and target
+//! store ID. With it, a node can reject a message that comes from another cluster, or that was
+//! meant for the data store the node had before it lost its disk.
 
 use crate::error::PeerError;
 use crate::member::{ClusterIdentity, NodeId};

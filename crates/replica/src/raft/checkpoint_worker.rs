@@ -116,7 +116,8 @@ impl CheckpointWorker {
         }
     }
 
-    /// Reopens the install of a checkpoint whose chunks are all present, which makes them readable.
+    /// Resumes the install of the checkpoint with this manifest, so that its chunks can be read.
+    /// All of its chunks must already have been received.
     fn resume(&mut self, manifest: &[u8]) -> Result<(), WorkerError> {
         let missing = self.checkpoints.begin_install(manifest).map_err(WorkerError::other)?;
         match missing.len() {

@@ -11,8 +11,8 @@ use crate::raft::config::{Entry, LogId};
 use std::sync::{Arc, PoisonError, RwLock, Weak};
 use tokio::sync::Mutex;
 
-/// The streams to peers on which the leader may send entries before its own disk has synced them.
-/// They are the streams from this node's recent terms as leader.
+/// The leader's replication streams, one per peer, through which it sends new entries before its
+/// own disk has synced them. Streams from this node's earlier terms as leader may still be listed.
 #[derive(Default)]
 pub(crate) struct EarlyAppendStreams(RwLock<Vec<Weak<Mutex<AppendStream>>>>);
 

@@ -1,4 +1,5 @@
-//! Checks commands against the cluster's feature level and this binary's.
+//! Checks that the feature level which a command needs has been reached by the cluster and is
+//! supported by this binary.
 
 use ledger::Command;
 use ledger::model::FeatureLevel;
@@ -19,7 +20,7 @@ pub(crate) fn check(commands: &[Command], supported: FeatureLevel) -> Result<(),
     commands.iter().map(Command::required_level).try_for_each(|level| check_level(level, supported))
 }
 
-/// Like [`check`], for a single level.
+/// Checks that a binary that supports feature levels up to `supported` supports `level`.
 ///
 /// # Errors
 /// Same as [`check`].

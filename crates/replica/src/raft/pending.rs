@@ -71,7 +71,8 @@ impl PendingProposals {
         None
     }
 
-    /// Requeues a group of commands that openraft rejected or removed from the log.
+    /// Queues the group of commands with ID `ticket` to be proposed again, after openraft rejected
+    /// the group or removed it from the log.
     pub fn withdraw(&self, ticket: u64) {
         let mut state = self.lock();
         let group = state.groups.remove(&ticket);

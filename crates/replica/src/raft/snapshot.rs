@@ -1,5 +1,5 @@
-//! Checkpoints as openraft snapshots: built concurrently with applying, sent to peers, and received
-//! from them.
+//! Uses checkpoints as openraft's snapshots. They are built while log entries continue to be
+//! applied, and can be sent to peers and received from them.
 
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;

@@ -90,8 +90,8 @@ impl StateMachine {
                     let mut events = Vec::with_capacity(commands.len());
                     let apply = || ledger.apply(moment, &commands, &mut events);
                     let applied = catch_unwind(AssertUnwindSafe(apply))
-                        // Report inside the lock, so that the node stops before a reader sees
-                        // partly applied state.
+                        // Report the panic while the ledger's lock is still held, so that the node
+                        // stops before a reader sees a partly applied entry.
                         .inspect_err(|panic| {
                             self.report_fatal(&entry.log_id, &panic_message(&**panic))
                         })

@@ -1,4 +1,5 @@
-//! The pending commands of one call, and their share of the proposal queue.
+//! The commands of one `propose` call while they wait for an outcome, and the queue capacity
+//! reserved for them.
 
 use crate::error::ProposeError;
 use crate::limits::{
@@ -38,7 +39,8 @@ pub(crate) struct Submission {
     pub bytes: usize,
     /// Whether every command has a request id for deduplication, so that resending is safe.
     pub idempotent: bool,
-    /// Whether another node forwarded the call. That node retains it and retries if necessary.
+    /// Whether another node forwarded the call. If so, that node keeps a copy of the commands and
+    /// retries them if necessary.
     pub forwarded: bool,
     /// The caller's deadline.
     pub deadline: Instant,
@@ -104,8 +106,8 @@ impl Submission {
         self.stage.0.fetch_max(IN_FLIGHT, Ordering::AcqRel) != ABANDONED
     }
 
-    /// Marks the call as queued again after an attempt that applied nothing, unless an earlier
-    /// attempt has an unknown outcome.
+    /// Marks the call as queued again after an attempt that applied nothing. Does nothing if an
+    /// earlier attempt may have been applied.
     pub fn mark_queued(&self) {
         if !self.may_be_applied {
             self.stage.0.store(QUEUED, Ordering::Release);

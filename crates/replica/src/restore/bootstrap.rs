@@ -1,4 +1,5 @@
-//! Writes the data of the first node of a new incarnation.
+//! Writes the data directory of the first node of a restored cluster. Each restore starts a new
+//! incarnation of the cluster.
 
 use super::{Recovery, numbers};
 use crate::history::empty_tree_summary;
@@ -18,7 +19,7 @@ use store::checkpoint::Checkpoints;
 use store::disk::Disk;
 use store::journal::{Journal, JournalOptions, JournalReader, JournalStart};
 
-/// The parameters of a new incarnation's first node.
+/// The parameters for creating the first node of a restored cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bootstrap {
     /// The node's ID.
@@ -43,7 +44,8 @@ impl Recovery {
         first_after(&self.ledger).max(first_after(self.latest_ledger()))
     }
 
-    /// Returns the state at the end of the recovered journal.
+    /// Returns the newest ledger state that was recovered. In a restore to an earlier time, this is
+    /// later than the state being restored.
     fn latest_ledger(&self) -> &Ledger {
         self.rollback.as_ref().map_or(&self.ledger, |rollback| &rollback.latest)
     }
@@ -88,7 +90,8 @@ impl Recovery {
         Ok(restoration.unwrap_or_else(|| unreachable!("a restoration was just recorded")))
     }
 
-    /// Copies the journal up to the initial checkpoint, or starts a new one there.
+    /// Fills the new `journal` with the surviving batches up to the checkpoint that recovery
+    /// started from. If they did not survive, makes `journal` start at that checkpoint.
     fn write_journal(&self, journal: &mut Journal) -> Result<(), StoreError> {
         if let Some(history) = &self.history {
             match copy_journal(history, self.journal_base.revision, journal) {
@@ -109,8 +112,8 @@ impl Recovery {
 
     fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Bootstrap) -> Result<(), StoreError> {
         let index = self.last_log_id.map_or(1, |last| last.index.max(1));
-        // Record the checkpoint in raft term 0. It precedes all other terms, so every later leader
-        // must be elected in the new incarnation.
+        // Record the checkpoint as belonging to raft term 0. No term is lower, so the restored
+        // cluster must elect its own leader.
         let last = Some(LogIdMessage { term: 0, node: 0, index });
         let (id, store) = (to.node.0, encode_store_id(to.store_id));
         let membership = MembershipMessage {

@@ -21,8 +21,9 @@ fn chain_includes(journal: &JournalReader, position: JournalEnd) -> bool {
     journal.head_at(position.revision) == Some(position.head)
 }
 
-/// Returns whether a batch is later than `moment`. The batch that stands for the revisions skipped
-/// by a restore has no timestamp; it counts as later, because it ends its incarnation.
+/// Returns whether a journal batch's timestamp is after `moment`. Each restore writes one batch
+/// without events, and so without a timestamp, to cover the revisions that it skips. Such a batch
+/// always counts as after `moment`, because it marks the end of an incarnation.
 fn is_batch_after(batch: &Batch, moment: Moment) -> bool {
     let events = codec::decode_events(&batch.payload).unwrap_or_default();
     batch.last - batch.first >= COMMANDS_PER_ENTRY_MAX as u64

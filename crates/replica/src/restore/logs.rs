@@ -41,10 +41,10 @@ fn last_log_id_beyond(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
 }
 
 impl Recovery {
-    /// Applies the most advanced surviving log that continues the recovered state: the log with
-    /// which a node would win an election. Entries not known to be committed are applied too,
-    /// because the lost nodes may have committed them and acknowledged them to clients.
-    /// Breaks at the first entry after the time `until`.
+    /// Applies the most up-to-date surviving raft log (by raft's election rule) that continues the
+    /// recovered state. Entries not known to be committed are applied too, because the lost nodes
+    /// may have committed them and acknowledged them to clients. Stops, and returns
+    /// `ControlFlow::Break`, at the first entry after the time `until`.
     pub(super) fn replay_log(
         &mut self,
         opened: &[OpenedSource],

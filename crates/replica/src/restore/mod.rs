@@ -54,7 +54,8 @@ pub struct RecoverySource {
 pub enum SourceKind {
     /// A backup, in this directory of the disk.
     Backup(&'static str),
-    /// A node's data directory, from this incarnation of the cluster.
+    /// A node's data directory. The value is the incarnation of the cluster that the node belonged
+    /// to.
     Node(u64),
     /// A part of a continuous backup, laid out as a node's data directory. All entries of its log
     /// are known to be committed.
@@ -110,7 +111,8 @@ pub enum RecoveryError {
 pub struct Recovery {
     ledger: Ledger,
     last_log_id: Option<LogId>,
-    /// The journal batches produced by recovery after the checkpoint that it started from.
+    /// The journal batches that recovery produced while it replayed the changes made after its
+    /// starting checkpoint.
     pages: Vec<Page>,
     /// A surviving journal that leads up to the checkpoint that recovery started from, if there is
     /// one.
@@ -120,7 +122,8 @@ pub struct Recovery {
     /// The summary of earlier batches (`JournalStart::note`) for a new journal that starts at the
     /// checkpoint. It is used if no surviving journal leads up to the checkpoint.
     journal_note: Vec<u8>,
-    /// Set if `ledger` is from an earlier time than the journal's end.
+    /// Set only in a restore to an earlier time: the data from after that time that the restore
+    /// still needs.
     rollback: Option<Rollback>,
     report: RecoveryReport,
 }

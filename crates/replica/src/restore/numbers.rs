@@ -23,7 +23,8 @@ pub(super) fn begin_incarnation(ledger: &mut Ledger, incarnation: u64, first: u6
     ledger.skip_agenda_ids(agendas);
 }
 
-/// Returns the first revision, which is also the first number for bookings, referrals and consents.
+/// Returns the first revision that the restored cluster issues. The IDs of its bookings, referrals
+/// and consents start at the same number.
 pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u64 {
     let numbers_since = |start: Moment, incarnations: u64| {
         // Operators may choose any incarnation number, so cap it to keep the result below 2^53,

@@ -23,14 +23,17 @@ pub(super) struct Rollback {
 }
 
 impl Recovery {
-    /// Returns the data that the restored cluster will have. In a restore to an earlier time, it
-    /// includes later identifier tokens and details, which may need later identity keys.
+    /// Returns the ledger as the restored cluster will have it, once the withdrawals (such as
+    /// revoked consents) made after the restore point are reapplied. That ledger can include
+    /// identifier tokens and details from after the restore point, which may need newer identity
+    /// keys.
     #[must_use]
     pub fn ledger_after_withdrawals(&self) -> &Ledger {
         self.rollback.as_ref().map_or(&self.ledger, |rollback| &rollback.rehearsal)
     }
 
-    /// Replaces the state with that of `earlier`, and keeps the journal.
+    /// Replaces the recovered ledger with that of `earlier`, a recovery to an earlier time. The
+    /// journal is not rolled back.
     pub(super) fn roll_back_to(mut self, earlier: Self) -> Result<Self, RecoveryError> {
         if earlier.ledger.revision() >= self.ledger.revision() {
             return Ok(self);

@@ -13,7 +13,7 @@ pub enum Fatal {
         /// The disk error.
         reason: String,
     },
-    /// Data on disk is corrupt. Other nodes serve in this one's place.
+    /// Data on this node's disk is corrupt. The other nodes keep serving without this node.
     #[error("data on disk is corrupt: {reason}")]
     Corrupt {
         /// A description of the corruption and its location.
@@ -28,8 +28,8 @@ pub enum Fatal {
         /// The revision at which the divergence was detected.
         revision: u64,
     },
-    /// This node has lost the store that the cluster has on record. Its votes are lost, so it must
-    /// not vote again under its ID.
+    /// This node's data store is not the one with which it joined the cluster, so the node has lost
+    /// its data. It no longer knows how it voted, and must not vote again under the same node ID.
     #[error(
         "node {node} lost its disk: the cluster has a different store on record for it; \
          rejoin under a new id with `cupo cluster replace`"

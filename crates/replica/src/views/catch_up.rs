@@ -23,7 +23,8 @@ pub(crate) struct CatchUpRequest {
     pub reply: oneshot::Sender<Option<CatchUpPage>>,
 }
 
-/// The next entries, at least one, and the iterator from which to continue.
+/// The events of the next log entries (at least one) read from the journal for a watcher, and the
+/// iterator from which to continue reading.
 pub(crate) struct CatchUpPage {
     pub entries: VecDeque<EventBatch>,
     pub batches: Batches,

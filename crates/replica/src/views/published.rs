@@ -68,7 +68,8 @@ struct LedgerWithCachedView {
     view: Option<Arc<View>>,
 }
 
-/// Tracks the view's freshness: when a leader was last confirmed, and what was committed by then.
+/// Tracks how up to date this node's state is: when a quorum last confirmed the leader, and which
+/// entries were committed by then.
 #[derive(Clone, Copy, Debug, Default)]
 struct Freshness {
     /// The latest time at which this state is known to have included everything committed.
@@ -98,7 +99,8 @@ impl PublishedState {
         Arc::clone(view.get_or_insert_with(|| Arc::new(ledger.clone())))
     }
 
-    /// Reads the state under its lock. Cheaper than a view, which forces later writes to copy.
+    /// Calls `read` with the ledger while holding its lock. This is cheaper than taking a view,
+    /// because the ledger must copy each record that it modifies while a view exists.
     pub fn with_ledger<T>(&self, read: impl FnOnce(&Ledger) -> T) -> T {
         read(&self.lock().ledger)
     }

@@ -1,5 +1,6 @@
-//! Streams events after a given revision: from the journal if they are old, then from the ring
-//! buffer. A slow consumer is disconnected and gets the revision to resume from.
+//! Streams the events after a given revision: old ones from the journal, then recent ones from the
+//! in-memory ring buffer. A consumer that is too slow gets an error with the revision to resume
+//! from.
 
 use crate::error::WatchError;
 use crate::limits::WATCHERS_MAX;
@@ -69,7 +70,8 @@ impl WatchRegistry {
     /// Starts watching the events after a revision.
     ///
     /// # Errors
-    /// If the revision is compacted or not yet reached, or there are too many watches.
+    /// Fails if those events were pruned, this node has not reached the revision, or there are too
+    /// many watches.
     pub fn watch(&self, after: Revision) -> Result<Watch, WatchError> {
         let watch_count = self.watch_count.fetch_add(1, Ordering::Relaxed);
         let permit = WatchPermit(self.watch_count.clone());

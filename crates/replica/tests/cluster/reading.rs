@@ -1,4 +1,4 @@
-//! Reading and watching.
+//! Tests reads at each consistency level, and watches of events.
 
 use crate::world::{World, deadline_in, pause, propose};
 use ledger::model::Revision;

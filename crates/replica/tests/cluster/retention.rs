@@ -130,8 +130,7 @@ async fn expired_journal_is_pruned_on_every_node() {
         assert_eq!(tree_head(&world, *id), tree_head(&world, leader));
     }
 
-    // After a restart the journal is still pruned, and a watch from a pruned revision fails with
-    // `Compacted`.
+    // After a restart the journal is still pruned, and a watch from a pruned revision fails.
     world.crash(leader).await;
     world.start(leader).await;
     world.converge().await;
@@ -146,8 +145,8 @@ async fn expired_journal_is_pruned_on_every_node() {
     assert!(world.node(leader).check_integrity().is_intact());
 
     // A returning node and a new node must start their journals at the same revision as the other
-    // nodes. For the returning node, first simulate an earlier attempt to do so that a power cut
-    // interrupted.
+    // nodes. First prepare the returning node's disk as if a power cut had interrupted an earlier
+    // attempt to reset its journal to that revision.
     let disk: Arc<dyn Disk> = Arc::new(world.disks[&offline].clone());
     let options = JournalOptions { segment_bytes: SEGMENT_BYTES };
     let mut journal = Journal::open(disk, "journal", &options).unwrap();

@@ -43,7 +43,8 @@ impl Checkpoint {
     }
 }
 
-/// A checkpoint's content, without its local number.
+/// The description of a checkpoint that is the same on every node: its metadata and its list of
+/// chunks.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Manifest {
     pub(super) meta: Vec<u8>,
@@ -108,8 +109,9 @@ impl Manifest {
     }
 }
 
-/// Returns a manifest's format version, even an unsupported one, or `None` if it fails
-/// verification. Every future format must keep the trailing hash and the position of this number.
+/// Returns an encoded manifest's format version, even an unsupported one, or `None` if the manifest
+/// fails verification. Every future format must keep the trailing hash, and store the version at
+/// the same offset.
 pub(crate) fn manifest_format(bytes: &[u8]) -> Option<u32> {
     let (body, checksum) = bytes.split_last_chunk::<32>()?;
     let valid =

@@ -146,7 +146,8 @@ impl Checkpoints {
         Ok(CheckpointWriter::new(self))
     }
 
-    /// Commits a manifest whose chunks are all durable.
+    /// Writes the manifest to disk, which makes its checkpoint the newest. All the chunks that it
+    /// lists must already be durable.
     fn commit(&mut self, manifest: Manifest) -> Result<Arc<Checkpoint>, StoreError> {
         assert!(
             manifest.chunks.iter().all(|chunk| self.shared.read().contains(chunk)),

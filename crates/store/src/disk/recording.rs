@@ -41,8 +41,8 @@ impl RecordingDisk {
         Self { inner, base: MemoryDisk::new(0), recording: Arc::default() }
     }
 
-    /// Wraps a memory disk that may already hold files, durable or not. Tests use it on a disk as a
-    /// crash left it, to simulate another power cut during recovery.
+    /// Wraps a memory disk that may already hold files, durable or not. Tests pass it a disk in its
+    /// state after a crash, to simulate a second power cut during recovery.
     pub fn from_memory_disk(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
         Self { inner, base: memory.fork(0), recording: Arc::default() }
@@ -54,16 +54,16 @@ impl RecordingDisk {
         self.recording().steps.len()
     }
 
-    /// Returns the disk as a power cut after the first `cut` changes would leave it. `seed`
-    /// determines which unsynced data survives.
+    /// Returns the state that the disk would be in if power were cut after the first `cut` recorded
+    /// changes. `seed` determines which unsynced data survives.
     pub fn crash_image(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.replay(cut, seed)?;
         image.power_cut();
         Ok(image)
     }
 
-    /// Returns the disk as a process crash after the first `cut` changes would leave it: all data
-    /// is visible, but not all of it is durable.
+    /// Returns the state that the disk would be in if the process were killed after the first `cut`
+    /// recorded changes: all data is visible, but not all of it is durable.
     pub fn image_after_kill(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.replay(cut, seed)?;
         image.process_restart();

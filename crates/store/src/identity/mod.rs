@@ -92,8 +92,8 @@ pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity
 }
 
 /// Writes `expected` as the identity of an uninitialised `directory`, or checks it against the
-/// stored one. Returns the stored identity, which keeps its original incarnation even if `expected`
-/// has another.
+/// stored identity. Returns the stored identity. Its `incarnation` (the directory's random ID) is
+/// not compared, and may differ from that of `expected`.
 ///
 /// # Errors
 /// Each mismatch has its own variant. The cluster is checked first.

@@ -186,8 +186,8 @@ impl Journal {
         Ok(self.end)
     }
 
-    /// Returns the offset just past the batch that ends at `revision`, within the segment of
-    /// `header`.
+    /// Finds the batch that ends at `revision` in the segment that has this `header`. Returns the
+    /// file offset just past that batch, and the journal's revision and chain head there.
     fn find_end(&self, header: &Header, revision: u64) -> Result<(u64, JournalEnd), StoreError> {
         let file = self.stream.file(header.number);
         let size = self.disk.size(&file)?;

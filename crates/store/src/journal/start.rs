@@ -99,7 +99,8 @@ impl JournalStart {
         disk.sync_directory(&stream.directory).map_err(|_| StoreError::SyncFailed { file })
     }
 
-    /// Deletes the segments before the start that an interrupted pruning left behind.
+    /// Completes an interrupted pruning by deleting any segments that remain before the journal's
+    /// recorded start.
     pub(super) fn finish_pruning(
         &self,
         disk: &dyn Disk,

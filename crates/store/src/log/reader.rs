@@ -83,7 +83,8 @@ impl LogReader {
         Ok(entries)
     }
 
-    /// Returns whether any entry of `plan` has moved or been removed.
+    /// Returns whether any log entry that `plan` would read from disk has moved or been removed
+    /// since the plan was made.
     fn is_plan_stale(&self, first: u64, plan: &ReadPlan) -> bool {
         let state = self.shared.read();
         let planned = (first..).zip(&plan.stored);

@@ -135,8 +135,8 @@ impl LogIndex {
         self.purge = Some((index, mark));
     }
 
-    /// Records how far records have been written to the file, and evicts written entries from
-    /// `tail` while it is over its size limit.
+    /// Stores the segment and offset up to which the log has been written to disk. Then evicts
+    /// written entries from the cache (`tail`) until it is within its size limit.
     pub(super) fn set_written_position(&mut self, segment: u64, offset: u64) {
         self.written_up_to = (segment, offset);
         self.shrink_tail();

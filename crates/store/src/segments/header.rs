@@ -79,8 +79,8 @@ impl Header {
 }
 
 /// Returns a segment's format version, even an unsupported one, or `None` if the header fails
-/// verification. Every future format must keep the header's length, its checksum, and the position
-/// of this number.
+/// verification. Every future format must keep the header's length and checksum, and store the
+/// version at the same offset.
 pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
     let valid = header[..8] == SEGMENT_MAGIC
         && crc32fast::hash(&header[..108]) == u32::from_le_bytes(array_at(header, 108));

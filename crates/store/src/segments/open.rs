@@ -200,8 +200,9 @@ pub(crate) fn replay_segment(
     }
 }
 
-/// Returns whether the invalid bytes at `offset` are a harmless end of the last segment, rather
-/// than corruption: preallocated zeros, or a write interrupted by a power cut.
+/// Returns whether the invalid bytes at `offset` in the last segment can safely be discarded. They
+/// can if they are preallocated zeros or a write that a power cut interrupted; anything else is
+/// corruption.
 fn is_torn_tail(
     disk: &dyn Disk,
     file: &str,

@@ -121,8 +121,8 @@ impl Scanner {
 }
 
 /// Returns whether a record after offset `bad` shows that the invalid bytes at `bad` had been
-/// synced, and so are corrupt rather than torn. Each record's header stores how much of the segment
-/// was durable when the record was written.
+/// synced. If so, they are corrupt, and not a write that a power cut interrupted. Each record's
+/// header stores how much of the segment was durable when the record was written.
 pub(crate) fn later_record_proves_corruption(
     disk: &dyn Disk,
     file: &str,

@@ -42,7 +42,8 @@ impl Random {
 /// A storage structure under test (log, journal or checkpoints): its workload, and the check to run
 /// after a power cut.
 trait StorageUnderTest {
-    /// The data that had been confirmed durable at some point.
+    /// A description of the data that the structure has confirmed as durable, and that must
+    /// therefore survive a power cut.
     type Guarantee: Clone + Default;
 
     /// Opens the structure on `disk` and performs up to [`OPERATIONS_MAX`] random operations.
@@ -54,8 +55,8 @@ trait StorageUnderTest {
         rng: &mut Random,
     ) -> Result<Vec<(usize, Self::Guarantee)>, StoreError>;
 
-    /// Opens a disk as a crash left it, and checks that the data in `guarantee` survived. The error
-    /// describes what was lost.
+    /// Opens the structure on a disk that has crashed, and checks that the data in `guarantee`
+    /// survived. The error describes what was lost.
     fn check(disk: Arc<dyn Disk>, guarantee: &Self::Guarantee) -> Result<(), String>;
 }
 
@@ -92,9 +93,9 @@ fn run<S: StorageUnderTest>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     Ok(())
 }
 
-/// Returns the disk as a crash after `cut` changes would leave it. The crash is usually a power
-/// cut. One time in four, only the process is killed, which leaves unsynced data exposed to the
-/// next power cut.
+/// Returns the state that the disk would be in after a crash that follows the first `cut` changes.
+/// The crash is usually a power cut. One time in four, only the process is killed, which leaves
+/// unsynced data exposed to the next power cut.
 fn crash_after(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
     let (kill, seed) = (rng.below(4) == 0, rng.below(u64::MAX));
     let image = if kill { disk.image_after_kill(cut, seed) } else { disk.crash_image(cut, seed) };
@@ -142,7 +143,7 @@ fn decode_u64(bytes: Option<Payload>) -> u64 {
     bytes.and_then(|bytes| bytes[..].try_into().ok()).map_or(0, u64::from_le_bytes)
 }
 
-/// Returns the log's current content as a guarantee.
+/// Returns the log's current content as the state that must survive a power cut.
 fn log_state(log: &Log) -> Result<LogGuarantee, StoreError> {
     let reader = log.reader();
     let state = reader.state();
@@ -320,7 +321,8 @@ impl StorageUnderTest for AppendLogUnderTest {
 
 struct CheckpointsUnderTest;
 
-/// The number stored in the metadata of the newest confirmed checkpoint.
+/// What must survive a power cut: the newest checkpoint that was confirmed durable, identified by
+/// the number that the test stores in its metadata.
 #[derive(Clone, Default)]
 struct CheckpointGuarantee {
     newest: u64,

@@ -35,7 +35,7 @@ fn message(messages: &[&'static str], name: &str) -> &'static str {
     }
 }
 
-/// Fields that no version writes yet.
+/// The schema fields that no version of cupo writes yet, and that therefore have no golden example.
 const UNUSED_FIELDS: [&str; 1] = ["Command.format"];
 
 /// Decodes bytes and encodes the result again.
@@ -145,8 +145,9 @@ fn hexadecimal(bytes: &[u8]) -> String {
     })
 }
 
-/// Checks that every golden round-trips, and returns the expected snapshot contents: the existing
-/// goldens, plus new ones for uncovered fields.
+/// Checks that every golden example (bytes stored in a snapshot file) decodes and re-encodes
+/// identically. Returns the expected contents of the snapshot files: the existing examples, plus
+/// new ones for the fields that no example sets yet.
 pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     let mut seen = BTreeSet::from(UNUSED_FIELDS.map(ToOwned::to_owned));
     let mut goldens =

@@ -165,7 +165,8 @@ impl MessageBuilder<'_> {
         self.fields += &format!("// {comment}\n{kind} {name} = {number};\n");
     }
 
-    /// Adds a oneof. A checkpoint's records become repeated fields instead.
+    /// Adds a oneof to the message. The oneof of checkpoint record types is the exception: its
+    /// variants are added as repeated fields.
     pub fn choice(&mut self, of: &str, publish: impl FnOnce(&mut MessageBuilder<'_>)) {
         let mut choice =
             MessageBuilder { types: self.types, fields: String::new(), inner: String::new() };

@@ -35,7 +35,8 @@ pub trait TestFields: Sized {
     fn random_fields(draw: &mut Generator) -> Self;
 }
 
-/// Returns the protobuf type of an integer, based on which values `accept` can convert.
+/// Returns the name of the protobuf type to declare for an integer field. The type is chosen by
+/// testing which numbers `accept` can convert.
 pub fn number<T>(name: &str, accept: impl Fn(u64) -> Option<T>) -> String {
     let kind = match name {
         "bool" => "bool",

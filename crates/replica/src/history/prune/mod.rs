@@ -92,8 +92,9 @@ impl JournalFollower {
 }
 
 impl PrunedPrefix {
-    /// Extends the pruned prefix by the next batch, and adds the removal of that batch's index rows
-    /// to `changes`. Returns the amount of work done: the batch's number of events plus one.
+    /// Adds `batch`, the oldest batch not yet pruned, to the summary of the pruned batches, and
+    /// adds the removal of its index rows to `changes`. Returns the amount of work done: the
+    /// batch's number of events plus one.
     fn prune_batch(
         &mut self,
         batch: &Batch,

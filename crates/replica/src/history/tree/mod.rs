@@ -148,7 +148,8 @@ impl TreeState {
     }
 }
 
-/// A read-only view of the tree. All its results come from the same index.
+/// A read-only view of the Merkle tree over the journal's batches. All its results are read from
+/// the same history index.
 pub struct Tree<'a> {
     index: &'a dyn Index,
     size: u64,
@@ -322,7 +323,8 @@ impl<'a> Tree<'a> {
 impl SubtreeRoots for Tree<'_> {
     type Error = HistoryError;
 
-    /// A subtree's root is stored with the leaf that completed it.
+    /// Returns the root hash of the `index`-th subtree of `2^level` leaves. The history index
+    /// stores that hash in the row of the subtree's last leaf.
     fn node(&self, level: u32, index: u64) -> Result<Hash, HistoryError> {
         let number = ((index + 1) << level) - 1;
         if number < self.pruned.frontier.size() {

@@ -58,8 +58,9 @@ pub(crate) struct GossipMessage {
     /// The identity key that the sender registers people with; see [`crate::KeyReport::current`].
     #[prost(uint32, optional, tag = "20")]
     pub current_key: Option<u32>,
-    /// Identifies the process run of the receiver that `held_before` refers to, by that run's start
-    /// time. It is needed because the receiver may have restarted since. Set only in requests.
+    /// The start time of the receiver's process, as the sender knows it. `held_before` refers to
+    /// the time before that start, so the receiver ignores `held_before` if it has restarted again
+    /// since. Set only in requests.
     #[prost(uint64, optional, tag = "9")]
     pub held_before_start: Option<u64>,
     /// The recent failures of the sender's background tasks.
@@ -197,9 +198,9 @@ impl Gossip {
         }
     }
 
-    /// Asks all peers how much of the log they know this node to have held, to detect a rolled-back
-    /// disk before this node takes part in consensus. Peers that do not respond in time are
-    /// skipped.
+    /// Detects whether this node's disk was restored from an older copy, before the node takes part
+    /// in consensus. To do so, asks all peers for the last log entry that they know this node held.
+    /// Peers that do not respond in time are skipped.
     async fn check_at_startup(&self) {
         // Raft does not report its membership until it has started.
         if self.core.raft.with_raft_state(|_| ()).await.is_err() {
@@ -306,9 +307,9 @@ impl Gossip {
         run.previous_last_entry
     }
 
-    /// Stops this node if a majority of the voters has different identity keys from it, because one
-    /// CURP (national person ID) would map to two people. Returns whether some keys differ and this
-    /// node is not known to be in the majority.
+    /// Stops this node if its identity keys differ from those of a majority of the voters, because
+    /// one CURP (national person ID) would then map to two people. Returns true if some nodes' keys
+    /// differ and this node is not known to be in the majority.
     fn check_identity_keys(&self, voters: &[NodeId]) -> bool {
         let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         let reported = voters.iter().filter_map(|id| Some((*id, peers.get(id)?.mismatched_key)));
@@ -396,7 +397,8 @@ impl Gossip {
         if skewed {
             successors = voters;
         } else if full && successors.is_empty() {
-            // A drained node can still accept commands, unlike one with a full disk.
+            // This node's disk is full and no preferred successor exists, so allow a drained voter
+            // to take over: it can still accept commands, which this node cannot.
             successors = self.eligible_leaders(voters);
         }
         let steps_down = (skewed || full || drained) && !successors.is_empty();

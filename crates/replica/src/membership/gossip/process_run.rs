@@ -1,7 +1,7 @@
 //! Detects rolled-back disks. A node whose disk was restored from an older copy has forgotten
 //! entries that it had acknowledged, and might vote for a leader that lacks them. So its peers
-//! remember how much of the log it held in each process run (from one start to the next), for as
-//! long as they keep running themselves.
+//! remember how much of the log the node held in each process run (from one start to the next).
+//! They keep this in memory only, and forget it when they restart.
 
 use crate::raft::messages::{decode_store_id, encode_store_id};
 use bytes::Bytes;

@@ -111,7 +111,7 @@ impl TaskFailures {
         result.inspect_err(|_| self.record(task, "", &PANIC_MESSAGE)).ok()
     }
 
-    /// Marks a task that has failed as stalled, or as recovered.
+    /// Records whether a task is stalled, meaning that it keeps failing after restarts.
     pub fn set_stalled(&self, task: &'static str, stalled: bool) {
         let mut lists = self.lists();
         let Some((_, failure)) = lists.local.get_mut(task) else { return };
@@ -122,7 +122,8 @@ impl TaskFailures {
         }
     }
 
-    /// Returns whether a task of this node is stalled.
+    /// Returns whether any task on this node is stalled, meaning that it keeps failing after
+    /// restarts.
     #[must_use]
     pub fn is_stalled(&self) -> bool {
         self.lists().local.values().any(|(_, failure)| failure.stalled)

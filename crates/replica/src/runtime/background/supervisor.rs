@@ -68,7 +68,7 @@ impl Supervisor {
     }
 }
 
-/// Applies a job's panic policy.
+/// Wraps a job, catches its panics, and handles them as its [`OnPanic`] setting specifies.
 #[derive(Clone)]
 struct PanicGuard {
     supervisor: Supervisor,

@@ -10,7 +10,7 @@ pub(super) struct Inode {
     pub(super) current: Vec<u8>,
     durable: Vec<u8>,
     changes: Vec<Change>,
-    /// The number of changes, oldest first, that belong to an in-flight sync.
+    /// How many of the oldest pending changes the sync in progress will make durable.
     in_flight: usize,
 }
 

@@ -137,9 +137,9 @@ impl MemoryDisk {
     }
 
     /// While `defer` is set, the last sync stays unfinished after its call returns, until
-    /// [`MemoryDisk::complete_syncs`], so that a power cut can still interrupt it. Simulators need
-    /// this because they run code in zero simulated time, and only afterwards let the duration of
-    /// its syncs pass, before they report the result.
+    /// [`MemoryDisk::complete_syncs`] is called, so that a power cut can still interrupt it.
+    /// Simulators need this because code runs in zero simulated time: they let the sync's duration
+    /// pass after the call has returned, and only then report the result.
     pub fn set_defer_syncs(&self, defer: bool) {
         self.state().faults.defer_syncs = defer;
     }
