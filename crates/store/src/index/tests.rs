@@ -188,8 +188,8 @@ proptest! {
         prefix in prop::collection::vec(0_u8..3, 0..3),
     ) {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let sled =
-            SledIndex::open(&directory.path().join("index"), &accept_any_position).expect("created");
+        let sled = SledIndex::open(&directory.path().join("index"), &accept_any_position)
+            .expect("created");
         let memory = MemoryIndex::new();
         for (revision, batch) in (1..).zip(&batches) {
             let changes: Vec<Change> = batch
