@@ -12,7 +12,8 @@ use tower::{Layer, Service, service_fn};
 const BENCHMARK_ROUNDS: u32 = 200;
 const CALLS_PER_ROUND: u32 = 1_000;
 
-/// Returns the time of one call in the fastest round, which other processes disturbed least.
+/// Returns the time per call, in nanoseconds, in the fastest of several rounds. The fastest round
+/// is the one that other processes disturbed least.
 fn nanoseconds_per_call(mut service: impl Service<Request<()>>) -> u128 {
     let uri = Uri::from_static("/cupo.v1.BookingService/Book");
     let round = |_| {

@@ -20,7 +20,7 @@ type Subscribers = BTreeMap<String, watch::Sender<()>>;
 #[derive(Clone)]
 pub struct ChangeNotifier {
     gateway: Arc<GatewayState>,
-    /// The subscribers. The [`ChangeNotifier::follow`] task runs if and only if this map is not empty.
+    /// The subscribers. The [`ChangeNotifier::follow`] task runs exactly while there are any.
     subscribers: Arc<Mutex<Subscribers>>,
 }
 
@@ -29,9 +29,10 @@ impl ChangeNotifier {
         Self { gateway, subscribers: Arc::default() }
     }
 
-    /// Yields after each change to `facilities/{clues}`, `bookings/{id}`, `referrals/{id}` or a
-    /// facility's outgoing referrals, `facilities/{clues}/referrals`. Changes may be coalesced.
-    /// Ends when the node stops or is drained. Returns `None` if too many streams are open.
+    /// Returns a stream that yields after each change to the resource `name`: `facilities/{clues}`,
+    /// `bookings/{id}`, `referrals/{id}` or a facility's outgoing referrals,
+    /// `facilities/{clues}/referrals`. Changes may be coalesced. The stream ends when the node
+    /// stops or is drained. Returns `None` if too many streams are open.
     #[must_use]
     pub fn subscribe(&self, name: String) -> Option<BoxStream<'static, ()>> {
         let permit = self.gateway.admission.stream_permit().ok()?;
@@ -57,7 +58,8 @@ impl ChangeNotifier {
             .ok()
     }
 
-    /// Runs [`ChangeNotifier::follow`]. After a panic all streams end, so that their pages reconnect.
+    /// Runs [`ChangeNotifier::follow`]. If it panics, ends all notification streams, so that the
+    /// web pages reconnect.
     async fn supervise(self, watch: Option<replica::Watch>) {
         let follow = self.clone().follow(watch);
         if self.gateway.replica.failures().catch_panic_async("live-pages", follow).await.is_none() {

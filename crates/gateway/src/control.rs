@@ -1,4 +1,5 @@
-//! What the settings service needs from the server process, which owns the files.
+//! The interface through which the settings service calls the server process, which owns the
+//! configuration files.
 
 use futures::future::BoxFuture;
 use i18n::Language;
@@ -11,7 +12,7 @@ pub trait NodeControl: Send + Sync {
     /// Returns the settings of every member.
     fn members(&self, call: ControlCall) -> BoxFuture<'_, Vec<v1::MemberSettings>>;
 
-    /// Reloads one member, or all if `node_id` is 0.
+    /// Reloads the configuration files of one cluster member, or of all members if `node_id` is 0.
     fn reload(&self, call: ControlCall, node_id: u64)
     -> ControlResult<'_, Vec<v1::MemberSettings>>;
 

@@ -104,7 +104,7 @@ impl GatewayState {
             .map(drop)
     }
 
-    /// Journals an export of everyone's data before any of it is sent.
+    /// Journals an export that covers all people's data. Call it before sending any of that data.
     pub(crate) async fn record_export(
         &self,
         call: &CallContext,
@@ -147,8 +147,8 @@ impl GatewayState {
     }
 
     /// Journals one read for each person in a list that an identified caller received. Facility
-    /// staff read their lists all day, so each of them produces at most one event per person per
-    /// `READ_DEDUP_INTERVAL`.
+    /// staff reload their lists all day, so a staff member's reads of one person are journalled at
+    /// most once per `READ_DEDUP_INTERVAL`.
     pub(crate) fn record_listed_people(
         &self,
         call: &CallContext,

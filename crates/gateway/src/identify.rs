@@ -1,5 +1,5 @@
-//! Pseudonymizes personal identifiers. An identifier becomes keyed tokens here, in the gateway, and
-//! goes no further.
+//! Pseudonymizes personal identifiers. The gateway replaces each identifier with tokens derived
+//! from the identity keys, and never passes the identifier itself to other layers.
 
 use crate::errors::ApiError;
 use crate::key_ring::KeyRing;
@@ -30,7 +30,7 @@ pub(crate) struct IdentifierTokens {
     pub current_link: Link,
     /// The identifier's pseudonymous tokens, one for each identity key, newest key first.
     pub links: Vec<Link>,
-    /// The status of a person with this kind of identifier.
+    /// The registration status that this kind of identifier gives a person.
     pub status: PersonStatus,
     /// The year and month of birth encoded in the identifier.
     birth_month: Option<(u16, u8)>,
@@ -72,9 +72,9 @@ impl IdentifierTokens {
         registered.copied().unwrap_or(self.current_link)
     }
 
-    /// Returns the person and their tokens that were derived from older keys. Returns `None` if
-    /// there are no such tokens, or if another gateway has already registered the person under a
-    /// key newer than this node's current one.
+    /// Returns the person, and those of their pseudonymous tokens that were derived from older
+    /// identity keys. Returns `None` if there are no such tokens, or if another gateway has already
+    /// registered the person under a key newer than this node's current one.
     pub fn outdated_links(&self, view: &View) -> Option<(PersonId, Vec<Link>)> {
         let newest = self.token_to_link(view);
         let person =

@@ -1,5 +1,6 @@
-//! One integrity check of a node's data, shared by all callers. It keeps running after they give
-//! up, because checking years of journal takes longer than any call's deadline.
+//! Runs one integrity check of a node's data at a time, shared by all callers. The check continues
+//! after its callers time out, because checking years of journal takes longer than any call's
+//! deadline.
 
 use crate::errors::ApiError;
 use replica::{Instant, IntegrityReport};

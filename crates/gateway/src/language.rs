@@ -15,10 +15,10 @@ pub(crate) fn negotiate(header: Option<&str>) -> Language {
     best.1
 }
 
-/// The maximum header items examined.
+/// The maximum number of entries of an `Accept-Language` header that are examined.
 const ACCEPT_LANGUAGE_ITEMS_MAX: usize = 16;
 
-/// Parses an item into its tag and its weight in thousandths.
+/// Parses one `Accept-Language` entry into its language tag and its weight in thousandths.
 fn parse_item(item: &str) -> (&str, u32) {
     let (tag, rest) = item.split_once(';').unwrap_or((item, ""));
     let weight = rest.trim().strip_prefix("q=").and_then(|q| q.parse::<f32>().ok());

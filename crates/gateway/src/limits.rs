@@ -19,11 +19,13 @@ pub(crate) const WARD_COUNTS_MAX: usize = 1_000;
 /// The maximum operations or items per stream message, equal to the replica's limit per call.
 pub(crate) const BATCH_MAX: usize = 8_192;
 
-/// The maximum messages per stream that await their outcome. This many let the next batches fill
-/// while one batch is being committed; any more would only wait in another queue.
+/// The maximum number of messages per stream that may be waiting for their outcome. It is enough to
+/// fill the next batches while one batch is being committed; more messages would only wait in
+/// another queue.
 pub(crate) const STREAM_MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
-/// The maximum people verified per request: enough for everyone in a waiting room.
+/// The maximum number of people whose eligibility one request checks: enough for everyone in a
+/// waiting room.
 pub(crate) const VERIFY_PEOPLE_MAX: usize = 256;
 
 /// The maximum entries per page.
@@ -32,11 +34,11 @@ pub(crate) const PAGE_SIZE_MAX: usize = 1_000;
 /// The default page size.
 pub(crate) const PAGE_SIZE_DEFAULT: usize = 100;
 
-/// The maximum records scanned per page, so that a filter without matches does not scan the whole
-/// country.
+/// The maximum number of records scanned for one page of a list, so that a filter that matches
+/// nothing does not scan the whole country's records.
 pub(crate) const SCANNED_PER_PAGE_MAX: usize = 20_000;
 
-/// The maximum available days that a search returns per service.
+/// The maximum number of days with free slots that a search returns per service.
 pub(crate) const FREE_DAYS_MAX: u32 = 14;
 
 /// The maximum bytes per page. gRPC clients accept 4 MiB by default.
@@ -67,7 +69,8 @@ pub(crate) const CALLERS_MAX: usize = 200_000;
 /// because loading one page makes many calls.
 pub(crate) const RATE_BURST_SECONDS: u32 = 20;
 
-/// How many seconds' worth of calls may be delayed by a rate limit. Further calls are rejected.
+/// The longest time, in seconds, for which a rate limit delays a call. A call that would have to
+/// wait longer is rejected.
 pub(crate) const RATE_QUEUE_SECONDS: u32 = 5;
 
 /// The maximum calls of one citizen that may run or wait in the shared queue. Two allow one slow
@@ -83,8 +86,9 @@ pub(crate) const CALLER_SHARE_DIVISOR: usize = 4;
 /// screen.
 pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
-/// The searches or pages that each worker thread may start before it polls its sockets again.
-/// Together they take about a millisecond, and their responses can share one write.
+/// The number of low-priority calls (searches and list pages) that a worker thread may start before
+/// it polls its sockets again. That many take about a millisecond, and their responses can share
+/// one write.
 pub(crate) const LOW_PRIORITY_BATCH: usize = 8;
 
 /// The maximum searches of one kind that wait for the CPU, per worker thread: about a tenth of a
@@ -126,8 +130,9 @@ pub(crate) const KEY_SWITCH_READ_TIMEOUT: Duration = Duration::from_secs(5);
 /// The age up to which a peer's report on its identity keys is trusted: four rounds of gossip.
 pub(crate) const KEY_REPORT_AGE_MAX: Duration = Duration::from_secs(2);
 
-/// How long a switch of identity keys waits for a member that fell silent with the old key. By then
-/// that member has stopped registering people, and its last command has expired.
+/// How long a switch of identity keys waits for an unresponsive member that last reported the old
+/// key. After this time, that member has stopped registering people, and its last command has
+/// expired.
 pub(crate) const KEY_SWITCH_SILENCE_MAX: Duration =
     wire::DEADLINE_MAX.saturating_add(KEY_REPORT_AGE_MAX.saturating_mul(2));
 
@@ -196,7 +201,8 @@ pub(crate) const PENDING_RESETS_MAX: usize = 20;
 /// The maximum streams that this node resets because of a client's protocol errors (CVE-2025-8671).
 pub(crate) const LOCAL_RESETS_MAX: usize = 64;
 
-/// The maximum over-limit connections, which are accepted only to receive an error.
+/// The maximum number of connections accepted beyond the connection limit. They are accepted only
+/// so that their clients get an error response.
 pub(crate) const OVERFLOW_CONNECTIONS_MAX: usize = 64;
 
 /// How long an over-limit connection stays open: enough for a handshake, a request and its response
@@ -210,10 +216,11 @@ pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long accepting pauses after the system ran out of descriptors.
 pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
-/// The maximum stranded bookings per response. It is low because each one needs a search for
-/// alternative places.
+/// The maximum number of stranded bookings (those whose place is no longer available) per response.
+/// It is low because each one needs a search for alternative places.
 pub(crate) const STRANDED_BOOKINGS_MAX: usize = 100;
-/// The alternative places listed for each stranded booking.
+/// The maximum number of alternative places listed for a booking whose place is no longer
+/// available.
 pub(crate) const ALTERNATIVES_MAX: usize = 3;
 /// The free slots tried per service when searching for alternatives. Many are tried because the
 /// right specialist may work only a few of a consulting room's hours.
@@ -222,8 +229,9 @@ pub(crate) const ALTERNATIVE_SLOTS_MAX: usize = 128;
 /// How often a stream checks that its caller's credentials are still valid.
 pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// A drained node asks each client to reconnect after one to two of these intervals. That leaves a
-/// load balancer time to see `/readyz` fail, and a new connection time to send its first request.
+/// A drained node asks each client to reconnect after a delay of between one and two times this
+/// interval. That leaves a load balancer time to see `/readyz` fail, and a new connection time to
+/// send its first request.
 pub(crate) const DRAINED_RECONNECT_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How long the response to a membership change waits for this node to apply the change. The wait
@@ -240,8 +248,8 @@ pub(crate) const VIDEO_LINK_LEAD_SECONDS: u64 = 15 * 60;
 /// consultations run late.
 pub(crate) const VIDEO_LINK_GRACE_SECONDS: u64 = 3_600;
 
-/// The maximum affected appointments listed for a schedule change; fits in the 4 MiB that clients
-/// accept.
+/// The maximum number of affected appointments that the response to a schedule change lists. That
+/// many fit in the 4 MiB that gRPC clients accept.
 pub(crate) const AFFECTED_APPOINTMENTS_MAX: usize = 10_000;
 
 const _: () = {
@@ -260,15 +268,15 @@ pub const READ_DEDUP_INTERVAL: Duration = Duration::from_secs(10 * 60);
 /// journalled again.
 pub const RECENT_READS_MAX: usize = 1 << 18;
 
-/// The maximum matches of a search by name. A longer list would let staff browse their patients. To
-/// narrow a search, they can type more of the name.
+/// The maximum number of patients that a search by name returns. A longer list would let staff
+/// browse patient records; they can instead type more of the name to narrow the search.
 pub const PATIENT_MATCHES_MAX: usize = 20;
 
-/// The maximum read records queued while there is no quorum. Further ones are only counted in the
-/// node's log.
+/// The maximum number of audit records of reads that are queued while there is no quorum. Further
+/// records are dropped, and only their count is logged.
 pub const PENDING_READS_MAX: usize = 1 << 16;
 
-/// The queued read records proposed per batch.
+/// The number of queued audit records of reads that are proposed in one batch.
 pub const READ_AUDIT_BATCH: usize = 256;
 
 /// The maximum logins, practitioners and facilities in one request for display names; enough for
@@ -306,7 +314,8 @@ pub const FINDINGS_MAX: usize = 1_000;
 /// The maximum reviews returned per finding of unusual access, so that the response stays small.
 pub const REVIEWS_PER_FINDING_MAX: usize = 10;
 
-/// How often a node checks its own health for its peers, and looks for a new leader.
+/// How often a node checks its own health, shares the result with its peers, and notes whether the
+/// leader has changed.
 pub const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The period over which health checks and alerts count events. It spans several scrapes at
@@ -380,23 +389,23 @@ pub const MESSAGES_IN_FLIGHT_MAX: usize = 16;
 /// How long the cluster keeps trying to send a message to a patient.
 pub const MESSAGE_RETRY_SECONDS: u64 = 24 * 60 * 60;
 
-/// How long a message may stay unsent before staff are asked to telephone the patient.
+/// How long a message to a patient may stay unsent before staff are asked to telephone them.
 pub const PHONE_FALLBACK_SECONDS: u64 = 30 * 60;
 
 /// The maximum age of a booking for which a confirmation message is sent. Without this limit,
 /// turning messages on would announce every existing booking as new.
 pub const CONFIRMATION_AGE_SECONDS_MAX: u64 = 24 * 60 * 60;
 
-/// If a closed slot starts within this time, its patient is notified even in the quiet hours,
-/// because the patient may start travelling before those hours end.
+/// If a booked slot is closed and starts within this many seconds, the patient is notified even
+/// during the night's quiet hours, because they may start travelling before those hours end.
 pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
 
 /// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 
-/// The lag above which the backup's status reports a problem although no upload has failed. The
-/// normal lag is about one second; the limit is much higher so that catching up after an election
-/// is not reported.
+/// The backup lag, in seconds, above which the backup's status reports a problem even if no upload
+/// has failed. The normal lag is about one second; the limit is much higher so that catching up
+/// after an election is not reported.
 pub const BACKUP_LAG_SECONDS_MAX: u64 = 60;
 
 /// How long a past visit stays in the calendar of a service.

@@ -1,4 +1,4 @@
-//! A facility's live commitments.
+//! Lists a facility's live commitments: the holds and bookings that have not ended.
 
 use ledger::View;
 use ledger::model::{CommitmentId, FacilityId};

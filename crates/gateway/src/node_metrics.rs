@@ -16,7 +16,7 @@ pub(crate) async fn render(gateway: &GatewayState) -> String {
     samples.into_text()
 }
 
-/// Returns all metrics except the counts of each method, which no health check uses.
+/// Returns all metrics except the per-method call counts, which no health check uses.
 pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     let mut samples = gateway.monitor.process.get(process::measure).await;
     samples.extend(service_samples(gateway).await);
@@ -33,8 +33,8 @@ pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     samples
 }
 
-/// Returns the totals of wards and referrals. A node that is cut off returns none, because all of
-/// its wards would soon seem stale.
+/// Returns the metrics about wards and referrals. A node that has lost contact with the cluster
+/// returns none, because it receives no bed reports and would soon count every ward as stale.
 async fn service_samples(gateway: &GatewayState) -> Samples {
     if gateway.replica.staleness().is_none_or(|age| age >= OCCUPANCY_STALENESS_MAX) {
         return Samples::default();
@@ -49,7 +49,7 @@ fn add_raft_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     let time_with_leader = timeline.observe_leader(has_leader.then_some(status.term));
     samples.set(metric::LEADER_CHANGES, timeline.leader_changes);
     drop(timeline);
-    // Nothing is committed without a leader, so that time does not count as lag.
+    // Do not count time without a leader as lag, because nothing is committed during that time.
     let lag = time_with_leader.map(|time| time.min(status.staleness.unwrap_or(Duration::MAX)));
     samples.set_if_known(metric::APPLY_LAG, lag);
     samples.set(metric::HAS_LEADER, has_leader);
@@ -99,7 +99,7 @@ fn add_node_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     samples.set(metric::READY, gateway.is_ready());
     let started = gateway.monitor.started.duration_since(UNIX_EPOCH);
     samples.set_if_known(metric::PROCESS_START, started.ok());
-    // A node that is not yet a member has no cluster whose level it could report.
+    // Report no feature level until this node is a member of a cluster.
     let level = (!status.members.is_empty()).then_some(u32::from(status.level.0));
     samples.set_if_known(metric::FEATURE_LEVEL, level);
     let expiries = gateway.settings.acceptor.iter().flat_map(auth::Acceptor::expiries);

@@ -92,7 +92,7 @@ pub(crate) struct PageCapacity {
 }
 
 impl PageCapacity {
-    /// Creates an empty page for `entries` entries.
+    /// Creates the capacity of an empty page that holds at most `entries` entries.
     pub const fn new(entries: usize) -> Self {
         Self { entries, bytes: PAGE_BYTES_MAX }
     }

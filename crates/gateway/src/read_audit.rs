@@ -11,7 +11,7 @@ use workers::report_proposal;
 /// The name of this worker in logs and status.
 pub(crate) const TASK_NAME: &str = "read-journal";
 
-/// One node's recent and pending read records.
+/// One node's audit state: its recent reads, and the audit records that wait to be committed.
 #[derive(Clone, Default)]
 pub(crate) struct ReadAudit(Arc<Mutex<AuditState>>);
 
@@ -48,7 +48,8 @@ impl ReadAudit {
         state.recent.contains(&state.recent.hasher().hash_one(read))
     }
 
-    /// Returns the state after evicting the reads that are too old or too many.
+    /// Locks and returns the state, after evicting recent reads that have expired or exceed
+    /// `RECENT_READS_MAX`.
     fn state_after_eviction(&self, now: Instant) -> MutexGuard<'_, AuditState> {
         let mut state = self.state();
         let AuditState { recent, recent_by_age, .. } = &mut *state;

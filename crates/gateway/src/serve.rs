@@ -130,7 +130,8 @@ impl Gateway {
         Self { metrics_listener, ..self }
     }
 
-    /// Also serves a web UI, built from the gateway's change notifications.
+    /// Adds a web UI to the gateway. `site` builds the UI, and receives the notifier that reports
+    /// changed resources.
     #[must_use]
     pub fn with_site<S: Site>(self, site: impl FnOnce(ChangeNotifier) -> S) -> Self {
         Self { site: Some(Arc::new(site(ChangeNotifier::new(Arc::clone(&self.gateway))))), ..self }
@@ -141,7 +142,8 @@ impl Gateway {
         self.gateway.control.get_or_init(|| control);
     }
 
-    /// Returns the rate limiters, for a reload.
+    /// Returns a handle to the rate limiters, so that a configuration reload can change their
+    /// limits.
     #[must_use]
     pub fn rate_limiters(&self) -> ReloadableLimiters {
         self.gateway.admission.rate_limiters.clone()
@@ -260,7 +262,7 @@ fn server_builder(settings: &Settings) -> Server {
         .http2_max_header_list_size(HEADER_BYTES_DECODED_MAX)
 }
 
-/// Keeps the health service in line with readiness.
+/// Updates the status that the gRPC health service reports, to match the node's readiness.
 async fn report_health(gateway: Arc<GatewayState>, reporter: HealthReporter) {
     let (mut closing, services) = (gateway.closing.clone(), health_service_names());
     loop {

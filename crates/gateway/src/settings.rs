@@ -46,7 +46,7 @@ pub struct Settings {
     pub deadline_default: Duration,
     /// The longest deadline that a call may set.
     pub deadline_max: Duration,
-    /// The maximum staleness of reads that specify no consistency.
+    /// The maximum staleness of a read whose request does not specify a consistency level.
     pub staleness_default: Duration,
     /// Whether this node runs the referral dispatcher while it is leader.
     pub runs_dispatcher: bool,

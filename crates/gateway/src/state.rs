@@ -1,4 +1,5 @@
-//! State shared by all services, and the path of a request through consensus.
+//! The state shared by all gRPC services, and the methods with which they propose commands and read
+//! the ledger.
 
 use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
 use crate::bed_monitor::BedMonitor;
@@ -67,8 +68,8 @@ impl GatewayState {
         Ok((self.call_context(request.metadata(), request.extensions())?, request.into_inner()))
     }
 
-    /// Runs `work` while the current identity key cannot change. All work that may link an
-    /// identifier token to a person must derive and propose its tokens in here.
+    /// Runs `work` while the current identity key cannot change. Any code that may link a
+    /// pseudonymous token to a person must derive and propose the token inside `work`.
     pub async fn while_key_is_stable<T>(
         &self,
         call: &CallContext,
@@ -187,8 +188,8 @@ impl GatewayState {
         Ok(errors.into_iter().map(item).collect())
     }
 
-    /// Proposes the operations of a background task. Losing them is harmless, because the task
-    /// finds the same work again.
+    /// Proposes the operations of a background task. A failed proposal is harmless, because the
+    /// task finds the same work again.
     pub async fn propose_for_worker(
         &self,
         task: &'static str,

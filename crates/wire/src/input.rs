@@ -1,4 +1,5 @@
-//! Request validation errors, each with the field, the limit and the fix.
+//! Request validation errors. Each names the invalid field, the limit that it violates, and how to
+//! fix it.
 
 use crate::limits::ECHOED_INPUT_BYTES_MAX;
 use i18n::{Texts, t};
@@ -31,8 +32,8 @@ pub struct FieldError {
     pub problem: Problem,
 }
 
-/// The reason why a field is invalid. Each has a message in both languages, with the limit and the
-/// fix.
+/// The reason why a field is invalid. Each reason has a message in Spanish and English that states
+/// the violated limit and how to fix the field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
     /// A required field is missing.

@@ -1,4 +1,5 @@
-//! Background workers that run on the leader and propose commands that no caller sends.
+//! Background workers that run on the leader and propose commands on their own, without a client
+//! request.
 //!
 //! Start at [`run`]. The workers search places for referrals, extend schedules, serve waiting
 //! lists and review bookings whose coverage ends. Servers and simulated clusters run the same code.

@@ -50,8 +50,8 @@ pub(crate) const CLINIC_PROPOSALS_MAX: usize = 64;
 /// patient may have another appointment at the time of the first.
 pub(crate) const SLOTS_PER_WAITER_MAX: usize = 4;
 
-/// When offering a slot to a waiting patient, prefer one that is at least this many seconds from
-/// the patient's other appointments and from the slots offered before, so that it falls in another
+/// The preferred minimum gap, in seconds, between a slot offered to a waiting patient and the
+/// patient's other appointments or earlier offers. It is long enough that the slot falls in another
 /// shift.
 pub(crate) const OFFER_SPACING_SECONDS: u64 = 6 * 3_600;
 

@@ -35,8 +35,8 @@ impl PlanningPass {
     }
 }
 
-/// Dispatches until the node stops. The next proposals are planned while the previous ones are
-/// committed; batches are submitted sequentially to preserve priority order.
+/// Runs the dispatcher until the node stops. It plans the next offers while the previous ones are
+/// being committed, but submits batches one at a time to preserve their priority order.
 pub(crate) async fn run(node: &Node) {
     let started = Instant::now();
     let mut closing = node.closing.clone();

@@ -14,7 +14,7 @@ pub(crate) type ScanFn<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Operat
 
 /// A worker that scans records with cursors of type `N`.
 pub(crate) struct ScanWorker<N> {
-    /// The initial cursor.
+    /// The position at which the first scan starts.
     pub initial_cursor: N,
     /// Finds the due work and the next cursor.
     pub scan_fn: ScanFn<N>,

@@ -187,7 +187,7 @@ mod tests {
     };
     use ledger::{Command, Outcome};
 
-    /// Returns the time `hour` hours after a midnight in Mexico City.
+    /// Returns the moment that is `hour` hours after a fixed midnight in Mexico City.
     fn time_at_hour(hour: u64) -> Moment {
         Moment::from_seconds(20_850 * 86_400 + (6 + hour) * 3_600)
     }

@@ -15,7 +15,7 @@ use tokio::task::spawn_blocking;
 /// The sampling task's name in logs and failure reports.
 pub(crate) const TASK_NAME: &str = "occupancy-history";
 
-/// The bed totals of one node.
+/// One node's cached bed counts for all wards, and its history of bed occupancy.
 #[derive(Default)]
 pub(crate) struct BedMonitor {
     latest: tokio::sync::Mutex<Option<(Instant, Arc<Snapshot>)>>,

@@ -17,7 +17,7 @@ use tonic::transport::server::Connected;
 /// The preface that every HTTP/2 client sends first.
 const HTTP2_PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
-/// The terms on which a connection is accepted.
+/// Whether an accepted connection is within the connection limit, and its deadline.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum ConnectionClass {
     /// The connection is within the connection limit. It stays open if its handshake completes by
@@ -31,7 +31,8 @@ pub(super) enum ConnectionClass {
 }
 
 impl ConnectionClass {
-    /// Returns when the connection closes if it is over the limit or its handshake is incomplete.
+    /// Returns the time at which the connection is closed, unless it is within the connection limit
+    /// and has completed its handshake by then.
     pub fn deadline(self) -> Instant {
         match self {
             Self::WithinLimit(deadline) | Self::OverLimit { deadline } => deadline,

@@ -93,7 +93,8 @@ impl LimitedListener {
         }
     }
 
-    /// Takes a regular or an overflow permit. With neither, the connection is closed.
+    /// Takes a permit for a new connection: a regular one or, at the connection limit, an overflow
+    /// one. If neither is free, the caller closes the connection.
     fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, ConnectionClass)> {
         let now = Instant::now();
         if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {

@@ -30,8 +30,8 @@ use tonic::{Request as Call, Status};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
-/// A pass-through codec for encoded messages. An invalid request fails when the service reads it,
-/// after admission.
+/// A gRPC codec that passes encoded messages through unchanged. An invalid request therefore fails
+/// only when the service decodes it, after admission control.
 #[derive(Default)]
 struct RawCodec;
 
@@ -74,7 +74,7 @@ struct JsonRequest {
     rpc: MethodDescriptor,
     /// The path variables, by field.
     path_variables: Vec<(String, String)>,
-    /// The query string, applied on top of any body.
+    /// The query string. Its parameters set request fields in addition to those in the body.
     query: String,
     body: Option<Body>,
     /// The body's `Content-Length`; 0 if there is none.

@@ -54,9 +54,9 @@ fn error_event(status: &Status) -> Event {
     }
 }
 
-/// Returns the revision up to which the stream is complete after this message: the message's own
-/// `completed_revision` field, or that of a nested message. If a response is split into several
-/// messages, only the last one has a revision.
+/// Returns the revision up to which the client has all events once it receives `message`. The value
+/// comes from the `completed_revision` field of the message or of a nested message. If a response
+/// is split into several messages, only the last one has a revision.
 fn completed_revision(message: &DynamicMessage) -> Option<u64> {
     let own_revision = |message: &DynamicMessage| {
         let is_part = |complete: &Value| complete.as_bool() == Some(false);

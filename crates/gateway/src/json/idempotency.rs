@@ -136,8 +136,8 @@ mod tests {
     /// The last second of a minute.
     const END_OF_MINUTE_SECONDS: u64 = 1_800_000_059;
 
-    /// Commits the claim of a node whose own clock reads `clock`, in a log entry with the timestamp
-    /// `now`. Returns the key's request ID.
+    /// Commits a claim (the log entry that records the use of an idempotency key) from a node whose
+    /// clock reads `clock`. The entry gets the timestamp `now`. Returns the key's request ID.
     fn commit_claim(ledger: &mut Ledger, key: &IdempotencyKeyHash, clock: u64, now: u64) -> Uuid {
         let claim = key.claim(Moment::from_seconds(clock));
         let mut events = Vec::new();

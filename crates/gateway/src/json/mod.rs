@@ -209,7 +209,7 @@ fn headers_fit(request: &Request<Body>) -> bool {
     sizes.sum::<usize>() <= HEADER_BYTES_MAX as usize
 }
 
-/// The maximum characters of an unknown path included in an error.
+/// The maximum number of characters of an unknown URL path that an error message quotes.
 const PATH_CHARS_IN_ERROR_MAX: usize = 128;
 
 fn index_text(language: Language) -> &'static str {

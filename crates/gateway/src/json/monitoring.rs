@@ -48,8 +48,8 @@ pub(super) async fn authorized_metrics(
     }
 }
 
-/// Serves the three endpoints in plain HTTP, without credentials. They bypass admission, so that an
-/// overloaded node can still be scraped.
+/// Serves `/metrics`, `/livez` and `/readyz` over plain HTTP, without credentials. These requests
+/// bypass admission control, so that an overloaded node can still be scraped.
 pub(crate) async fn serve_metrics(gateway: Arc<GatewayState>, listener: TcpListener) {
     let failures = gateway.replica.failures().clone();
     let service = tower::service_fn(move |request: Request<Body>| {

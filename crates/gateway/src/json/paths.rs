@@ -44,7 +44,7 @@ pub(super) struct Variable {
 pub(super) struct RouteMatch<'a> {
     /// The binding.
     pub binding: &'a Binding,
-    /// Fields and their values.
+    /// Each request field that the URL path sets, with its value.
     pub path_variables: Vec<(&'a str, String)>,
 }
 

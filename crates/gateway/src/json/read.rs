@@ -14,7 +14,7 @@ use serde_json::Value as Json;
 use std::collections::HashMap;
 use wire::{FieldError, Problem};
 
-/// The expected form of a value, in Spanish and English.
+/// The description of a valid value (in Spanish and English) that a parse error shows.
 type ExpectedForm = Message;
 
 const EXPECTED_OBJECT: ExpectedForm = t!("api-object-braces");
@@ -155,7 +155,7 @@ fn set_from_json(
     Ok(())
 }
 
-/// Rejects a second field of the same oneof.
+/// Rejects `field` if another field of the same protobuf `oneof` is already set.
 fn check_oneof(message: &DynamicMessage, field: &FieldDescriptor) -> Result<(), FieldError> {
     let siblings = field.containing_oneof();
     let mut siblings = siblings.iter().flat_map(|oneof| oneof.fields());

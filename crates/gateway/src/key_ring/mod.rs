@@ -24,11 +24,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{OwnedRwLockWriteGuard, RwLock};
 use wire::v1::ErrorReason;
 
-/// A node's identity keys. All clones share them. The default has none.
+/// A node's identity keys, which turn personal identifiers into pseudonymous tokens. Clones share
+/// the same keys. The default key ring is empty.
 #[derive(Clone, Debug, Default)]
 pub struct KeyRing {
     state: Arc<Mutex<KeyRingState>>,
-    /// Each registration holds a read lock, and a switch holds the write lock.
+    /// Keeps the registration of people and a switch of identity keys from overlapping. Each
+    /// registration holds a read lock, and a switch holds the write lock.
     registrations: Arc<RwLock<()>>,
 }
 
@@ -91,15 +93,17 @@ impl KeyRing {
         true
     }
 
-    /// Returns the version with which this node registers people; `None` while it registers nobody.
+    /// Returns the version of the identity key with which this node registers people; `None` while
+    /// the node is not registering anyone.
     #[must_use]
     pub fn registering_version(&self) -> Option<u8> {
         let _not_switching = self.registrations.try_read().ok()?;
         self.tokenization_keys().ok().map(|keys| keys.current_version())
     }
 
-    /// Holds back registrations, and returns the task that resumes them and then switches keys
-    /// together with the peers. Call it before the node serves.
+    /// Pauses the registration of people, and returns a task to run. The task resumes registration
+    /// once it has chosen an identity key, and from then on switches keys together with the peers.
+    /// Call this before the node serves requests.
     pub async fn follow_cluster(&self, replica: Replica) -> impl Future<Output = ()> + use<> {
         let (ring, mut paused) = (self.clone(), None);
         if ring.get().is_some() {
@@ -193,8 +197,9 @@ impl KeyRing {
             && !Peers::read(replica).quorum_confirms_key(current.into())
     }
 
-    /// Runs `work` while the current key cannot change. It waits until `deadline` for a switch to
-    /// end. `not_after` is the last time at which a command of `work` can be applied.
+    /// Runs `work` while the current identity key cannot change. If a key switch is in progress,
+    /// waits for it until `deadline`. `not_after` is the last time at which a command proposed by
+    /// `work` can be applied.
     pub(crate) async fn with_stable_key<T>(
         &self,
         replica: &Replica,

@@ -30,7 +30,7 @@ macro_rules! metrics {
             };
         )*)*
 
-        /// All metrics, under the headings of the reference.
+        /// All metrics, grouped by their section heading in `cluster/docs/metrics.md`.
         pub(crate) const SECTIONS: &[(&str, &[&Metric])] = &[$(($section, &[$($constant),*])),*];
     };
 }

@@ -1,4 +1,5 @@
-//! Evaluates the conditions on a node's samples, as Prometheus evaluates the alert rules.
+//! Evaluates the health conditions against a node's current metrics, in the same way as Prometheus
+//! evaluates the alert rules.
 
 use super::catalogue::Metric;
 use super::conditions::{CONDITIONS, Condition, Measure, Threshold, Unit};
@@ -10,15 +11,15 @@ use prost::Message;
 use replica::NodeId;
 use wire::v1;
 
-/// The conditions that hold on one node. Nodes exchange it in gossip.
+/// The problems that a health check found on one node. Nodes gossip these reports to each other.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Report {
-    /// The conditions that hold, once for each subject.
+    /// One entry for each health condition and metric label value that is beyond its threshold.
     #[prost(message, repeated, tag = "1")]
     pub breaches: Vec<Breach>,
 }
 
-/// A measure that is beyond its threshold.
+/// A failed health check: a measured value that is beyond its condition's threshold.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Breach {
     /// The condition's name.
@@ -36,7 +37,8 @@ pub(crate) struct Breach {
 }
 
 impl Report {
-    /// Checks all conditions. `earlier` holds the counters at the start of the window.
+    /// Evaluates all health conditions. `earlier` holds the counter values from the start of the
+    /// last `HEALTH_WINDOW`.
     pub fn evaluate(samples: &Samples, earlier: &Samples, now: Moment) -> Self {
         let mut breaches = Vec::new();
         for condition in CONDITIONS {
@@ -55,7 +57,8 @@ impl Report {
         Self { breaches }
     }
 
-    /// Returns each breach with its condition. Those that only a newer release knows are left out.
+    /// Returns each failed check with the definition of its condition. Skips conditions that this
+    /// release does not know, which a newer peer may report.
     pub fn known_breaches(&self) -> impl Iterator<Item = (&'static Condition, &Breach)> {
         self.breaches.iter().filter_map(|breach| {
             Some((CONDITIONS.iter().find(|known| known.name == breach.condition)?, breach))
@@ -100,7 +103,7 @@ fn is_breached(condition: &Condition, subject: &str, value: f64) -> bool {
         }
 }
 
-/// Returns each series of the measure's metric, with its measured value.
+/// Applies `measure` to each series of its metric, and returns the series with their results.
 fn measure<'a>(
     measure: Measure,
     samples: &'a Samples,
@@ -116,7 +119,7 @@ fn measure<'a>(
             (sum_and_count(series), before.map_or((0.0, 0.0), sum_and_count));
         (sum - before.0, count - before.1)
     };
-    // A division by zero or by a missing value yields NaN, which is beyond no threshold.
+    // Dividing by zero or by a missing value yields NaN, which never crosses a threshold.
     match measure {
         Measure::Value(metric) => for_each(metric, &|series| sum_and_count(series).0),
         Measure::Ratio(part, whole) => {
@@ -136,7 +139,7 @@ fn measure<'a>(
     }
 }
 
-/// Returns the sum and the count of a histogram, or the value of another series and 1.
+/// Returns a histogram's sum and count. For a counter or gauge, returns its value and a count of 1.
 fn sum_and_count(series: &Series) -> (f64, f64) {
     match &series.value {
         Value::Number(number) => (*number, 1.0),

@@ -10,11 +10,11 @@ use replica::limits::{CLOCK_SKEW_MAX, FREE_BYTES_MIN};
 use wire::health::{NODE_DOWN, QUORUM_LOST};
 use wire::v1::HealthSeverity::{self, Critical, Notice, Warning};
 
-/// Something that is wrong while a measure is beyond a threshold.
+/// The definition of a health problem, which exists while a measured value is beyond a threshold.
 pub(crate) struct Condition {
     /// The name of the condition, its alert and its runbook entry.
     pub name: &'static str,
-    /// How urgent it is. A notice has no alert.
+    /// How urgent the problem is. No Prometheus alert is generated for the severity `Notice`.
     pub severity: HealthSeverity,
     /// Whether all nodes report the same value, so that it is one problem and not one per node.
     pub is_cluster_wide: bool,
@@ -24,15 +24,17 @@ pub(crate) struct Condition {
     pub subjects: &'static [&'static str],
     /// The values at which the condition holds.
     pub threshold: Threshold,
-    /// For how many seconds it must hold before its alert fires. Health checks report it at once.
+    /// How many seconds the condition must hold before its Prometheus alert fires. The node's own
+    /// health check reports the condition immediately.
     pub pending_seconds: u64,
     /// Whether the health check logs the problem, because no other component does.
     pub needs_log_line: bool,
     /// How the measured value is displayed.
     pub unit: Unit,
-    /// Describes the problem, given its subject and its formatted value.
+    /// Formats the problem's description from the metric's label value and the formatted
+    /// measurement.
     pub cause: fn(&str, &str) -> Texts<String>,
-    /// What to do.
+    /// The advice that tells the operator how to fix the problem.
     pub remedy: Message,
 }
 
@@ -41,9 +43,9 @@ pub(crate) struct Condition {
 pub(crate) enum Measure {
     /// A gauge's value.
     Value(&'static Metric),
-    /// A gauge divided by another.
+    /// The first gauge's value divided by the second gauge's value.
     Ratio(&'static Metric, &'static Metric),
-    /// The seconds until the time in a gauge.
+    /// The seconds remaining until the timestamp that a gauge holds.
     TimeUntil(&'static Metric),
     /// A counter's increase during the last `HEALTH_WINDOW`.
     Increase(&'static Metric),
@@ -83,17 +85,17 @@ pub(crate) enum Unit {
     Seconds,
     /// A size.
     Bytes,
-    /// A share of 1.
+    /// A fraction, where 1 means 100 %.
     Fraction,
 }
 
 use Measure::{AnyHasLeader, Increase, Mean, Ratio, Responds, TimeUntil, Value};
 use Threshold::{Above, Below};
 
-/// The length of `HEALTH_WINDOW` in messages.
+/// The length of `HEALTH_WINDOW` in minutes, for use in problem descriptions.
 const WINDOW_MINUTES: u64 = HEALTH_WINDOW.as_secs() / 60;
 
-/// The defaults of a condition: a warning about one node, when a count is above zero.
+/// The default fields of a condition: a per-node warning that is raised when a count is above zero.
 const WARNING: Condition = Condition {
     name: "",
     severity: Warning,
@@ -125,7 +127,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: NODE_DOWN,
         measure: Responds,
         threshold: Below(1.0),
-        // Long enough for a restart.
+        // Wait long enough that a normal restart does not fire the alert.
         pending_seconds: 60,
         cause: |_, _| t!("health-node-down").into(),
         remedy: t!("health-node-down-remedy"),
@@ -201,7 +203,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: "CupoDiskLow",
         needs_log_line: true,
         measure: Value(metric::DISK_FREE),
-        // Room for about 30 million more commands in the journal.
+        // The threshold leaves disk space for about 30 million more commands in the journal.
         threshold: Below((2_u64 << 30) as f64),
         pending_seconds: 300,
         unit: Unit::Bytes,
@@ -290,7 +292,8 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: "CupoRateLimiting",
         needs_log_line: true,
         measure: Increase(metric::REQUESTS_RATE_LIMITED),
-        // Ten a second. Any anonymous caller can cause a few.
+        // Alert only above ten rate-limited calls per second, because any anonymous caller can
+        // cause a few.
         threshold: Above(10.0 * HEALTH_WINDOW.as_secs_f64()),
         pending_seconds: 300,
         cause: |_, count| t!("health-rate-limiting", count, minutes = WINDOW_MINUTES),
@@ -339,7 +342,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: "CupoMessagesUndelivered",
         needs_log_line: true,
         measure: Value(metric::MESSAGES_OVERDUE),
-        // Long enough to send the backlog of the quiet hours.
+        // Allow time to send the messages that accumulated during the night's quiet hours.
         pending_seconds: 900,
         cause: |_, count| t!("health-messages-undelivered", count),
         remedy: t!("health-messages-undelivered-remedy"),

@@ -35,9 +35,10 @@ pub(crate) struct Monitor {
     pub process: SampleCache,
     /// The last totals of wards and referrals.
     pub service: SampleCache,
-    /// The messages that waited to be sent at the leader's last scan of all bookings.
+    /// The number of unsent messages to patients, as of the leader's last scan of all bookings.
     pub messages_pending: AtomicU64,
-    /// How many of those had waited for so long that staff are asked to telephone.
+    /// The number of messages that have been unsent for so long that staff are asked to telephone
+    /// the patient.
     pub messages_overdue: AtomicU64,
     timeline: Mutex<Timeline>,
 }
@@ -56,7 +57,7 @@ impl Monitor {
         }
     }
 
-    /// Locks what the node remembers of its recent past.
+    /// Locks and returns the node's record of recent leader changes and counter values.
     pub fn timeline(&self) -> MutexGuard<'_, Timeline> {
         self.timeline.lock().unwrap_or_else(PoisonError::into_inner)
     }

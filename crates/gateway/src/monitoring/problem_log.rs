@@ -5,7 +5,7 @@ use i18n::Language;
 use replica::Instant;
 use std::collections::BTreeMap;
 
-/// The problems that currently hold, by condition and subject.
+/// The ongoing health problems, keyed by condition name and metric label value.
 #[derive(Default)]
 pub(crate) struct ProblemLog(BTreeMap<(&'static str, String), OpenProblem>);
 
@@ -15,7 +15,8 @@ struct OpenProblem {
 }
 
 impl ProblemLog {
-    /// Logs each problem once, when it has lasted as long as its alert waits, and again at its end.
+    /// Logs each problem once it has lasted for its condition's `pending_seconds`, and again when
+    /// it ends.
     pub fn update(&mut self, report: &Report) {
         let mut previous = std::mem::take(&mut self.0);
         for (condition, breach) in report.known_breaches().filter(|(it, _)| it.needs_log_line) {

@@ -35,7 +35,7 @@ pub struct RequestMetrics {
     methods: Vec<MethodMetrics>,
     /// Each method's position in `methods`, by its gRPC path.
     positions: HashMap<String, usize>,
-    /// The rejections for each of `SHED_REASONS`.
+    /// The number of calls rejected due to overload, for each reason in `SHED_REASONS`.
     shed: [AtomicU64; SHED_REASONS.len()],
     rate_limited: AtomicU64,
     internal_errors: AtomicU64,
@@ -81,8 +81,8 @@ impl RequestMetrics {
         }
     }
 
-    /// Adds the counts that alerts use. They are present from the start, because Prometheus sees no
-    /// increase in a counter's first sample.
+    /// Adds the counters of failed calls, which alerts use. They are exported even while zero,
+    /// because Prometheus does not count a counter's first sample as an increase.
     pub(crate) fn collect_failures(&self, samples: &mut Samples) {
         for (shed_reason, count) in SHED_REASONS.into_iter().zip(&self.shed) {
             samples.add(REQUESTS_SHED, &[reason::name(shed_reason)], count.load(Relaxed));
@@ -163,7 +163,8 @@ where
 
 /// A call in progress. It is counted when it is dropped, so that cancelled calls count too.
 pub struct MeasuredCall<F> {
-    /// The method's position; `None` for an unknown method, which must not become a label.
+    /// The method's index in `RequestMetrics::methods`; `None` for an unknown method, whose name
+    /// must not become a metric label.
     method: Option<usize>,
     metrics: Arc<RequestMetrics>,
     start: Instant,

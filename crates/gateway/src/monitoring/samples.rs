@@ -12,7 +12,7 @@ use std::fmt;
 use std::time::Duration;
 use workers::Executor;
 
-/// The series of each metric that has any, by the metric's name.
+/// The current values of metrics: each metric's series, keyed by the metric's name.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Samples(BTreeMap<&'static str, Vec<Series>>);
 
@@ -23,7 +23,8 @@ pub(crate) struct Series {
     pub labels: Vec<String>,
     /// The value.
     pub value: Value,
-    /// A text that a health check adds to its cause, such as an error. It is not exported.
+    /// Extra text, such as an error message, that a health check adds to its description of a
+    /// problem. It is not exported to Prometheus.
     pub detail: String,
 }
 
@@ -138,8 +139,9 @@ impl Collector for Samples {
 pub(crate) struct SampleCache(tokio::sync::Mutex<Option<(Instant, Samples)>>);
 
 impl SampleCache {
-    /// Returns the cached samples, or calls `measure` on the blocking pool. The longer it takes,
-    /// the longer its result is reused, which bounds its share of the CPU at any scrape rate.
+    /// Returns the cached samples, or calls `measure` on the blocking pool if they have expired.
+    /// The longer `measure` takes, the longer its result is cached, which bounds its CPU use at any
+    /// scrape rate.
     pub async fn get(&self, measure: impl FnOnce() -> Samples + Send + 'static) -> Samples {
         let mut cached = self.0.lock().await;
         let start = Instant::now();

@@ -1,4 +1,4 @@
-//! The totals of beds, wards and referrals.
+//! Computes the metrics that count beds, wards and referrals.
 
 use super::catalogue::{
     BEDS_FREE, BEDS_REPORTING, REFERRALS_OVERDUE, REFERRALS_SEARCHING, WARDS, WARDS_LATE,
@@ -58,7 +58,7 @@ fn add_state_metrics(samples: &mut Samples, state: &str, wards: &[&WardRow]) {
     samples.add(WARDS_STALE, &[state], stale().count()).detail = named.join(", ");
 }
 
-/// Returns a triage level's value of the `urgency` label.
+/// Returns the value of the `urgency` metric label for a triage level.
 pub(super) const fn urgency_label(urgency: Triage) -> &'static str {
     match urgency {
         Triage::Red => "red",

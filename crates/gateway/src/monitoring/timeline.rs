@@ -7,7 +7,8 @@ use replica::Instant;
 use std::collections::VecDeque;
 use std::time::Duration;
 
-/// A node's recent past.
+/// A node's recent leader changes and counter values, kept for metrics and health checks that
+/// depend on elapsed time.
 #[derive(Default)]
 pub(crate) struct Timeline {
     /// The number of leaders seen.
@@ -31,7 +32,8 @@ impl Timeline {
         time_since_true(&mut self.has_leader_since, term.is_some())
     }
 
-    /// Records whether this node uploads the backups. Returns for how long it has, if it does.
+    /// Records whether this node is the backup uploader. Returns how long it has been the uploader,
+    /// or `None` if it is not.
     pub fn observe_uploader(&mut self, is_uploader: bool) -> Option<Duration> {
         time_since_true(&mut self.is_uploader_since, is_uploader)
     }
@@ -45,8 +47,8 @@ impl Timeline {
         }
     }
 
-    /// Returns the counters as they were `HEALTH_WINDOW` ago. A younger node has none, so all of
-    /// its counts fall within the window.
+    /// Returns the counter values from `HEALTH_WINDOW` ago. If the node started more recently,
+    /// returns no values, so that everything it has counted falls within the window.
     pub fn window_start_counters(&self) -> Samples {
         let oldest = self.counters.front().filter(|(time, _)| time.elapsed() >= HEALTH_WINDOW);
         oldest.map(|(_, samples)| samples.clone()).unwrap_or_default()

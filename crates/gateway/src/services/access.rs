@@ -22,7 +22,8 @@ impl AccessService for AccessHandler {
         share_calendar(&ShareCalendarRequest) -> ShareCalendarResponse = calendars::share;
         end_calendar(&EndCalendarRequest) -> ChangeResponse = calendars::revoke_url;
         get_calendar(&GetCalendarRequest) -> GetCalendarResponse = calendars::read;
-        get_calendar_entry(&GetCalendarEntryRequest) -> GetCalendarEntryResponse = calendars::get_entry;
+        get_calendar_entry(&GetCalendarEntryRequest) -> GetCalendarEntryResponse =
+            calendars::get_entry;
     }
 
     async fn get_caller(

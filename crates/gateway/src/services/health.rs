@@ -23,7 +23,8 @@ impl HealthHandler {
     /// The name of the periodic check in logs and status.
     pub const TASK_NAME: &str = "health-checks";
 
-    /// Checks this node periodically, logs what has changed, and gives the result to gossip.
+    /// Checks this node's health periodically, logs problems as they start and end, and gossips the
+    /// result to the peers.
     pub async fn run_checks(gateway: Arc<GatewayState>) {
         let mut problem_log = ProblemLog::default();
         loop {
@@ -41,7 +42,8 @@ impl HealthHandler {
         let samples = node_metrics::samples(gateway).await;
         let status = gateway.replica.status();
         let mut problems = evaluate(gateway, &samples).problems(status.node, language);
-        // The last report of a silent peer is out of date. The silence itself is already a problem.
+        // Skip peers that have stopped responding, because their last report is out of date. An
+        // unresponsive peer is already reported as a problem.
         let peers =
             status.members.iter().filter(|entry| !entry.is_silent).map(|entry| entry.member.id);
         for peer in peers.filter(|peer| *peer != status.node) {

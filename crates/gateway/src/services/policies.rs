@@ -172,8 +172,8 @@ impl PolicyService for PolicyHandler {
         let result = async {
             let author =
                 call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
-            // Audit only reads of justifications owed by others. An author who owes a justification
-            // for an emergency already knows the patient.
+            // Audit the read only for justifications that someone else must give. A caller who must
+            // justify an emergency already knows its patient.
             let owed = |view: &View, from: u64, size: usize| {
                 let all = matches!(author.role, Role::Auditor | Role::Operator);
                 let mut page = Vec::new();

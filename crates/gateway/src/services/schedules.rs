@@ -336,8 +336,8 @@ fn affected_bookings(
     (messages.collect(), total)
 }
 
-/// Returns whether a schedule names practitioners that its slots lack, because the slots were
-/// generated at an older feature level.
+/// Returns whether a schedule assigns practitioners but its slots do not record them, because the
+/// slots were generated at an older feature level.
 fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
     let mut shifts = existing.schedule.shifts.iter().chain(&existing.schedule.extras);
     view.level().supports(Feature::PractitionerResources)

@@ -75,8 +75,8 @@ fn receive_error(status: Status, language: Language, bytes_max: usize) -> Status
 }
 
 impl GatewayState {
-    /// Returns a permit for a stream that its client can resume on another node. A drained node
-    /// opens no such stream.
+    /// Acquires a permit to open a stream of the kind that a client can resume on another node.
+    /// Fails if this node is drained, so that the client opens the stream elsewhere.
     fn resumable_stream_permit(&self) -> Result<OwnedSemaphorePermit, ApiError> {
         if self.replica.is_drained() {
             return Err(ErrorReason::Stopping.into());

@@ -1,4 +1,4 @@
-//! Authenticated callers against the access table: every method with every role.
+//! Tests the access table by calling every method as an authenticated caller of every role.
 
 use crate::tokens::token_claims;
 use crate::world::{World, book, reason, report, request_id, ward};

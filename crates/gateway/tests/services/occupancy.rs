@@ -1,4 +1,4 @@
-//! Bed totals, their history and the early warning.
+//! Tests bed occupancy totals, their history, and the warning that a region is close to full.
 
 use crate::schedules::eventually;
 use crate::world::{World, book, clock, hospital, ward};

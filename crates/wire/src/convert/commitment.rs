@@ -121,9 +121,8 @@ pub fn modality_and_contact(view: &View, id: CommitmentId) -> Option<(Modality, 
     modality_and_contact_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`modality_and_contact`], returns a teleconsultation's modality and the contact details of
-/// the specialist's `service`. `set` is the modality chosen for the booking, if any, and overrides
-/// the service's default.
+/// Returns a teleconsultation's modality and the contact details of the specialist's `service`.
+/// `set` is the modality chosen for the booking, if any, and overrides the service's default.
 #[must_use]
 pub fn modality_and_contact_at(
     view: &View,

@@ -21,7 +21,8 @@ pub const fn field_name(field: DetailField) -> &'static str {
     }
 }
 
-/// Parses a list of `PersonDetails` field names. `list` is the request field that errors name.
+/// Parses a list of `PersonDetails` field names. `list` is the name of the request field that holds
+/// the list, for use in errors.
 ///
 /// # Errors
 /// Fails if a name is not that of a field that can be set.
@@ -54,7 +55,7 @@ pub fn text(details: &v1::PersonDetails, field: DetailField) -> &str {
     }
 }
 
-/// Sets a field of a message from its [`text`].
+/// Sets a field of `details` from its text form, as returned by [`text`].
 pub fn set_text(details: &mut v1::PersonDetails, field: DetailField, text: String) {
     match field {
         DetailField::FullName => details.full_name = text,

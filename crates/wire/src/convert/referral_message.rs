@@ -16,8 +16,8 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
         referral.skipped_services.iter().map(|service| names::service_name(view, *service));
     let position = view.queue_position(id);
     // A queued referral may be waiting for another referral of the same patient that already has a
-    // place. Report that other referral in an emergency too: a nearer place will replace its place,
-    // but the patient keeps it until then.
+    // place. Report that other referral even if it does not block this one (as in an emergency),
+    // because the patient keeps that place until a nearer one is found.
     let other = || view.other_placed_referrals(id, referral).next().map(|(other, _)| other);
     let waits_for = position.and_then(|_| view.blocking_referral(id).or_else(other));
     v1::Referral {

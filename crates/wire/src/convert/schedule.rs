@@ -266,7 +266,7 @@ pub fn check_range(
     value.ok_or_else(|| FieldError::new(field, problem))
 }
 
-/// Converts one-based numbers to a bit set.
+/// Converts numbers from 1 to `max` to a bit set, in which number 1 is the lowest bit.
 ///
 /// # Errors
 /// Fails if a number exceeds `max`, which must be at most 8.

@@ -118,7 +118,8 @@ fn message_placeholders_exist_in_metadata() {
         for language in [Language::Es, Language::En] {
             let keys = [entry.description, entry.hint].map(|message| message.variables(language));
             for key in keys.concat() {
-                // The gateway adds the username. Without it, the message has a default phrase.
+                // Skip `username`, because the gateway adds that key and the ledger's rejection
+                // does not have it. Without the key, the message uses a default phrase.
                 if key == "username" {
                     let phrase = i18n::t!(language, "account-fact-username-none");
                     assert!(entry.description(&facts, language).contains(phrase), "{}", entry.name);

@@ -164,7 +164,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.PersonDetails.phone",
         "cupo.v1.PersonDetails.phone_verified",
         "cupo.v1.PersonDetails.email",
-        // These are a service's telephone number, not a patient's.
+        // The following fields hold a service's telephone number, not a patient's.
         "cupo.v1.PublishScheduleRequest.telephone",
         "cupo.v1.Schedule.has_telephone",
         "cupo.v1.Teleconsultation.telephone",

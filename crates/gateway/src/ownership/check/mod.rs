@@ -146,7 +146,8 @@ fn is_requested_by_patient(record: &Referral) -> bool {
     record.author.role == Role::Citizen
 }
 
-/// Whether the person's identity has yet to be established.
+/// Returns whether the person's registration is provisional because their identity is not yet
+/// established.
 fn is_provisional(view: &View, person: PersonId) -> bool {
     let status = view.person(person).map(|(_, person)| person.status);
     matches!(status, Ok(PersonStatus::Unidentified | PersonStatus::Newborn))
@@ -328,7 +329,8 @@ impl CallerIdentity {
         Err(ApiError::with_metadata(ErrorReason::NotYourInstitution, &facts))
     }
 
-    /// Returns whether this person is the caller, or the patient being attended.
+    /// Returns whether `person` is the calling citizen, or the patient whom the calling staff
+    /// member is attending.
     fn is_self_or_patient(&self, view: &View, person: PersonId) -> bool {
         let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
         self.person.is_some_and(|own| resolve(own) == resolve(person))

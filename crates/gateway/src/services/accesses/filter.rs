@@ -1,4 +1,4 @@
-//! The selection of accesses by period, role, facility, legal basis, kind and viewer.
+//! Filters accesses to personal data by period, role, facility, legal basis, kind and login.
 
 use crate::limits::ACCESS_DAYS_DEFAULT;
 use i18n::t;

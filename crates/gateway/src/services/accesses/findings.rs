@@ -34,7 +34,7 @@ impl Collector for FindingCollector {
     }
 }
 
-/// The newest reviews of each finding, newest first.
+/// The latest reviews of each finding (instance of unusual access), newest first.
 struct Reviews(BTreeMap<FindingId, Vec<Event>>);
 
 impl Collector for Reviews {

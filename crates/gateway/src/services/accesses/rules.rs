@@ -104,8 +104,8 @@ fn threshold(rule: FindingRule, peer_median: Option<u32>) -> u32 {
     }
 }
 
-/// Returns the lower median of `sorted` without one occurrence of `own`, so that an outlier does
-/// not raise its own threshold.
+/// Returns the lower median of the counts in `sorted`, leaving out one occurrence of `own` (the
+/// count of the login being checked), so that an outlier does not raise its own threshold.
 fn median_without(sorted: &[u32], own: u32) -> Option<u32> {
     let middle = sorted.len().checked_sub(2)? / 2;
     let own_index = sorted.partition_point(|count| *count < own);
@@ -131,7 +131,8 @@ mod tests {
     use ledger::model::{AddedField, Author, FeatureLevel, PersonId};
     use std::num::NonZeroU128;
 
-    /// Adds one access of a desk to each of `people` people on a day.
+    /// Records that the login `desk` accessed the data of `people` different people on `day`, once
+    /// each.
     fn add(
         counts: &mut RuleCounts,
         desk: u64,

@@ -120,7 +120,7 @@ pub(super) async fn record_report_read(
     gateway.record_export(call, author, export).await
 }
 
-/// Passes a trail's events in `range` to a collector, on a blocking thread.
+/// Passes the events of an audit trail that lie in `range` to a collector, on a blocking thread.
 pub(super) async fn scan<C: Collector>(
     gateway: &GatewayState,
     trail: AuditTrailKey,

@@ -33,8 +33,9 @@ impl AccountManager {
         if author.role == Role::Operator {
             return Some(Self { author, facility: None });
         }
-        // Any nurse may hold a token with the facility role. If such a token could invite, its
-        // holder could take over colleagues' accounts, and keep one after the token expires.
+        // Any nurse may hold a token with the facility role. If that were enough to manage
+        // accounts, the nurse could take over a colleague's account and keep using it after the
+        // token expires.
         let is_token = matches!(caller.authentication, Authentication::Token(_));
         let works_at = caller.facility.filter(|_| !is_token);
         let works_at = works_at.and_then(|clues| view.resolve_clues(&clues));
@@ -74,7 +75,8 @@ impl AccountManager {
     }
 }
 
-/// Names the account in a rejection, because a request can have many.
+/// Converts a rejection to an API error that includes the username, because one request can list
+/// many accounts.
 fn account_error(username: &Username, rejection: Rejection) -> ApiError {
     let reason = match rejection {
         Rejection::UsernameTaken => ErrorReason::UsernameTaken,
@@ -84,7 +86,8 @@ fn account_error(username: &Username, rejection: Rejection) -> ApiError {
     ApiError::with_metadata(reason, &[("username", username)])
 }
 
-/// Returns the caller as a manager, and the latest view.
+/// Returns the caller as an account manager, with the latest view. Fails if the caller may not
+/// manage accounts.
 async fn require_manager(
     gateway: &GatewayState,
     call: &CallContext,
@@ -175,7 +178,8 @@ pub(super) async fn revoke(
     respond(gateway, call, revision, &username, None).await
 }
 
-/// The keys that derive links, and the manager who asks for one.
+/// The keys that invitation links are derived from, and the manager who asks for a link; `None` if
+/// the response needs no link.
 type LinkRequest<'a> = Option<(&'a StaffAccounts, AccountManager)>;
 
 async fn respond(
@@ -190,8 +194,8 @@ async fn respond(
     Ok(v1::AccountResponse { account, revision: revision.0 })
 }
 
-/// Returns an account's message. Only the inviter gets the link, because the ledger relies on
-/// knowing who could have registered an account.
+/// Converts an account to its API message. The invitation link is included only for the manager who
+/// issued the invitation, because the ledger relies on knowing who could have accepted it.
 fn describe(
     gateway: &GatewayState,
     view: &View,

@@ -59,7 +59,8 @@ pub(super) async fn accept_invitation(
     let credentials = Credentials { authenticator, password: accounts.hash(password).await? };
     let (invitation, secrets) = (account.invitation, accounts.encrypt(id, &credentials)?);
     let accept = AcceptInvitation { account: id, invitation, secrets, step };
-    // Tokens are dated in whole seconds, so one from the second of a re-invitation counts as ended.
+    // Token issue times are whole seconds, so a token issued in the same second as a re-invitation
+    // would count as revoked by it. Wait for the next second.
     if gateway.clock.now().seconds() <= account.sessions_ended.seconds() {
         tokio::time::sleep(Duration::from_secs(1)).await;
     }
@@ -67,8 +68,9 @@ pub(super) async fn accept_invitation(
     start_session(gateway, call, &accounts, &view, (id, account), operation).await
 }
 
-/// Signs in. Every failure gets the same error after the same hashing, so a caller cannot tell
-/// whether the account exists or is locked, or which factor was wrong.
+/// Signs a staff account in. Every failure returns the same error after the same password hashing
+/// work, so a caller cannot tell whether the account exists or is locked, or which factor was
+/// wrong.
 pub(super) async fn sign_in(
     gateway: &GatewayState,
     call: &CallContext,
@@ -153,13 +155,15 @@ async fn start_session(
     let (token, lifetime) = accounts.issue_token(author, workplace, name)?;
     let expire_time = time::timestamp(gateway.clock.now().plus_seconds(lifetime.as_secs()));
     let revision = commit(gateway, call, Some(author), operation).await?;
-    // Wait until this node has applied it, so that the holder's next call sees the account active.
+    // Wait until this node has applied the sign-in, so that the user's next call finds the account
+    // active.
     gateway.view_at_least(call, revision).await;
     let login = Some(request::author_message(author));
     Ok(v1::AccountSession { token, expire_time, login, revision: revision.0 })
 }
 
-/// Commits an operation without a request ID, because a cached success would accept a replay.
+/// Commits a sign-in operation. It has no request ID, because the ledger would answer a replayed
+/// request with the cached success instead of rejecting it.
 async fn commit(
     gateway: &GatewayState,
     call: &CallContext,

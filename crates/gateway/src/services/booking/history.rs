@@ -21,7 +21,7 @@ use wire::{FieldError, InputError, Problem, names, time, v1};
 /// The maximum number of polls while waiting for the index. With [`INDEX_POLL_INTERVAL`], the wait
 /// is two seconds in total.
 const INDEX_POLLS_MAX: u32 = 80;
-/// The interval between two polls of the index. See [`INDEX_POLLS_MAX`].
+/// The interval between two polls while waiting for the history index to catch up.
 const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(25);
 
 /// Returns a page of booking history.

@@ -33,7 +33,8 @@ impl BookingService for BookingHandler {
     type StreamBookingsStream = BookingResponses;
 
     unary! {
-        exchange_bookings(&ExchangeBookingsRequest) -> ChangeResponse = appointments::exchange_places;
+        exchange_bookings(&ExchangeBookingsRequest) -> ChangeResponse =
+            appointments::exchange_places;
         set_modality(&SetModalityRequest) -> ChangeResponse = teleconsultations::set_modality;
         book_series(&BookSeriesRequest) -> BookSeriesResponse = series::book;
         cancel_series(&CancelSeriesRequest) -> SeriesResponse = series::cancel;

@@ -105,7 +105,7 @@ fn selected_blocks(
     Ok(selected_blocks.collect())
 }
 
-/// Returns the holds and bookings in the slot ranges that `selected_blocks` select, sorted by time.
+/// Returns the holds and bookings in the selected slot ranges, sorted by time.
 fn commitments_in_blocks(
     gateway: &GatewayState,
     call: &CallContext,

@@ -9,7 +9,7 @@ use ledger::{Rejection, View};
 use wire::time;
 use wire::v1::{ErrorReason, VisitProblem};
 
-/// The requested visits, and the state before the request.
+/// The visits that a request for a series asks for, with the ledger view from before the request.
 pub(super) struct RequestedVisits<'a> {
     pub view: &'a View,
     pub service: &'a Service,

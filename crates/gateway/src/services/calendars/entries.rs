@@ -36,7 +36,8 @@ pub(super) fn calendar_entries(
     Ok(entries.into_values().collect())
 }
 
-/// Returns the start time and id of the owner's live bookings and recent past visits.
+/// Returns the start time and ID of each live booking and recent past visit of the calendar's owner
+/// (a person or a service).
 fn candidate_bookings(
     index: &CalendarHistory,
     owner: CalendarOwner,

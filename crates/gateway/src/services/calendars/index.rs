@@ -170,7 +170,7 @@ impl CalendarHistory {
         Ok(entries)
     }
 
-    /// The booking with this number; `None` for a bed, or if it is no longer retained.
+    /// Returns the booking with this ID; `None` if it is for a bed, or is no longer retained.
     pub fn booking(&mut self, id: CommitmentId) -> Result<Option<Booking>, HistoryError> {
         if !self.bookings.contains_key(&id) {
             let entries = self.query(HistorySubject::Commitment(id))?;

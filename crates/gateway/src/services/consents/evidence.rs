@@ -58,8 +58,9 @@ impl Proof<'_> {
                 binding.redeem(gateway, call, self.one_time_code, input.request_id()).await?;
                 Some(view.person(person)?.0)
             }
-            // This is a retry, and the lookup failed because the first attempt closed the consent
-            // request. Let it pass, since the ledger will only return its cached response.
+            // The lookup failed only because this is a retry, and the first attempt closed the
+            // consent request. Accept the retry, since the ledger will only return its cached
+            // response.
             Err(_) if view.cached_outcome(&request).is_some() => call.caller.person,
             Err(error) => return Err(error),
         };

@@ -21,8 +21,8 @@ use ledger::{HoldTarget, Rejection, Requester, View};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
-/// The fields that hold a patient's message addresses. They need extra protection, because a
-/// one-time code sent to such an address counts as the person's own consent.
+/// The fields that hold a patient's phone number and e-mail address. They need extra protection,
+/// because a one-time code sent to them counts as the person's own consent.
 pub(super) const CONTACT_FIELDS: [DetailField; 2] = [DetailField::Phone, DetailField::Email];
 
 /// The legal basis for an access; `None` if no basis is needed, because the caller's institution
@@ -143,7 +143,8 @@ impl<'a> Viewer<'a> {
         Some(CaseAccess { person, basis: grounds.flatten(), scope })
     }
 
-    /// Returns how a citizen represents a person; `None` if they are the person.
+    /// Returns the capacity in which the calling citizen represents `person`; `None` if the caller
+    /// is that person.
     fn representation(&self, person: PersonId) -> Result<Option<RepresentationKind>, ApiError> {
         let not_yourself =
             || ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &self.author)]);
@@ -155,8 +156,9 @@ impl<'a> Viewer<'a> {
         Ok(Some(record.kind))
     }
 
-    /// Returns the legal basis for staff who say that a person is at their counter. Any staff
-    /// member can say so, so a consent backed only by one staff member's statement does not count.
+    /// Returns the legal basis on which staff may read the details of a person who they say is at
+    /// their counter. Any staff member can make that claim, so a consent backed only by one staff
+    /// member's statement does not count.
     fn counter_basis(&self, person: PersonId) -> Result<AccessGrounds, Rejection> {
         let institution = self.institution.ok_or(Rejection::RoleMissing)?;
         let legal_basis_for = |purpose| {
@@ -184,9 +186,9 @@ impl<'a> Viewer<'a> {
         named.is_some_and(|(id, _)| id == person) && self.counter_basis(person) == Ok(None)
     }
 
-    /// Whether the caller may book for this person, created one of their cases, or works at the
-    /// facility where one is booked. Any legal basis counts, even one that does not allow reading
-    /// details.
+    /// Returns whether the caller may book for this person, created one of the person's cases
+    /// (referrals, holds or bookings), or works at the facility where such a case is booked. Any
+    /// legal basis counts, even one that does not allow reading details.
     fn treats_patient(&self, person: PersonId) -> bool {
         let has_case = |records: CaseRecords<'_>| {
             (self.is_case_creator(records) || self.has_booking(records))
@@ -264,7 +266,8 @@ impl<'a> Viewer<'a> {
         let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
             .into_iter()
             .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
-        // An emergency covers only the facility that expects, has or discharged the patient.
+        // An emergency is a legal basis only for the facility that is expecting, treating or has
+        // discharged the patient.
         let received = case.commitment.filter(|booking| {
             let is_void = matches!(booking.status, Status::Ended(end) if end != Ending::Fulfilled);
             !is_void && self.works_at(booking.place)
@@ -273,8 +276,9 @@ impl<'a> Viewer<'a> {
         disclosure.or(booked.filter(is_emergency).map(Some))
     }
 
-    /// Returns the emergency basis on which an open referral could get a place at the caller's
-    /// institution. Nobody has to justify that emergency yet, so it never gives access to details.
+    /// Returns the emergency legal basis that would let an open referral get a place at the
+    /// caller's institution. This basis never gives access to the patient's details, because nobody
+    /// is yet required to justify the emergency.
     fn pending_emergency(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Basis> {
         let triage = case.referral.filter(|referral| referral.stage.is_open())?.urgency();
         let requester = Requester { person: Some(person), triage, request_consent: false };

@@ -141,7 +141,7 @@ pub(super) fn decrypt_summary(keys: &Keys, stored: &model::CaseSummary) -> Optio
     v1::CaseSummary::decode(&*plaintext.or_else(|| report_unreadable(&stored.value))?).ok()
 }
 
-/// Returns the operations that move a person's details from older keys to the current one.
+/// Returns the operations that re-encrypt a person's details from older keys to the current key.
 pub(in crate::services) fn rewrap_operations(
     keys: &Keys,
     view: &View,

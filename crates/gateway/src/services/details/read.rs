@@ -66,7 +66,8 @@ impl GatewayState {
         Ok(Some(self.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?))
     }
 
-    /// Journals an attempt that lacks a legal basis, as the ledger does for other requests.
+    /// Journals a read that was denied for lack of a legal basis, as the ledger does for other
+    /// denied requests.
     pub(super) async fn record_denial(
         &self,
         call: &CallContext,

@@ -117,7 +117,7 @@ fn normalized_words(text: &str) -> Vec<String> {
     words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-/// Whether each word of the query starts a word of the name.
+/// Returns whether each word of the query is a prefix of some word of the name.
 fn matches(name: &[String], query: &[String]) -> bool {
     query.iter().all(|start| name.iter().any(|word| word.starts_with(start)))
 }

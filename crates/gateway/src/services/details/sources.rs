@@ -11,8 +11,8 @@ use ledger::operations::PutDetails;
 use ledger::{Operation, Outcome, View};
 use wire::{names, v1};
 
-/// Stores the profile of a verified account. It fills in contact details, but does not replace
-/// those that the person or a counter entered. The sign-in succeeds even if this fails.
+/// Stores the profile of a verified Llave MX account as the person's details. A phone number or
+/// e-mail address that is already stored is not replaced. The sign-in succeeds even if this fails.
 pub(in crate::services) async fn store_from_account(
     gateway: &GatewayState,
     call: &CallContext,

@@ -1,5 +1,6 @@
 //! One-time codes, which prove that a person has their phone at hand. The ledger stores only a
-//! keyed hash of the code, the person, the phone, the use and the institution that asked for it.
+//! keyed hash that covers the code, the person, the phone number, the code's purpose and the
+//! requesting institution.
 
 use super::recipient::preferred_language;
 use super::sender::{report_failure, send_blocking};
@@ -67,7 +68,8 @@ impl CodeContext {
         self.keys.one_time_code_hash(code, &bound_to)
     }
 
-    /// Checks an entered code, and reserves it for this request. A retry of the request passes too.
+    /// Checks an entered one-time code, and marks it as used by this request. A retry of the same
+    /// request is also accepted.
     pub async fn redeem(
         &self,
         gateway: &GatewayState,

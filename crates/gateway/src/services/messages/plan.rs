@@ -1,5 +1,6 @@
-//! Compares a visit with the latest message about it, and decides what to send next. The decision
-//! does not depend on how the visit reached its state, so no event can be missed.
+//! Decides which message to send a patient next, by comparing a visit's current state with the last
+//! message about it. The decision does not depend on individual events, so missing an event cannot
+//! lose a message.
 
 use super::visit::Visit;
 use crate::limits::{CONFIRMATION_AGE_SECONDS_MAX, MESSAGE_RETRY_SECONDS, URGENT_NOTICE_SECONDS};

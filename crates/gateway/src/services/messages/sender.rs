@@ -16,7 +16,8 @@ use replica::{Consistency, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The sender of one medium. Its queue is only a cache of the replicated state.
+/// Sends messages to patients by one medium (phone or e-mail). Its queue is only a cache of the
+/// replicated state.
 pub(super) struct Sender<'a> {
     gateway: &'a GatewayState,
     messenger: &'a Arc<Messenger>,
@@ -41,7 +42,8 @@ struct Queue {
 struct Attempt {
     commitment: CommitmentId,
     sequence: u32,
-    /// `None` if the recipient's address has been removed since the message was queued.
+    /// The message to send; `None` if the recipient's address has been removed since the message
+    /// was queued.
     message: Option<OutgoingMessage>,
 }
 

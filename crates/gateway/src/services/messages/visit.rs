@@ -1,5 +1,5 @@
-//! An appointment as its patient sees it. The bookings of a teleconsultation's participants are one
-//! visit, and so are adjacent slots that were booked together.
+//! A visit: an appointment as its patient sees it. Several bookings can form one visit, namely
+//! those of a teleconsultation's participants, or adjacent slots that were booked together.
 
 use ledger::View;
 use ledger::model::{

@@ -20,8 +20,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use workers::Executor;
 
-/// Runs the worker until its task is aborted. It starts afresh, as on a new leader, whenever a
-/// reload changes the channels.
+/// Runs the message worker until its task is aborted. Whenever a configuration reload changes the
+/// SMS or e-mail channels, the worker discards its state and starts again.
 pub(super) async fn run(gateway: Arc<GatewayState>) {
     let mut updates = gateway.settings.messenger.clone();
     loop {
@@ -88,7 +88,7 @@ struct Candidates {
     watch: Option<Watch>,
     /// The ID at which the sweep continues.
     sweep_from: u64,
-    /// The start of the next sweep, once one has finished.
+    /// When the next sweep (scan of all bookings) starts; set when a sweep finishes.
     paused_until: Option<Instant>,
     /// The unsent messages that the current sweep has found so far.
     backlog: Backlog,
@@ -155,7 +155,8 @@ fn scan(
         |id| sweeps_from.is_some_and(|from| from <= id) && sweep_end.is_none_or(|end| id < end);
     let (mut due, mut unsent, mut backlog) = (Vec::new(), Vec::new(), Backlog::default());
     for id in &ids {
-        // A visit is handled once, through its first booking if that is among the candidates.
+        // Handle each visit only once: skip a visit's later bookings if its first booking is also
+        // in `ids`.
         let visit =
             Visit::for_commitment(&view, *id).filter(|it| it.id == *id || !ids.contains(&it.id));
         let Some(visit) = visit else { continue };

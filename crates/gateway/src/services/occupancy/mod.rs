@@ -1,4 +1,4 @@
-//! The occupancy service.
+//! The occupancy service: current and past bed occupancy by region.
 
 mod current;
 mod selection;

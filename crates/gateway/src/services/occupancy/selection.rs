@@ -77,13 +77,13 @@ impl Selection {
         })
     }
 
-    /// Adds up the selected wards by a key.
+    /// Sums the bed counts of the selected wards, grouped by `key`.
     pub fn sum_by<'a, K: Ord>(&'a self, key: impl Fn(&'a WardRow) -> K) -> BTreeMap<K, Totals> {
         sum(self.all_wards().filter(|ward| self.area == 0 || ward.area == self.area), key)
     }
 }
 
-/// Adds up wards by a key.
+/// Sums the bed counts of the given wards, grouped by `key`.
 pub(super) fn sum<'a, K: Ord>(
     wards: impl Iterator<Item = &'a WardRow>,
     key: impl Fn(&'a WardRow) -> K,
@@ -100,7 +100,7 @@ pub(super) fn round_percent(percent: f64) -> u32 {
     percent.round() as u32
 }
 
-/// Converts beds to their message.
+/// Converts bed counts to a `BedTotals` message.
 pub(super) fn beds_message(beds: Beds) -> v1::BedTotals {
     let Beds { reporting, free, stale } = beds;
     v1::BedTotals { reporting, free, stale, percent: beds.percent().map(round_percent) }

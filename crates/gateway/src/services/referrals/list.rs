@@ -91,7 +91,8 @@ pub(crate) async fn list_referrals(
     Ok(v1::ListReferralsResponse { referrals, next_page_token, revision })
 }
 
-/// Returns a page of referrals whose counter-referral is due.
+/// Returns a page of referrals that are due for a counter-referral (sending the patient back to the
+/// referring facility).
 pub(crate) async fn due_counter_referrals(
     gateway: &GatewayState,
     call: &CallContext,

@@ -10,8 +10,9 @@ use replica::Instant;
 use wire::convert::staff;
 use wire::v1;
 
-/// Returns the caller's display name. A staff login without one gets the `name` claim of the token
-/// in `authorization`. That name is stored in the background, so that signing in needs no quorum.
+/// Returns the caller's display name. If a staff login has no stored name, uses the `name` claim of
+/// the token in `authorization`. That name is stored in the background, so that signing in needs no
+/// quorum.
 pub(crate) fn caller_name(
     gateway: &GatewayState,
     call: &CallContext,
@@ -23,13 +24,14 @@ pub(crate) fn caller_name(
     if let Some(stored) = stored {
         return Some(stored.text.to_string());
     }
-    // Admission has verified this very token, so its claims need no second check.
+    // Admission control has already verified this token, so its claims need no second check.
     let Authentication::Token(caller) = call.caller.authentication else { return None };
     let claims = UnverifiedClaims::read(authorization?.split_once(' ')?.1.trim())?;
     let claimed = v1::DisplayName { text: claims.text("name")?.to_owned(), room: String::new() };
     let name = staff::display_name(member, &claimed).ok()??;
     let text = name.text.to_string();
-    // Try once per interval, so that a failing write is not repeated on every page.
+    // Try to store the name at most once per interval, so that a failing write is not repeated on
+    // every page load.
     if level.supports(Feature::DisplayNames)
         && gateway.read_audit.insert_if_new(("display name", caller.author), Instant::now())
     {

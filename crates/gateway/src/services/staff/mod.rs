@@ -102,8 +102,8 @@ const fn author_if_login(member: StaffMember) -> Option<Author> {
     }
 }
 
-/// Returns those of `logins` whose names the caller may not read. A citizen reads only the names in
-/// their access log, so that the public cannot list the staff.
+/// Returns the logins in `logins` whose display names the caller may not read. A citizen may read
+/// only the names of logins in their own access log, so that the public cannot list the staff.
 async fn hidden_logins(
     gateway: &GatewayState,
     call: &CallContext,

@@ -77,9 +77,9 @@ pub(crate) async fn open_event_stream(
     Ok(until_drained(gateway, call, messages))
 }
 
-/// Returns whether an event is a patient's death that ends a booking at this facility. The
-/// facility's reminder service needs this event, or it would send a cancellation notice to the dead
-/// patient.
+/// Returns whether an event records the death of a patient, and that death ends a booking at
+/// `facility`. The facility's reminder service needs this event, or it would send a cancellation
+/// notice to the dead patient.
 fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) -> bool {
     let EventKind::PersonDied { mistake: None, .. } = event.kind else { return false };
     batch.iter().any(|other| {

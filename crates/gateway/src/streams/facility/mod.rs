@@ -1,5 +1,5 @@
-//! A facility's bidirectional stream: it sends reports, and receives their outcomes and its
-//! commitments.
+//! A facility's bidirectional stream. The facility sends reports, and receives their outcomes and
+//! the changes to its holds and bookings.
 
 mod item;
 
@@ -69,7 +69,7 @@ struct StreamClient {
     caller: CallerIdentity,
 }
 
-/// A stream that is about to begin.
+/// The initial state of a facility stream, prepared before any response is sent.
 struct StreamStart {
     gateway: Arc<GatewayState>,
     sender: StreamClient,

@@ -31,7 +31,7 @@ fn put_request(person: &str, details: v1::PersonDetails) -> v1::PutPersonDetails
     v1::PutPersonDetailsRequest { person, details, request_id, ..Default::default() }
 }
 
-/// Changes Ana's details, and returns the error reason.
+/// Changes the details of the test patient Ana, and returns the error reason (empty on success).
 async fn put_details(caller: &Connection, details: v1::PersonDetails) -> String {
     outcome(
         Details::new(caller.clone())

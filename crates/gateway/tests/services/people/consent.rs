@@ -1,4 +1,5 @@
-//! Cross-institution consent, from the counter to the journal.
+//! Tests consent to care at another institution, from recording it at a counter to its events in
+//! the journal.
 
 use crate::people::registry::{by_curp, curp, keys, register};
 use crate::world::{World, leg, reason, request_id, ward};

@@ -1,4 +1,5 @@
-//! Envelopes, from sealing at the desk to opening at the facility.
+//! Tests envelopes (encrypted patient identity), which a desk seals and the receiving facility
+//! opens.
 
 use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
 use crate::world::{reason, request_id};

@@ -12,7 +12,7 @@ use wire::v1::person_reference::Person as Named;
 /// An operator of the registry.
 const REGISTRAR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
-/// Completes a fictitious CURP with its check digit.
+/// Appends the check digit to the first 17 characters of a fictitious CURP.
 pub fn curp(first: &str) -> String {
     let all = (0..10).map(|digit| format!("{first}{digit}"));
     all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one check digit is valid")

@@ -91,7 +91,8 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
 #[tokio::test]
 async fn stranded_series_keeps_its_gaps() {
     let (world, _) = clinic(ZONE, 40).await;
-    // Two slots a day: the visits are on days 0, 7 and 14, and days 0 to 8 are closed.
+    // The clinic has two slots a day. The series has visits on days 0, 7 and 14, and this test
+    // closes days 0 to 8.
     let (all, mut desk) = (slots(&world).await, world.booking().await);
     desk.book_series(weekly_series(&all[0], 3)).await.expect("all slots are free");
     let (start_time, end_time) = (all[0].start_time, all[18].start_time);

@@ -1,4 +1,5 @@
-//! The summary, list and findings of staff's accesses.
+//! Tests the reports of staff access to personal data: the summary, the list, and the findings of
+//! unusual access.
 
 use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
 use crate::world::{book, request_id, ward};

@@ -163,7 +163,8 @@ impl Cluster {
         Ok(reply(self.client(node).await.sign_in_to_account(request).await)?.token)
     }
 
-    /// Returns a token's caller on each node, once the node has applied `revision`.
+    /// Returns the identity that each node reports for `token`, once that node has applied
+    /// `revision`.
     async fn callers(&self, token: &str, revision: u64) -> Vec<Reply<v1::GetCallerResponse>> {
         let mut callers = Vec::new();
         for (index, node) in self.world.nodes.iter().enumerate() {

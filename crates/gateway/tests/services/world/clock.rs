@@ -10,7 +10,7 @@ use std::cell::Cell;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// Where a fixed clock starts: a Tuesday morning that is not a holiday.
+/// The time at which a fixed test clock starts: a Tuesday morning that is not a holiday.
 const FIXED_START_TIME: &str = "2027-02-09T10:00:00-06:00";
 
 thread_local! {
