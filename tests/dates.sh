@@ -7,7 +7,8 @@ set -euo pipefail
 # Cargo starts each program through this script, so that cargo itself keeps the real clock.
 if [ "${1:-}" = --exec ]; then
   case $CARGO_PKG_NAME in
-    # The other packages take the time as an argument, or simulate it.
+    # Run only these packages. The others never read the wall clock: they take the time as an
+    # argument, or simulate it.
     auth | bench | client | cupo | demo | gateway | input | node | tests | web) ;;
     *) exit 0 ;;
   esac
@@ -30,7 +31,8 @@ if [ -z "$library" ]; then
   exit 2
 fi
 
-# An offset, unlike a start time, gives all processes of a test the same clock.
+# Shift the clock by an offset instead of setting a start time, so that all processes of a test see
+# the same time.
 shifted() {
   local runner="['$PWD/tests/dates.sh','--exec','$library','$offset']"
   cargo "$1" --locked --config "target.'cfg(unix)'.runner=$runner" "${@:2}"

@@ -110,8 +110,8 @@ fn counts_match_the_journal() {
     assert!(sum.requests > 300 && arrived > 100, "{} {arrived}", sum.requests);
 }
 
-/// In each exchange mode, patients cross institutions only by their own consent or in an emergency.
-/// Without consent, only emergencies cross.
+/// In every exchange mode, a patient is treated by another institution only with their consent or
+/// in an emergency. So in the mode without consent, only emergency patients are.
 #[test]
 fn cross_institution_care_has_a_legal_basis() {
     let scenario = small_scenario();

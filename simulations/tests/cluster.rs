@@ -44,7 +44,7 @@ fn regression_seeds_are_documented_and_pass() {
     }
 }
 
-/// A quick check. `simulations run` runs more seeds.
+/// Runs only a few seeds, as a quick check. The `simulations run` command runs many more.
 #[test]
 fn sample_seeds_have_no_violations() {
     for seed in 1_000..1_005 {

@@ -1,5 +1,6 @@
-//! A short model test: a sample of scenarios must match and reach nearly all outcomes, and every
-//! model mutant must be detected.
+//! A short run of the model test. The ledger and the model must agree on a sample of scenarios,
+//! those scenarios must reach nearly all outcomes, and every deliberate error in the model must be
+//! detected.
 
 use simulations::generate::STRESS_KIND_COUNT;
 use simulations::model::ModelMutant;
@@ -67,8 +68,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert!(replay(&shorter, mutant).is_some());
     let fault = replay(&shorter, None).map(|mismatch| mismatch.to_string());
     assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
-    // Require only that shrinking halves the scenario. It cannot remove the earlier commands that
-    // determine the IDs that the failing commands refer to.
+    // Require only that shrinking halves the scenario. Shrinking must keep many earlier commands,
+    // because removing them would change the IDs that the failing commands use.
     let (after, before) =
         (non_tick_command_count(&shorter), non_tick_command_count(&failure.scenario));
     assert!(after * 2 <= before, "{after} of {before}");

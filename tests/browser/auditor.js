@@ -11,7 +11,8 @@ function requestId() {
 }
 
 /**
- * Makes the operator read about enough new people for a finding, even if midnight passes.
+ * Makes the operator read enough people's records to trigger an audit finding of unusual access,
+ * even if the reads are split across midnight.
  * @param {import("./demo.js").Demo} demo
  */
 async function readManyPeople(demo) {

@@ -97,7 +97,8 @@ export const citizenDetailsTasks = {
       await citizen.expectText("Hola, Laura", "citizen-home-named");
       assert.doesNotMatch(await citizen.page.title(), /Laura/);
 
-      // Without a chosen clinic, that of the last booking is offered, and can be saved from it.
+      // If the citizen has not chosen a clinic, the page offers the clinic of their last booking,
+      // and that booking's page can save it as their own.
       await citizen.activate("Mis datos");
       await citizen.activate("Quitar");
       await citizen.open(`${HOME}book`);
@@ -117,7 +118,7 @@ export const citizenDetailsTasks = {
     await citizen.activate(HOUR, ".hours");
     await citizen.expectText(/AtiendeDra?\. /);
     await citizen.activate("Agendar esta cita");
-    // The demo's hospital belongs to another institution.
+    // The demo's hospital belongs to another institution, so the citizen must give consent.
     await citizen.activate("Sí, autorizo");
     const slip = new RegExp(`Paciente${fullName}.*AtiendeDra?\\. .*Consultorio \\d`);
     await citizen.expectText(slip, "citizen-doctor");
@@ -166,7 +167,7 @@ export const citizenDetailsTasks = {
       await citizen.page.selectOption("#language", "es");
       await saveDetails(citizen, { phone: `550000015${Number(script)}` });
       const pattern = /^\d{6} es tu código para verificar/;
-      // The phone is served by the demo's process.
+      // Resume the demo, because its process serves the page that shows patients' messages.
       demo.resume();
       try {
         await citizen.activate("Enviar el código");

@@ -1,4 +1,4 @@
-// A patient of another institution returns to the desk in every state of their consent.
+// Tests the desk's page for a patient of another institution, in every state of their consent.
 
 import assert from "node:assert/strict";
 import { cancelBooking } from "./steps.js";

@@ -83,7 +83,8 @@ export function startBrowser() {
   return chromium.launch({
     executablePath: process.env.CHROMIUM ?? findChromium(),
     args: ["--disable-gpu"],
-    // Chromium spins under the libfaketime of tests/dates.sh. Pages take their time from the server.
+    // Start Chromium without libfaketime (see tests/dates.sh), which makes it busy-loop. It needs
+    // no fake clock, because pages take their time from the server.
     env: { ...process.env, LD_PRELOAD: "" },
   });
 }

@@ -47,7 +47,7 @@ async function closeReferral(desk) {
  * @param {Fixture["demo"]} demo @param {() => Promise<unknown>} send
  */
 async function receiveCode(demo, send) {
-  // The phone is served by the demo's process.
+  // Resume the demo, because its process serves the page that shows patients' messages.
   demo.resume();
   try {
     await send();

@@ -1,4 +1,5 @@
-// Security and failover checks: they must hold for any browser request and any server failure.
+// Checks that the web UI stays secure for any browser request, and keeps working when a server
+// fails.
 
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";

@@ -8,7 +8,7 @@ import { startBrowser, startDemo } from "./demo.js";
 import { createVisitor, PHONE, pageBytes } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
-// Half of the national booking rate at eight in the morning.
+// Run the demo at half of the booking rate expected nationwide at eight in the morning.
 const demo = await startDemo({ facilities: 3000, rate: 165 });
 
 /** @param {string} path @returns {Promise<import("node:http").IncomingMessage>} */
@@ -96,7 +96,7 @@ async function measureIdleScreens() {
 try {
   await measurePhone();
   await measureLatency();
-  // Pause the load, whose variation exceeds the cost of idle screens.
+  // Pause the simulated load, because its CPU use varies by more than the idle screens cost.
   demo.pause();
   await measureIdleScreens();
 } finally {

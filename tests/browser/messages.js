@@ -64,7 +64,7 @@ async function openClinic(demo, serial) {
 /** @type {Record<string, (stage: Fixture) => Promise<void>>} */
 export const messageTasks = {
   async "a patient confirms and cancels from a message"({ citizen, demo, script }) {
-    // The phone is served by the demo's process.
+    // Resume the demo, because its process serves the page that shows patients' messages.
     demo.resume();
     try {
       const { service, person, telephone } = await openClinic(demo, Number(script));

@@ -1,4 +1,4 @@
-// An operator's tasks, and the first page.
+// Browser tests of an operator's tasks and of the web UI's front page.
 
 import assert from "node:assert/strict";
 

@@ -1,5 +1,5 @@
-// External sign-in: staff at a certified OpenID Connect provider, citizens at a mock of Llave MX. A
-// server picks up both at its next start.
+// Starts the external sign-in providers: a certified OpenID Connect provider for staff, and a mock
+// of Llave MX for citizens. A server uses them only after its next start.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -68,7 +68,7 @@ const dateOf = (slot) =>
  */
 async function openSlotsNow(demo, service) {
   const { timeZone } = (await demo.call("ward", service.split("/services/")[0])).facility;
-  // The task needs its first appointments to stay today's.
+  // Wait out the last minutes before midnight, so that the first slots stay on today's date.
   while (new Date().toLocaleTimeString("en-GB", { timeZone }) >= "23:56") await sleep(1000);
   const row = { stepSeconds: 60, lengthSeconds: 60, columns: 2, capacity: 4 };
   const start = Date.now() + 3000;

@@ -109,7 +109,11 @@ export async function createVisitor(browser, address, options = {}) {
       ]);
       return readFileSync(await file.path(), "utf8");
     },
-    /** Waits for a text. With a name, also audits the page. @param {string | RegExp} text */
+    /**
+     * Waits until the page shows `text`. If `name` is given, also checks the page for problems
+     * such as accessibility violations, and reports them under that name.
+     * @param {string | RegExp} text
+     */
     async expectText(text, name = "") {
       const main = page.locator("main");
       await main
@@ -142,7 +146,7 @@ export async function createVisitor(browser, address, options = {}) {
   return self;
 }
 
-/** Estimates the Tab presses to a control; negative is backwards. @param {Element} target */
+/** Estimates how many Tab presses reach `target`; negative for Shift+Tab. @param {Element} target */
 function tabsTo(target) {
   const all = document.querySelectorAll("a, button, summary, input, select, textarea, [tabindex]");
   const stops = Array.from(all).filter((item) => item.checkVisibility());

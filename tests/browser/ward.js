@@ -24,7 +24,10 @@ async function reportBeds(demo, free, occupied = 2) {
   await demo.call("ward", "capacities:report", { counts });
 }
 
-/** Submits a form as a page restored by Back would. @param {Fixture["ward"]} ward @param {string} form */
+/**
+ * Submits the saved HTML of a form again, as a user would after pressing the Back button.
+ * @param {Fixture["ward"]} ward @param {string} form
+ */
 async function resubmit(ward, form) {
   await ward.page.locator("main").evaluate((main, html) => {
     main.insertAdjacentHTML("beforeend", `<div id="restored">${html}</div>`);
@@ -32,7 +35,7 @@ async function resubmit(ward, form) {
   await ward.activate(/./, "#restored");
 }
 
-/** Returns the markup of the form with a button. @param {Fixture["ward"]} ward @param {string} row @param {string} label */
+/** Returns the HTML of the form in `row` whose button has this `label`. @param {Fixture["ward"]} ward @param {string} row @param {string} label */
 const formOf = (ward, row, label) =>
   ward.page
     .locator(`${row} form`, { hasText: label })
@@ -93,7 +96,8 @@ export const wardTasks = {
     await ward.expectUpdate(/67 años · hombre.*Neumonía <b>grave/, "ward-home");
     assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
     assert.ok(!(await ward.page.innerText("main")).includes(NAME), "no name before accepting");
-    // Name the ward, because one that declined earlier ranks below the isolation ward.
+    // Pick the general ward by name. It may not be listed first, because a ward that declined an
+    // earlier offer ranks below the isolation ward.
     await ward.activate(/Aceptar.*adultos(?!,)/, row);
     await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
     const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);

@@ -82,7 +82,7 @@ async function enrolPatient(demo, clinic) {
     sequence: 1,
     lines: [{ person, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
   });
-  // Half a year from any birthday.
+  // Make the patient 67.5 years old, so that the age shown cannot change during the test.
   const born = new Date(Date.now() - 67.5 * 365.25 * 24 * HOUR_MS);
   const details = {
     fullName: NAME,
@@ -138,8 +138,9 @@ async function expectNoTrace({ page }) {
 }
 
 /**
- * Books an appointment whose reminder is due shortly, and returns its folio. A confirmation that
- * is sent after that time replaces the reminder, so a slow machine books again with more to spare.
+ * Books an appointment whose reminder is due shortly, and returns its folio (booking number). If
+ * the confirmation message is sent after the reminder is due, no reminder follows. So on a slow
+ * machine, this cancels the booking and tries again with a later slot.
  * @param {Day} day @returns {Promise<string>}
  */
 async function book(day, spareMs = 20_000) {
@@ -214,7 +215,7 @@ async function referWithConsent({ desk, ward, patient }) {
   return id;
 }
 
-/** Returns the folio of the bed. @param {Day} day @param {string} id the referral's ID */
+/** Accepts the referral, and returns the bed's booking number. @param {Day} day @param {string} id the referral's ID */
 async function accept({ demo, desk, ward }, id) {
   await ward.expectUpdate(new RegExp(`Referencia ${id}.*${AGE} · hombre.*${REASON}.*${CLINIC}`));
   await expectNone(ward, NAME);

@@ -86,7 +86,8 @@ fn running_children(parent: u32) -> Vec<u32> {
     processes.filter(|process| parent_if_running(*process) == Some(parent)).collect()
 }
 
-/// Binds the lock port that reserves the default ports, so that the demo picks other ports.
+/// Binds the port that a demo uses as a lock on the default ports. The demo in this test then finds
+/// them taken and picks others.
 fn reserve_default_ports() -> Option<TcpListener> {
     TcpListener::bind("127.0.0.1:7409").ok()
 }
@@ -98,12 +99,12 @@ async fn stop_signal_leaves_no_process_and_no_file() {
     // that, because children get the default action instead.
     let _handler = signal(SignalKind::hangup()).expect("a handler can be installed");
     for (arguments, child_count, signal) in [
-        // Three servers and the echo server: the measurement is running.
+        // Four children (three servers and the echo server) mean that the measurement has started.
         ("bench unary --facilities 32 --for 300s", 4, Signal::TERM),
-        // The servers are still starting.
+        // Send the signal while the servers are still starting.
         ("bench failover --facilities 32", 3, Signal::INT),
         ("bench bulk --facilities 32 --for 300s", 1, Signal::HUP),
-        // The second of two clusters is starting.
+        // Send the signal while the benchmark's second cluster is starting.
         ("bench login --facilities 32 --for 300s", 7, Signal::TERM),
         (DEMO_COMMAND, 3, Signal::TERM),
         (DEMO_COMMAND, 3, Signal::INT),

@@ -219,7 +219,8 @@ impl Scenario {
         self.assert_rejected(&again, 5, "NOTHING_TO_DECIDE").await;
     }
 
-    /// Issues and signs a card and verifies it offline. Replacing the card revokes it.
+    /// Issues and signs a patient's health card and verifies it offline. Then checks that replacing
+    /// the card revokes the old one.
     async fn issue_and_replace_card(&self, ana: &str, newborn: &str) {
         let (key, keys, revocation_list) =
             (self.path("sign.toml"), self.path("keys.toml"), self.path("void"));

@@ -89,11 +89,11 @@ families() {
 wards() {
   local id patient
   cupo facility reopen "OCIMB00098$1" bed-general
-  # More beds than are registered, so the ward has a claim.
+  # Report more beds than are registered, so that the ledger stores a claim for the extra beds.
   ward cupo ward report "OCIMB00098$1" bed-general --free 25 --occupied 3
   cupo ward list "OCIMB00098$1"
   cupo facility close "OCIMB00098$1" bed-general
-  # The arrival closes this referral.
+  # Request a referral that the patient's arrival below then closes.
   patient=$(patient "$1-Z")
   desk cupo referral request --origin CMIMS000215 --kind bed --area emergency --person "$patient"
   id=$(desk value id booking create $ours/bed-emergency --person "$patient" --triage red)

@@ -27,7 +27,8 @@ const EVICTABLE_FIELDS: [&str; 2] = ["place", "person"];
 /// and been evicted from the ledger.
 const AGENDA_EVENTS: [&str; 3] = ["quotas_set", "slots_blocked", "slots_unblocked"];
 
-/// A released data set, served by the current binary.
+/// The data directory that an earlier release wrote, and the node that serves it with the current
+/// binary.
 struct ReleasedData {
     node: Node,
     directory: PathBuf,
@@ -112,7 +113,8 @@ impl ReleasedData {
         }
     }
 
-    /// Asserts that every response recorded by the release is contained in the current response.
+    /// Repeats each query that the release recorded, and asserts that the current response still
+    /// contains everything in the recorded one.
     async fn assert_responses_preserved(&self) {
         let recordings = fs::read_dir(self.directory.join("answers"))
             .expect("the archive contains recorded responses");

@@ -35,7 +35,7 @@ build_image() {
   base=$("${buildah[@]}" from "${policy[@]}" scratch)
   cp -a "$debian/." "$("${buildah[@]}" mount "$base")"
   "${buildah[@]}" commit "${policy[@]}" --rm "$base" debian
-  # This folder replaces the stage that compiles.
+  # Put the prebuilt binary in a folder that replaces the Containerfile's `build` stage.
   install -D --strip "$binary" "$work/build/image/usr/bin/cupo"
   "${buildah[@]}" build "${policy[@]}" --isolation chroot --pull=never -f cluster/Containerfile \
     --ulimit nofile=1024:1024 --ulimit nproc=4096:4096 \

@@ -1,4 +1,4 @@
-//! A hung node: its connections stay open, but it never responds.
+//! Tests a cluster with a hung node, whose connections stay open but which never responds.
 
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;

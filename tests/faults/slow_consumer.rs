@@ -46,10 +46,12 @@ const OPERATIONS_PER_MESSAGE: usize = 4_000;
 /// The memory limit for all slow consumers together, in bytes.
 const CONSUMER_MEMORY_BYTES_MAX: u64 = 160 << 20;
 
-/// The idle timeout of a connection that sends nothing, plus a margin.
+/// How long to wait for a node to close a connection that sends nothing: the node's idle timeout
+/// plus a margin.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(13);
 
-/// The timeout of a connection that does not answer keep-alive pings, plus a margin.
+/// How long to wait for a node to close a connection that does not answer keep-alive pings: the
+/// node's timeout plus a margin.
 const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -63,8 +65,8 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let (began, ward) =
         (Instant::now(), format!("{}/services/{WARD_SERVICE}", desk.country.facilities[6]));
 
-    // Send enough reports to fill the node's event buffer for lagging watchers first, so that the
-    // buffer is part of the memory baseline.
+    // First send enough reports to fill the buffer in which the node keeps events for lagging
+    // watchers, so that the memory baseline includes that buffer.
     let mut reports = ReportingWard { client: cluster.client(), ward, sequence: 1 };
     reports.send(REPORT_MESSAGE_COUNT).await;
     let before = cluster.nodes[node_index].resident_bytes();

@@ -1,4 +1,4 @@
-//! Checks that crates depend downward only.
+//! Checks that each crate depends only on crates in lower layers of the architecture.
 
 use super::tidy::manifests;
 use std::collections::BTreeSet;

@@ -3,7 +3,8 @@
 use super::monitored_cluster::{self, eventually, health, http_request, spare_address, token};
 use serde_json::Value;
 
-/// The conditions that depend on the machine that runs the tests.
+/// The health conditions that may appear because of the machine that runs the tests, regardless of
+/// the cluster's state.
 const HOST_DEPENDENT_CONDITIONS: [&str; 3] =
     ["CupoDiskLow", "CupoDiskSlow", "CupoFrequentElections"];
 

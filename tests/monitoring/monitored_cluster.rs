@@ -81,8 +81,8 @@ fn certificate_command(folder: &Path, arguments: &str) {
     run(command).expect_success();
 }
 
-/// Returns an address that is reserved for this cluster but is not a node's client address. The
-/// first three are the nodes' metrics listeners.
+/// Returns an unused address among the ports reserved for this cluster. Indexes 0 to 2 are the
+/// addresses on which the nodes serve metrics.
 pub fn spare_address(cluster: &Cluster, index: usize) -> String {
     let mut address: SocketAddr = cluster.nodes[0].address.parse().expect("a socket address");
     address.set_port(address.port() + 3 + index as u16);

@@ -1,4 +1,4 @@
-//! The Helm chart, as far as it can be checked without Kubernetes.
+//! Runs the checks of the Helm chart that need no Kubernetes cluster.
 
 use crate::support::program::{cupo, isolated_command, root, run};
 

@@ -22,7 +22,7 @@ use wire::v1::{self, ErrorReason};
 const INITIAL_KEY_FILE_TEXT: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f\"\n";
 
-/// The number of different CURPs that `TestPerson` has.
+/// The number of different CURPs (personal ID codes) that `TestPerson::new` can generate.
 const PEOPLE_MAX: usize = 1_000;
 
 /// Replaces a key file, as Kubernetes updates a secret.
@@ -112,8 +112,8 @@ async fn curp_resolves_to_same_person_during_key_rotation() {
     let load = async {
         let mut people = Vec::new();
         while !is_done.load(Ordering::Relaxed) {
-            // Alternate between a new CURP and a known one, whose token is then replaced by one
-            // made with the current key.
+            // Alternately register a new CURP and a known one. Registering a known CURP replaces
+            // its stored token with one made with the current key.
             if people.len() < PEOPLE_MAX {
                 people.push(register_at_all_nodes(&client, people.len()).await);
             }

@@ -87,7 +87,7 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
 
     let mut errors = finish_pinned_load(desk, &pinned_desk, pinned_load).await;
     // tonic cancels a call that it had queued for a closing connection, instead of sending it on
-    // the next one. The retry succeeds, or it would be listed as timed out.
+    // the next one. Ignore that error: if the retry had failed too, `errors` would list a timeout.
     errors.retain(|error| error != "(Cancelled)");
     assert_eq!(errors, [""; 0], "requests to the drained node failed");
     assert_rejected(
@@ -160,8 +160,8 @@ fn start_pinned_load(cluster: &Cluster, desk: &Desk, index: usize) -> (Desk, Loa
     (pinned_desk, load)
 }
 
-/// Waits for more bookings from the `pinned` desk, which uses only one node. Adds its history to
-/// that of `desk`, and returns the errors that `pinned` saw.
+/// Waits for more bookings from `pinned_desk`, which uses only one node. Adds its history to that
+/// of `desk`, and returns the errors that `pinned_desk` saw.
 async fn finish_pinned_load(desk: &Desk, pinned_desk: &Desk, load: Load) -> Vec<String> {
     let before = pinned_desk.history.granted_count();
     wait_until("the node books", async || pinned_desk.history.granted_count() > before + 5).await;

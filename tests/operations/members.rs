@@ -12,7 +12,7 @@ use tokio::task::JoinSet;
 /// needs the checkpoint to catch up.
 const RETAINED_ENTRIES: u64 = 2_000;
 
-/// Time limit for writing that many entries.
+/// How long the test may take to write more than `RETAINED_ENTRIES` log entries.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -77,7 +77,8 @@ async fn settings_status_column(cluster: &Cluster, key: &str) -> Vec<String> {
 
 const SLOWER_TIMING_EDIT: (&str, &str) =
     ("maximum_milliseconds = 400", "maximum_milliseconds = 500");
-/// Moves the peer ports to free ones that the test cluster has reserved.
+/// An edit of `cluster.toml` (old text, new text) that moves the peer ports to free ports that the
+/// test cluster has reserved.
 const PEER_PORT_EDIT: (&str, &str) = ("peer_port_offset = 100", "peer_port_offset = 104");
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -86,7 +87,8 @@ async fn shared_settings_change_node_by_node_under_load() {
     let (desk, load) = start_load(&cluster).await;
     let change = [SLOWER_TIMING_EDIT, PEER_PORT_EDIT, (r#"["MX"]"#, r#"["CL", "MX"]"#)];
 
-    // Giving up after the first restart leaves the change unfinished.
+    // With `--wait 1ms`, the command gives up after the first restart and leaves the change
+    // unfinished.
     wait_until("the first restart", async || {
         let interrupted = apply_when_ready(&cluster, &change, &["--wait", "1ms"]).await;
         assert!(interrupted.err.contains("The change is unfinished"), "{}", interrupted.err);

@@ -58,8 +58,8 @@ async fn upgrade(packed: &Path) {
     let early_upgrade = cluster.cli(&UPGRADE_ARGS).await;
     if new > old {
         assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
-        // Either binary may respond. Its error says "supports" in the current one and "knows" in
-        // the released ones.
+        // Either binary may answer, so accept both wordings of the error: the current binary says
+        // "supports", and the released ones say "knows".
         let expected = ["supports", "knows"].map(|verb| format!("node {} {verb} {old}", last + 1));
         assert!(
             expected.iter().any(|text| early_upgrade.err.contains(text)),

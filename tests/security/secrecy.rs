@@ -39,10 +39,11 @@ const PEOPLE_WITH_NOTES: usize = 4;
 const PRIVATE_DETAILS: [&str; 4] =
     ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
 
-/// Enables the trace level, and the debug level of the libraries that are otherwise quiet.
+/// A log filter that enables the trace level, and the debug level for libraries that are silenced
+/// by default.
 const LOG_FILTER: &str = "trace,openraft=debug,h2=debug,hyper=debug,tonic=debug,tower=debug";
 
-/// Enables the trace level of the libraries that handle a request's headers, too.
+/// A log filter that also enables the trace level for the libraries that handle request headers.
 const LOG_FILTER_WITH_HEADERS: &str = "trace,h2=trace,hyper=trace,tonic=trace,tower=trace";
 
 fn curp_reference(text: &str) -> Option<v1::PersonReference> {

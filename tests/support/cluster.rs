@@ -29,7 +29,8 @@ const NODES_MAX: u16 = 8;
 /// Offset from a node's real port to the port of the proxy in front of it.
 const PROXIED_PORT_OFFSET: u16 = 5;
 
-/// Allows one cluster at a time: on a small machine, two would starve each other of CPU.
+/// A lock that lets only one test cluster run at a time. On a small machine, two would starve each
+/// other of CPU.
 static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
 
 /// Waits until no other cluster of this process is running, and blocks new ones while the guard is

@@ -26,7 +26,8 @@ pub enum Outcome {
     Unknown,
     /// The place was granted and confirmed.
     Booked { id: u64, place: String },
-    /// The place has been held since `since` and will never be confirmed.
+    /// The client has held the place since the time `since` and will never confirm it, so the hold
+    /// must expire.
     Abandoned { id: u64, since: Instant },
     /// The hold was released, or the booking was cancelled.
     Ended { id: u64 },

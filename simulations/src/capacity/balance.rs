@@ -202,8 +202,8 @@ impl PublishedTables {
     }
 }
 
-/// Tightens the minimum and maximum in `bounds` of each cell in `line`, using the fact that the
-/// line's last cell is the sum of the others.
+/// Tightens the minimum and maximum in `bounds` of each cell in `line` (a row or column along any
+/// axis), using the fact that the line's last cell is the sum of the others.
 fn tighten_bounds(bounds: &mut BTreeMap<CellIndex, (u64, u64)>, line: &[CellIndex]) {
     let Some((sum, parts)) = line.split_last() else { return };
     let low: u64 = parts.iter().map(|at| bounds[at].0).sum();

@@ -26,8 +26,8 @@ pub struct GroupKey {
     pub state: u8,
 }
 
-/// The outcomes of a group. Each request is counted in exactly one of `near`, `far`, `late` and
-/// `none`.
+/// The outcomes of a group of patients. Each request is counted in exactly one of `near`, `far`,
+/// `late` and `unplaced`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutcomeCounts {
     /// Number of requests.
@@ -228,13 +228,13 @@ impl Counters {
         self
     }
 
-    /// Returns the outcomes of each group.
+    /// Returns the outcomes of each group of patients: by category, covering institution and state.
     #[must_use]
     pub const fn groups(&self) -> &BTreeMap<GroupKey, OutcomeCounts> {
         &self.groups
     }
 
-    /// Returns the summed outcomes of a category's groups that match `filter`.
+    /// Returns the summed outcomes of the patients in `category` whose `GroupKey` matches `filter`.
     #[must_use]
     pub fn sum(&self, category: Category, filter: impl Fn(&GroupKey) -> bool) -> OutcomeCounts {
         let mut sum = OutcomeCounts::default();

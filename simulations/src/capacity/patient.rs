@@ -53,7 +53,7 @@ pub const VISIT_LATEST_SECONDS: u64 = 28 * 86_400;
 /// A category of patients that is counted separately, because different rules apply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Category {
-    /// An emergency, which may cross institutions without consent.
+    /// An emergency patient, who may be treated by another institution without consent.
     Emergency,
     /// A non-emergency admission.
     Bed,
@@ -87,7 +87,8 @@ impl Category {
 }
 
 impl Patient {
-    /// Returns the need, as a referral states it.
+    /// Returns the kind of place that the patient needs, as the `NeedKind` that a referral request
+    /// takes.
     #[must_use]
     pub const fn need_kind(&self) -> NeedKind {
         match self.need {

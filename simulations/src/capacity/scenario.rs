@@ -71,7 +71,7 @@ pub struct InitialPatient {
 pub struct FacilityClosure {
     /// Index of the facility.
     pub establishment: usize,
-    /// The day at whose start it closes, counted from 0.
+    /// The day on which the facility closes, counted from 0. It closes at the start of that day.
     pub day: u32,
 }
 
@@ -99,9 +99,9 @@ pub struct Assumption {
     pub source: &'static str,
 }
 
-/// The three institutions that exchange patients (IMSS, ISSSTE and IMSS-Bienestar). Each entry is
-/// an institution's code, and the institution codes in facilities' CLUES identifiers that count as
-/// that institution.
+/// The three institutions that exchange patients (IMSS, ISSSTE and IMSS-Bienestar). Each entry
+/// pairs an institution's code with the codes that the simulation merges into it, as they appear in
+/// a CLUES (facility code).
 const INSTITUTIONS: [(&str, &[&str]); 3] = [
     ("IMS", &["IMS"]),
     ("IST", &["IST"]),

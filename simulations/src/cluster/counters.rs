@@ -33,9 +33,9 @@ pub enum Activity {
     CheckpointTaken,
     /// A node took a checkpoint on request.
     CheckpointRequested,
-    /// A node installed a checkpoint from a peer.
+    /// A node installed a checkpoint that it received from a peer.
     CheckpointInstalled,
-    /// A log was purged.
+    /// A node purged old entries from its raft log.
     LogPurged,
     /// A patient got a place at an institution that does not cover them, on this kind of legal
     /// basis.
@@ -50,12 +50,12 @@ pub enum Activity {
     WeeksChanged,
 }
 
-/// The result of a request or message.
+/// The result of a client request or of a call between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CallResult {
-    /// It succeeded.
+    /// The request or call succeeded.
     Done,
-    /// It was rejected.
+    /// The request or call was rejected.
     Rejected,
     /// The outcome is unknown, or no response arrived.
     Unknown,
@@ -107,7 +107,7 @@ pub enum WriteKind {
     Countersign,
     /// End a judicial order.
     EndOrder,
-    /// Justify an emergency.
+    /// Record why an emergency patient was treated at another institution.
     Justify,
     /// Change the policy.
     Policy,
@@ -127,7 +127,7 @@ pub enum WriteKind {
     Advance,
     /// Close a referral.
     Close,
-    /// Record a counter-referral.
+    /// Record a counter-referral, which sends the patient back to the referring facility.
     Return,
     /// Set a ward's intake rules.
     Intake,

@@ -1,4 +1,5 @@
-//! The tiny country of a run. It has few places, so that clients contend for them.
+//! The few facilities, wards and slots that a simulation run books. There are so few that clients
+//! contend for them.
 
 use super::clients::people::{self, institution};
 use super::clock::START_SECONDS;

@@ -26,7 +26,7 @@ pub struct FailoverConfig {
     pub election: ElectionTiming,
     /// How many of every thousand disk syncs stall, on each machine.
     pub stall_permille: u32,
-    /// Duration of a stall.
+    /// How long a stalled disk sync takes.
     pub stall_duration: Duration,
 }
 
@@ -44,7 +44,7 @@ pub struct FailoverResult {
 
 /// Number of desks that book and cancel.
 const DESK_COUNT: u32 = 8;
-/// Maximum time to wait for the next booking.
+/// How long to wait for a booking to succeed after the leader loses power.
 pub const FAILOVER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Timeout of one attempt, the same as in the CLI.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5);

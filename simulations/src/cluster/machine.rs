@@ -1,4 +1,4 @@
-//! One simulated machine. Its disk and clock survive restarts; its task group does not.
+//! One simulated machine. Its disk and clock survive a restart, but its running tasks do not.
 
 use super::background::run_workers;
 use super::clock::NodeClock;
@@ -28,7 +28,7 @@ pub struct Machine {
     pub id: u64,
     pub disk: MemoryDisk,
     pub clock: Arc<NodeClock>,
-    /// The highest feature level that its binary supports.
+    /// The highest feature level that the machine's binary supports.
     pub level: FeatureLevel,
     /// The node's election timeouts.
     pub election: ElectionTiming,
@@ -36,7 +36,7 @@ pub struct Machine {
     pub checkpoint: CheckpointPolicy,
     segment_bytes: u64,
     ring_limits: EventRingLimits,
-    /// Whether a checkpoint was requested and the observer has not yet seen it.
+    /// Whether a checkpoint was requested from this node and the `Observer` has not counted it yet.
     pub checkpoint_requested: bool,
     /// Whether its disk is nearly full or read-only.
     pub disk_restricted: bool,
@@ -192,7 +192,7 @@ impl Machine {
         self.start_count
     }
 
-    /// Returns whether a checkpoint was requested since the last call.
+    /// Returns whether a checkpoint was requested from this node since this method was last called.
     pub fn take_checkpoint_request(&mut self) -> bool {
         std::mem::take(&mut self.checkpoint_requested)
     }

@@ -27,7 +27,7 @@ pub struct NetworkConditions {
     pub duplicated_permille: u32,
 }
 
-/// Healthy conditions: a network within one city.
+/// The conditions of a healthy network, modelled on links within one city.
 pub const HEALTHY_NETWORK: NetworkConditions =
     NetworkConditions { latency_micros: (200, 900), lost_permille: 0, duplicated_permille: 0 };
 
@@ -55,7 +55,8 @@ struct NetworkState {
     /// cut a node's power.
     triggered_ids: BTreeSet<u64>,
     trap: Option<InstallTrap>,
-    /// Nodes whose power was cut by an `InstallTrap`, and that the supervisor has not handled yet.
+    /// The nodes that lost power while installing a checkpoint (see `InstallTrap`) and that
+    /// `World::supervise` has not handled yet.
     trapped_nodes: Vec<u64>,
     /// For each node, the number of `PeerCall::Install` calls that it has received since a peer
     /// last offered it a checkpoint.

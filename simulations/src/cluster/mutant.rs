@@ -12,7 +12,7 @@ use std::ops::Range;
 pub enum Mutant {
     /// The disk reports a successful sync without syncing.
     SyncsLie,
-    /// For a while, followers acknowledge entries that they have discarded.
+    /// For part of the run, followers acknowledge log entries without storing them.
     AppendsAcknowledgedUnread,
     /// Every read-index call (a node asking the leader how far the log is committed) returns index
     /// 0, so linearizable reads do not wait for newer entries.

@@ -49,7 +49,7 @@ pub enum Fault {
     Isolate,
     /// The leader is isolated.
     IsolateLeader,
-    /// A node can only send, or only receive.
+    /// A node's links are cut in one direction, so that it can only send or only receive.
     OneWay,
     /// Random directed links are cut.
     CutRandomLinks,
@@ -65,7 +65,7 @@ pub enum Fault {
     ClockDrift,
     /// Syncs take up to 400 ms.
     SlowDisk,
-    /// The disk is fast again.
+    /// A slow disk returns to its normal sync speed.
     FastDisk,
     /// A disk is nearly full.
     FullDisk,
@@ -84,10 +84,10 @@ pub enum Fault {
 /// Counts of one kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FaultCounts {
-    /// Number of times it was injected.
+    /// The number of times that the fault was injected.
     pub planned: u64,
-    /// Number of times it had an effect, such as blocking a message, failing a sync or stopping a
-    /// running node.
+    /// The number of times that the fault had an effect, such as blocking a message, failing a sync
+    /// or stopping a running node.
     pub effective: u64,
 }
 
@@ -135,15 +135,15 @@ pub struct Nemesis {
 
 /// Whether a fault had an effect.
 enum FaultEffect {
-    /// It had an effect.
+    /// The fault had an effect.
     Hit,
-    /// It had no effect.
+    /// The fault had no effect.
     Missed,
     /// The fault had an effect if the link cut with this ID blocked a message, or the `InstallTrap`
     /// with this ID cut a node's power.
     Cut(u64),
-    /// The fault had an effect if an operation on the disk of the machine with this ID has failed
-    /// since. The counters are that disk's failure counts when the fault was injected.
+    /// The fault had an effect if this machine's disk has failed an operation since the fault was
+    /// injected. Holds the machine's ID and the disk's failure counts at the time of injection.
     Disk(u64, FaultCounters),
 }
 
@@ -151,9 +151,10 @@ enum FaultEffect {
 const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
 /// Timeout for raising the feature level.
 const FEATURE_LEVEL_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time for all healthy nodes to learn the leader and each other's progress.
+/// How long to wait so that all healthy nodes learn who the leader is and how far each other's logs
+/// have got.
 const GOSSIP_SETTLE_TIME: Duration = Duration::from_millis(1_500);
-/// Time for a node with a rolled-back disk to be detected and replaced.
+/// How long to wait for the cluster to detect and replace a node whose disk was rolled back.
 const DETECTION_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a graceful stop may take before the node is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(2);

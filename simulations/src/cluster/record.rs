@@ -9,11 +9,12 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 pub struct RecordedRequest {
     /// The client's number.
     pub client: u32,
-    /// The author's principal. Each request for a place uses a different principal.
+    /// The principal (user number) that sent the request. Each request for a place uses a different
+    /// one, so that the checkers can match grants to requests.
     pub principal: u64,
     /// The requested operation.
     pub operation: Operation,
-    /// When it was first sent, in microseconds.
+    /// When the request was first sent, in microseconds since the start of the run.
     pub started: u64,
     /// The time of the response, and the response. `None` while the outcome is unknown.
     pub response: Option<(u64, Applied)>,
@@ -24,15 +25,15 @@ pub struct RecordedRequest {
 /// One client read, and the state that it returned.
 #[derive(Clone, Debug)]
 pub struct RecordedRead {
-    /// When it was sent, in microseconds.
+    /// When the read was sent, in microseconds since the start of the run.
     pub started: u64,
     /// The requested consistency.
     pub consistency: Consistency,
     /// The returned revision.
     pub revision: u64,
-    /// The state digest at that revision.
+    /// The digest of the ledger's state at the returned revision.
     pub digest: Digest,
-    /// The node that served it.
+    /// The ID of the node that served the read.
     pub node: u64,
 }
 

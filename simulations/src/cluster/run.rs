@@ -71,7 +71,8 @@ type Tasks = Vec<tokio::task::JoinHandle<()>>;
 const DESK_COUNT: u32 = 5;
 /// Number of watchers.
 const WATCHER_COUNT: u32 = 2;
-/// Time limit after healing for all requests to finish and all nodes to converge.
+/// How long the cluster has, once all faults have ended, to finish all requests and bring all nodes
+/// to the same revision.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Duration of the final phase without client requests. It is longer than any desk's hold, so that
@@ -342,7 +343,7 @@ pub struct NodeHistory {
     pub revision: u64,
     /// The log's time when the history was read.
     pub moment: Moment,
-    /// The state, which may be slightly ahead of the events.
+    /// The node's ledger state, which may be a few revisions newer than `events`.
     pub view: Arc<View>,
     /// The state's digest.
     pub digest: ledger::Digest,
@@ -356,7 +357,8 @@ pub struct NodeHistory {
     pub voters: Vec<u64>,
     /// The ledger invariant that the state violates, if any.
     pub violation: Option<String>,
-    /// Integrity errors found on a disk without injected corruption.
+    /// The errors that the integrity check found on the node's disk. Not set for a disk that the
+    /// simulation corrupted on purpose.
     pub corruption: Option<IntegrityReport>,
 }
 

@@ -46,7 +46,8 @@ pub struct World {
     pub scheduled_starts: BTreeMap<u64, Instant>,
     /// When each machine's clock was last far ahead.
     clock_ahead_at: BTreeMap<u64, Instant>,
-    /// Whether so many clocks were far ahead at once that the log's time may have followed them.
+    /// Whether so many clocks were far ahead at once that the log's timestamps may have followed
+    /// them instead of the true time.
     pub clocks_skewed: bool,
     /// Violations found while starting and supervising nodes.
     pub violations: Vec<Violation>,

@@ -147,8 +147,8 @@ impl CommandDraft<'_> {
     }
 
     /// Generates a `Correct` operation, which undoes an arrival or ending that was recorded by
-    /// mistake, usually for a booking in that state. If the feature level does not support
-    /// corrections yet, sometimes returns the operation that raises it instead.
+    /// mistake. It usually targets a booking that has arrived or ended. If the feature level does
+    /// not support corrections yet, sometimes returns an operation that raises the level instead.
     pub fn correct_booking(&mut self) -> Operation {
         if !self.model.level.supports(Feature::Corrections) && self.rng.once_in(4) {
             return Operation::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });

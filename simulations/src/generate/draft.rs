@@ -109,9 +109,9 @@ impl CommandDraft<'_> {
         (!self.rng.once_in(6)).then_some(Author { principal, role })
     }
 
-    /// Generates the person and facility that a command's caller acts as, usually ones that are
-    /// entitled to `operation`. Returns an empty context if the feature level does not support
-    /// ownership checks yet.
+    /// Generates the caller context of a command: the caller's facility and the person whom the
+    /// caller acts for. They are usually ones that may perform `operation`. Returns an empty
+    /// context if the feature level does not support ownership checks yet.
     pub fn caller_context(&mut self, operation: &Operation) -> CallerContext {
         if !self.model.level.supports(Feature::OwnershipChecks) {
             return CallerContext::default();

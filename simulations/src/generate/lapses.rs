@@ -23,7 +23,8 @@ use ledger::{Command, Operation};
 /// Number of booked visits. The patient decides to keep the first, and makes no decision about the
 /// others.
 const BOOKED_VISIT_COUNT: u64 = 3;
-/// The patient's time to decide, in seconds.
+/// How long the patient has to decide whether to keep a booking that lost its legal basis, in
+/// seconds.
 const PATIENT_DECISION_SECONDS: u32 = 60;
 
 impl CommandDraft<'_> {

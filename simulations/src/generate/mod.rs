@@ -50,8 +50,8 @@ const MEAN_ENTRIES_PER_SCENE: u32 = 16;
 /// Mean number of entries between two commands that advance a referral by a valid step.
 const MEAN_ENTRIES_PER_REFERRAL_STEP: u32 = 4;
 
-/// Mean number of entries between two commands at a clinic with practitioners (see
-/// `CommandDraft::practitioner_entry`).
+/// Mean number of log entries between two scheduling commands that target a service with
+/// practitioners (see `CommandDraft::practitioner_entry`).
 const MEAN_ENTRIES_PER_PRACTITIONER_STEP: u32 = 5;
 
 /// One entry of the log.

@@ -178,8 +178,8 @@ pub(super) fn person_number(index: u64) -> PersonId {
     PersonId(NonZeroU128::MIN.saturating_add(first | u128::from(index)))
 }
 
-/// Returns the identifier token for an index. Indices 2n and 2n + 1 get tokens with the same upper
-/// 64 bits, to test collisions in that prefix.
+/// Returns the token of the personal identifier with this index. Indices 2n and 2n + 1 get tokens
+/// with the same upper 64 bits, to test collisions in that prefix.
 pub(super) fn link(index: u64) -> Link {
     let token = u128::from(index / 2) << 64 | u128::from(index);
     let version = if index.is_multiple_of(7) { NonZeroU8::MAX } else { NonZeroU8::MIN };

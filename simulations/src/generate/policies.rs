@@ -194,7 +194,8 @@ impl CommandDraft<'_> {
         }
     }
 
-    /// Generates a rule that is usually in force, but may start soon, end soon, or omit an action.
+    /// Generates a policy rule that accepts this kind of legal basis. The rule is usually in force,
+    /// but may start soon, end soon, or omit an action.
     fn permissive_rule(&mut self, kind: BasisKind) -> Rule {
         let mut rule = if kind == BasisKind::ConsentRequest {
             consent_request_rule()

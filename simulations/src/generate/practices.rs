@@ -208,7 +208,8 @@ impl CommandDraft<'_> {
         staffed.map(|agenda| agenda.service).collect::<BTreeSet<_>>().into_iter().collect()
     }
 
-    /// Generates a series at the same time on two consecutive days.
+    /// Generates an operation that books a series of two visits, at the same time on consecutive
+    /// days.
     fn two_day_series(&mut self, service: ServiceId) -> Operation {
         let first = self.rng.pick(&self.model.slots_of(service));
         let first = first.map_or(self.now, |(_, time)| time.start);

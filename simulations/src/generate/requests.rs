@@ -10,10 +10,11 @@ use ledger::{Command, Operation};
 
 /// Maximum number of commands stored for retries.
 const RETRY_HISTORY_MAX: usize = 96;
-/// Maximum number of streams in use.
+/// The maximum number of bulk request streams that the generated clients use at once.
 const ACTIVE_STREAMS_MAX: usize = 4;
 
-/// The commands and streams that a scenario's clients remember.
+/// The commands that the generator has already sent and may retry, and its open bulk request
+/// streams.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RequestHistory {
     sent_commands: Vec<Command>,

@@ -1,6 +1,6 @@
-//! Short scripted scenes for one person: a legal basis allows a cross-institution booking, or
-//! appears to; then the basis changes; then someone acts on the booking. Random commands would
-//! rarely combine these steps.
+//! Short scripted sequences of commands (scenes) for one patient. First the patient gets a place at
+//! another institution, on a legal basis that may or may not be valid. Then that basis changes, and
+//! finally someone acts on the booking. Random commands would rarely combine these steps.
 
 use super::Entry;
 use super::draft::CommandDraft;
@@ -146,7 +146,7 @@ impl CommandDraft<'_> {
         }
     }
 
-    /// Adds a change that ends, weakens or replaces the legal basis.
+    /// Adds commands to the scene that end, weaken or replace the legal basis of its booking.
     fn change_basis(&mut self, scene: &mut ScriptedScene) {
         let later = self.now.plus_seconds(3_600);
         let (channel, witness) = (Channel::App, None);

@@ -21,7 +21,8 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation};
 
-/// Number of kinds of stress sequence. Consecutive seeds cycle through them.
+/// The number of different stress sequences (scripted commands that reach the ledger's limits).
+/// Consecutive seeds cycle through them.
 pub const STRESS_KIND_COUNT: u64 = 10;
 /// The kind of stress sequence (`seed % STRESS_KIND_COUNT`) that must run before any policy is
 /// installed.
@@ -29,8 +30,7 @@ const PRE_POLICY_STRESS_KIND: u64 = 9;
 
 pub(super) const TELECONSULTATION: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED_SERVICE_KIND: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
-/// The facility that the stress sequences register for themselves gets its CLUES (facility code)
-/// from this number.
+/// The serial number in the CLUES (facility code) of the facility that a stress sequence registers.
 const FIRST_CLUES_NUMBER: u32 = 900_000;
 /// The code of an institution that covers only one test patient: the person numbered
 /// `person_number(PATIENT_INDEX)`.
@@ -64,14 +64,14 @@ impl CommandDraft<'_> {
         Entry { moment: self.now, commands }
     }
 
-    /// Exceeds the limit on institutions.
+    /// Returns commands that register more institutions than the ledger allows.
     fn too_many_institutions(&self) -> Vec<Command> {
         let letter = |number: usize| char::from(b'A' + (number % 26) as u8);
         let codes = (0..INSTITUTIONS_MAX + 1).map(|n| format!("X{}{}", letter(n / 26), letter(n)));
         codes.map(|code| Command::without_request_id(put_institution(&code))).collect()
     }
 
-    /// Exceeds the limit on services per facility.
+    /// Returns commands that give one facility more services than the ledger allows.
     fn too_many_services(&self) -> Vec<Command> {
         let codes = 0..SERVICES_PER_FACILITY_MAX;
         let services = codes
@@ -83,7 +83,7 @@ impl CommandDraft<'_> {
             .into()
     }
 
-    /// Exceeds the limit on agendas per service.
+    /// Returns commands that give one service more agendas than the ledger allows.
     fn too_many_agendas(&self) -> Vec<Command> {
         let tele = self.next_service_id();
         let mut commands = vec![Command::without_request_id(

@@ -157,8 +157,8 @@ impl CommandDraft<'_> {
         commands
     }
 
-    /// Adds one-bed services, each of a different bed area, to the facility of `ward`. Their number
-    /// is one more than the limit on a person's open consent requests.
+    /// Adds one-bed services, each of a different bed area, to the facility of `ward`. It adds one
+    /// more service than the number of consent requests that a person may have open.
     fn add_bed_services(&self, ward: ServiceId) -> Vec<Command> {
         let areas = BedArea::ALL.into_iter().zip(extra_bed_services(ward));
         let services = areas.map(|(area, service)| {
@@ -198,7 +198,8 @@ impl CommandDraft<'_> {
     }
 }
 
-/// Returns the services of [`CommandDraft::add_bed_services`], whose IDs follow the ward's.
+/// Returns the IDs of the services that [`CommandDraft::add_bed_services`] creates. They come right
+/// after the ID of `ward`.
 fn extra_bed_services(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
     (1..=CONSENT_REQUESTS_PER_PERSON_MAX as u32 + 1).map(move |more| ServiceId(ward.0 + more))
 }

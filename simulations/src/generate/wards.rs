@@ -16,8 +16,8 @@ impl CommandDraft<'_> {
         })
     }
 
-    /// Generates a ward's acknowledgement that a bed is free again, usually for an ended commitment
-    /// whose bed the ward has not returned yet.
+    /// Generates a ward's acknowledgement that a bed is free again. It usually names an ended
+    /// commitment whose bed the ward has not acknowledged yet.
     pub fn acknowledge_freed_bed(&mut self) -> Operation {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
         let service = self.pick_service(|service| service.ward.as_ref().is_some_and(waits));
@@ -140,8 +140,9 @@ impl CommandDraft<'_> {
         }
     }
 
-    /// Picks a report's `exceptions`: some of the five newest commitment numbers up to
-    /// `accounted_through`, which the report then does not account for.
+    /// Picks the commitments that a ward report lists as `exceptions`, meaning that its bed counts
+    /// do not include them. They are chosen from the five highest commitment numbers up to
+    /// `accounted_through`.
     fn pick_exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
         if !self.rng.once_in(2) {
             return Vec::new();

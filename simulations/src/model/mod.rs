@@ -39,7 +39,7 @@ use ledger::model::{
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The whole state, as plain maps.
+/// The reference model's copy of the whole ledger state, stored in plain maps.
 #[derive(Clone, Debug, Default)]
 pub struct Model {
     /// The timestamp of the last entry.
@@ -118,7 +118,7 @@ pub struct Model {
     pub referrals: BTreeMap<ReferralId, Referral>,
     /// The next referral ID.
     pub next_referral: u64,
-    /// The time at which each author's tokens were revoked.
+    /// For each author whose access tokens were revoked, the time of the revocation.
     pub logins_ended_at: BTreeMap<Author, Moment>,
     /// The shared calendar feeds, by owner.
     pub calendars: BTreeMap<CalendarOwner, Calendar>,
@@ -216,7 +216,8 @@ impl Model {
             Acknowledge acknowledge_freed_bed, CountBeds count_beds, PublishAgenda publish_agenda,
             BlockSlots block_slots, WithdrawAgenda withdraw_agenda, Hold hold, Confirm confirm,
             Release release, Extend extend, Cancel cancel, Arrive arrive, Discharge discharge,
-            Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute, Correct correct_booking,
+            Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute,
+            Correct correct_booking,
             RegisterPerson register_person, LinkPerson link_person, UnlinkPerson unlink_person,
             MergePersons merge_persons, ErasePerson erase_person, RecordDeath record_death,
             Represent add_representative, EndRepresentation end_representation,
@@ -236,7 +237,8 @@ impl Model {
             PutSchedule put_schedule, RollSchedule roll_schedule,
             QueueMessage queue_message, RecordDelivery record_delivery, RecordCall record_call,
             AnswerLink answer_via_link, IssueCode issue_code, EnterCode enter_code,
-            Attend confirm_attendance, JoinWaiting join_waiting_list, LeaveWaiting leave_waiting_list,
+            Attend confirm_attendance, JoinWaiting join_waiting_list,
+            LeaveWaiting leave_waiting_list,
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
             PutDetails put_details, VerifyPhone verify_phone, RewrapDetail rewrap_detail,
@@ -246,7 +248,7 @@ impl Model {
             Operation::Exchange(operation) => self.exchange_places(*operation),
             Operation::EndLogins(operation) => self.revoke_logins(operation.author),
             Operation::PutCalendar(operation) => self.put_calendar(operation.owner, operation.hash),
-            // Audit records of reads and exports change no state.
+            // An operation that records a read or an export for auditing does not change the state.
             Operation::RecordRead(operation) => {
                 self.resolve_person(operation.person).map(|_| Done::Plain)
             }

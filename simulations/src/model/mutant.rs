@@ -7,13 +7,14 @@
 pub enum ModelMutant {
     /// A hold is still live at its deadline.
     HoldOutlivesDeadline,
-    /// A report is taken to account for one commitment fewer than its watermark
-    /// (`accounted_through`) says.
+    /// The model treats a ward report as including one commitment fewer than its
+    /// `accounted_through` field says.
     WatermarkOffByOne,
-    /// A report is taken to account even for the commitments that it lists as exceptions.
+    /// The model treats a ward report as including even the commitments that it lists as
+    /// exceptions.
     ExceptionsIgnored,
-    /// When a commitment that the last report accounts for ends, its bed becomes free before the
-    /// ward acknowledges that.
+    /// The bed of an ended commitment becomes free at once, although the ward's last report counted
+    /// it as taken and the ward has not acknowledged it as free.
     AccountedBedFreedEarly,
     /// A bed that the ward acknowledged as free is still added to the free beds after a newer
     /// report.
@@ -22,16 +23,17 @@ pub enum ModelMutant {
     ReportRepeated,
     /// A report with unchanged counts refreshes the ward's report time.
     UnchangedReportRefreshes,
-    /// A report's freshness is taken from when it arrived, even if its beds were counted long
-    /// before.
+    /// The model measures a ward report's age from when it arrived, instead of from when the beds
+    /// were counted.
     OldCensusRefreshes,
     /// A ward's report becomes stale a second too early.
     StaleTooEarly,
     /// Extending a hold keeps its old fencing token instead of issuing a new one.
     FencingStays,
-    /// A command exactly at its deadline is rejected as too late.
+    /// A command that is applied exactly at its deadline is rejected as too late.
     RejectedAtDeadline,
-    /// A request ID reused with a different body gets the first response.
+    /// A different request that reuses a request ID gets the original request's response instead of
+    /// a rejection.
     ReusedIdAccepted,
     /// A rejection is not cached under its request ID.
     RejectionNotCached,
@@ -45,8 +47,8 @@ pub enum ModelMutant {
     BookableAtStart,
     /// A booked bed becomes free when its patient misses the arrival deadline.
     OverdueFreesBed,
-    /// A booking that was already overdue when the policy introduced a time limit for overdue
-    /// bookings never ends.
+    /// A booking never ends if it was already overdue when the policy introduced a time limit for
+    /// overdue bookings.
     OverdueForEver,
     /// Cancelling a booking does not cancel the bookings that were made together with it.
     CancelledAlone,
@@ -67,7 +69,7 @@ pub enum ModelMutant {
     PolicyDateIgnored,
     /// A booking that awaits the patient's decision never times out.
     UndecidedNeverDue,
-    /// A person's consents are lost in a merge.
+    /// A person's consents are lost when their record is merged into another.
     MergeLosesConsents,
     /// A hold is confirmed while its consent request is unanswered.
     UnansweredConfirmed,
@@ -75,7 +77,7 @@ pub enum ModelMutant {
     StaleProposalApplied,
     /// The candidate places sent along with a referral request (its initial offering) are ignored.
     AdviceIgnored,
-    /// The first acceptance leaves the other offers open.
+    /// When a facility accepts a referral's offer, the referral's other offers stay open.
     LostOffersStayOpen,
     /// A service that declined or did not answer gets another offer.
     DeclinedOfferedAgain,
@@ -98,9 +100,10 @@ pub enum ModelMutant {
     ClosedKeepsPlace,
     /// A ward's reserved beds are given to other institutions' patients.
     ReserveIgnored,
-    /// A person's referrals are lost in a merge.
+    /// A person's referrals are lost when their record is merged into another.
     MergeLosesReferrals,
-    /// A search is escalated a second too late.
+    /// A referral that has found no place in time is escalated to the operators one second too
+    /// late.
     EscalatedTooLate,
     /// A booked bed's arrival deadline is not extended when the referred patient sets off for the
     /// facility.
@@ -129,13 +132,15 @@ pub enum ModelMutant {
     /// The next week of a shift gets a separate agenda instead of extending the shift's weekly
     /// agenda.
     WeekNotContinued,
-    /// A weekly agenda keeps weeks of slots at its end that the schedule no longer needs.
+    /// A weekly agenda keeps its last weeks of slots even when the schedule no longer includes
+    /// them.
     WeeksNotCut,
     /// A whole weekly agenda is evicted when only its first week is over.
     AllWeeksEvicted,
     /// A practitioner can have patients in two services at once.
     PractitionerIgnored,
-    /// A booking does not narrow the time range of its patient's waiting-list entry.
+    /// A patient's waiting-list entry keeps its full time range after the patient books a visit,
+    /// instead of being narrowed.
     EntryNotNarrowed,
 }
 

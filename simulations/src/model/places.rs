@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// The free capacity of every place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FreePlaces {
-    /// For each ward: the number of free beds, and of commitments without a bed.
+    /// For each ward, the number of free beds and the number of commitments that exceed its beds.
     pub beds: BTreeMap<ServiceId, (u32, u32)>,
     /// The free capacity of each slot, by agenda.
     pub slots: BTreeMap<AgendaId, Vec<u8>>,
@@ -237,8 +237,8 @@ impl Model {
         Err(reasons.into_iter().next().unwrap_or(Rejection::Taken))
     }
 
-    /// Returns a new booking's deadline. A bed waits for its patient for a limited time; a slot's
-    /// booking ends with its agenda.
+    /// Returns a new booking's deadline. A bed is kept for its patient for a limited time. A slot's
+    /// booking lasts until its agenda ends.
     pub(super) fn booking_deadline(&self, place: Place, arrival_seconds: u32) -> Moment {
         match place {
             Place::Slot(_) => Moment::MAX,

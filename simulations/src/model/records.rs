@@ -17,11 +17,12 @@ pub struct Facility {
     pub profile: FacilityProfile,
     /// Whether it is open, closed or merged.
     pub status: FacilityStatus,
-    /// Its other CLUES codes, oldest first.
+    /// The facility's other CLUES codes, oldest first.
     pub aliases: Vec<Alias>,
     /// Its services by code.
     pub services: BTreeMap<ServiceCode, ServiceId>,
-    /// The keys that envelopes for it may be sealed to, newest last.
+    /// The keys with which senders may encrypt patient data (envelopes) for this facility, newest
+    /// last.
     pub envelope_keys: Vec<EnvelopeKey>,
 }
 
@@ -38,7 +39,7 @@ pub struct Service {
     pub open: bool,
     /// Its intake rules.
     pub intake: Intake,
-    /// Its record of unreliable behaviour, such as ignoring offers.
+    /// The service's record of unreliable behaviour, such as ignoring referral offers.
     pub unreliability: Unreliability,
     /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
@@ -53,21 +54,20 @@ pub struct Service {
 /// The beds of a service.
 #[derive(Clone, Debug, Default)]
 pub struct Ward {
-    /// The number of beds, and whether it is proposed or confirmed.
+    /// The ward's registered number of beds, and whether an operator has confirmed it.
     pub registered: Registered,
     /// The last report.
     pub last_report: Option<WardReport>,
-    /// The ward's claim to have more beds than the confirmed number, if it has reported more.
+    /// Set if the ward has reported more beds than its confirmed number.
     pub excess_claim: Option<ExcessClaim>,
     /// When the ward last sent a fresh report or a heartbeat. Closing the service resets it to zero
     /// until the ward reports again.
     pub reported_at: Moment,
     /// When the beds were last counted. `None` at feature levels that do not record this.
     pub counted_at: Option<Moment>,
-    /// The number of the newest commitment.
+    /// The number of the ward's newest hold or booking. Each ward numbers its own sequentially.
     pub last_number: u64,
-    /// The number of the ward's newest commitment (`last_number`) at the last time that the ward
-    /// had free beds.
+    /// The value that `last_number` had when the ward last had free beds.
     pub eased_through: u64,
     /// Number of patients whose recorded status (arrived or not) contradicts the last report.
     pub contradiction_count: u32,
@@ -87,7 +87,8 @@ pub struct WardReport {
     pub beds: BedCount,
     /// Number of free and usable beds.
     pub available: u32,
-    /// The watermark: the report accounts for all commitments up to this number.
+    /// The report's bed counts include the ward's commitments up to this number, apart from
+    /// `exceptions`.
     pub accounted_through: u64,
     /// The numbers of the commitments, up to `accounted_through`, that the report does not account
     /// for.
@@ -106,8 +107,8 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// The blocked slots.
     pub blocked: BTreeSet<u16>,
-    /// The slots in `dropped` that staff had also closed manually. They stay blocked if the
-    /// schedule includes them again.
+    /// The slots that are no longer in the schedule (`dropped`) and that staff had also closed
+    /// manually. They stay blocked if the schedule includes them again.
     pub closed: BTreeSet<u16>,
     /// The sessions that its slots belong to, with their quotas and the overbooking setting.
     pub sessions: Option<Sessions>,
@@ -133,7 +134,7 @@ pub struct Commitment {
     pub status: Status,
     /// Its position among the commitments that one request granted together.
     pub group_position: GroupPosition,
-    /// Whether the patient is overdue.
+    /// Whether the patient has missed the arrival deadline.
     pub overdue: bool,
     /// Its fencing token: the revision at which it was granted or last extended.
     pub fencing: Revision,
@@ -141,7 +142,7 @@ pub struct Commitment {
     pub deadline: Moment,
     /// When it was granted.
     pub granted_at: Moment,
-    /// How long the bed waits for the patient once booked, in seconds.
+    /// How long a booked bed is kept for the patient to arrive, in seconds.
     pub arrival_seconds: u32,
     /// The patient.
     pub person: Option<PersonId>,
@@ -160,15 +161,15 @@ impl Ward {
         })
     }
 
-    /// Returns the numbers of the commitments that the last report accounts for, that have ended
-    /// since, and whose beds the ward has not acknowledged as free.
+    /// Returns the numbers of the commitments whose beds the ward has yet to acknowledge as free.
+    /// These are the commitments that the last report counted and that have ended since.
     #[must_use]
     pub fn awaiting_return(&self) -> BTreeSet<u64> {
         self.ended_since.difference(&self.acknowledged_free).copied().collect()
     }
 
-    /// Clears the last report, and the records of commitments that ended and beds that were
-    /// acknowledged since that report.
+    /// Forgets the last report, together with the commitments that have ended and the beds that
+    /// were acknowledged as free since it was sent.
     pub fn clear_report(&mut self) {
         self.last_report = None;
         self.ended_since.clear();

@@ -45,11 +45,12 @@ pub struct Stream {
 pub struct RequestCache {
     /// Individual requests, by ID.
     pub by_id: BTreeMap<u128, CachedRequest>,
-    /// IDs created before this time are rejected, in milliseconds since 1970.
+    /// Request IDs that were created before this time are rejected. In milliseconds since 1970.
     pub floor_millis: u64,
     /// Bulk streams by ID.
     pub streams: BTreeMap<u128, Stream>,
-    /// Unknown streams created before this time are rejected, in milliseconds since 1970.
+    /// A stream that is not in the cache is rejected if its ID was created before this time. In
+    /// milliseconds since 1970.
     pub stream_floor_millis: u64,
 }
 

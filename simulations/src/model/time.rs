@@ -146,9 +146,9 @@ impl Model {
         together.into_iter().for_each(|member| self.end_commitment(member, Ending::Expired));
     }
 
-    /// Handles an agenda, or one week of a weekly agenda, that is long past. Each call ends one of
-    /// its live bookings as unreported, newest first. When none is left, evicts the agenda or the
-    /// week.
+    /// Cleans up an agenda, or one week of a weekly agenda, whose slots ended long ago. Each call
+    /// ends the newest of its live bookings with the outcome "unreported". When no booking is left,
+    /// evicts the agenda or the week.
     fn on_agenda_due(&mut self, id: AgendaId) {
         let (row, shape) = (self.agendas[&id].next_evicted_row(), self.agendas[&id].shape);
         let is_past =

@@ -83,8 +83,9 @@ impl Model {
         }
     }
 
-    /// Applies a manual bed count. Unlike a report, it does not say which commitments it accounts
-    /// for, so it is taken to account for the patients who had arrived by the time of the count.
+    /// Applies a manual bed count. Unlike a ward report, a manual count does not say which
+    /// commitments it includes, so the model assumes that it includes the patients who had arrived
+    /// by then.
     pub(super) fn count_beds(&mut self, operation: &CountBeds) -> Result<Done, Rejection> {
         let ward = self
             .require_open_service(operation.service)?

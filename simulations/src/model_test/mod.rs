@@ -40,8 +40,9 @@ pub struct Failure {
     pub scenario: Vec<Entry>,
 }
 
-/// Applies a seed's scenario of `commands` commands, plus its stress sequence, to both the ledger
-/// and the model. `mutant` makes the model wrong, to test the comparison itself.
+/// Applies a seed's scenario to both the ledger and the model. The scenario has `commands` random
+/// commands plus the seed's stress sequence. `mutant` injects a deliberate error into the model, to
+/// test that the comparison detects it.
 #[must_use]
 pub fn run(seed: u64, commands: u64, mutant: Option<ModelMutant>) -> Report {
     let mut generator = Generator::new(seed);

@@ -26,8 +26,9 @@ const RARE_BOOKING_ERRORS: &str = "Forgotten OtherPerson Expired AlreadyReleased
 const PLACE_ERRORS: &str = "UnknownService FacilityClosed ServiceClosed WrongKind \
     CapacityUnconfirmed NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun \
     Blocked SlotTwice";
-/// The rejections for an unavailable place that was offered or booked earlier. That place is known
-/// to have existed, so `UnknownService` and `UnknownSlot` are left out.
+/// The rejections that an operation gets if a place that was offered or booked earlier is no longer
+/// available. Unlike `PLACE_ERRORS`, the list omits `UnknownService` and `UnknownSlot`, because the
+/// place is known to have existed.
 const OFFERED_PLACE_ERRORS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
@@ -41,8 +42,8 @@ const CLINIC_ERRORS: &str =
     "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
 /// Rejections of operations on two people.
 const TWO_PEOPLE_ERRORS: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
-/// Rejections that come from taking a slot for a patient, which several operations do by running a
-/// hold internally. The coverage check requires them only for `Hold` itself.
+/// The rejections that an operation can get when it holds a slot for a patient as one of its steps.
+/// The coverage check requires them only for the `Hold` operation itself.
 const SLOT_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned \
     PersonDied PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// The rejections of a schedule whose slots have already ended, or whose service would have too

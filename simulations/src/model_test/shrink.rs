@@ -18,7 +18,7 @@ pub fn shrink(scenario: &[Entry], mutant: Option<ModelMutant>) -> Vec<Entry> {
     regroup(&reduce(replaced, Strategy::Remove, mutant))
 }
 
-/// Returns the number of commands in a scenario that are not plain ticks.
+/// Returns the number of commands in a scenario, excluding the `Tick` commands that do nothing.
 #[must_use]
 pub fn non_tick_command_count(scenario: &[Entry]) -> usize {
     let commands = scenario.iter().flat_map(|entry| &entry.commands);

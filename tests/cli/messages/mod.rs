@@ -197,8 +197,8 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
     clinic.run(&format!("message called {} --no-answer", bookings[1])).await;
     clinic.wait_for_messages(" --unreached", &[failed]).await;
 
-    // Closing the day changes the bookings, so both patients are listed as unreached again, even
-    // the one whom staff already phoned.
+    // Closing the day changes both bookings, so both patients are listed again as not yet informed,
+    // even the one whom staff already phoned.
     let booking = clinic.run(&format!("booking get {}", bookings[2])).await;
     let day = &text(&booking["slot_start_time"])[..10];
     clinic.run(&format!("schedule close {} general-practice --day {day}", clinic.clues)).await;

@@ -17,8 +17,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use traffic::Traffic;
 
-/// The number of desks. Several are needed so that one that waits for a paused node does not stop
-/// the load.
+/// The number of simulated booking desks. With several, the load continues while one desk waits for
+/// a paused node.
 const DESK_COUNT: u32 = 4;
 
 /// The number of patients per clinic. A clinic has 896 places, so some are still free at the end.

@@ -13,7 +13,7 @@ use std::path::Path;
 /// there. All faults that need no restart still apply to this node.
 pub const NEVER_RESTARTED_NODE: usize = 0;
 
-/// Three voters and one read replica.
+/// The number of nodes in the cluster: three voters and one read replica.
 const NODE_COUNT: usize = 4;
 
 /// A fault, or a maintenance operation.
@@ -25,7 +25,7 @@ pub enum Fault {
     KillFollower,
     /// A node is paused with `SIGSTOP` until the other nodes notice that it is silent.
     Pause,
-    /// The leader's links to its peers are cut until they notice.
+    /// The leader's links to its peers are cut until the peers notice that it is unreachable.
     CutLinks,
     /// A graceful restart.
     Restart,
@@ -71,7 +71,8 @@ impl Nemesis {
             cluster.slow_down_elections(6);
         }
         let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
-        // The nodes get no list of members, or they would use its addresses to bypass the proxy.
+        // Remove the member list from `cluster.toml`. Otherwise the nodes would connect to the
+        // addresses in it and bypass the proxy.
         let (settings, _) = text.split_once("[[members]]").expect("the file lists members");
         let file = cluster.directory().join("cluster-of-nodes.toml");
         fs::write(&file, settings.to_owned() + &configure_backups(cluster.directory()))
@@ -91,8 +92,8 @@ impl Nemesis {
         nemesis
     }
 
-    /// Injects a fault, waits for the load to make progress despite it, and ends it. Returns the ID
-    /// of the affected node.
+    /// Injects a fault, waits until the load makes progress despite the fault, and then ends the
+    /// fault. Returns the ID of the affected node.
     pub async fn inject(&mut self, fault: Fault, rng: &mut StdRng, traffic: &Traffic) -> u64 {
         let index = self.choose_node(fault, rng).await;
         let id = self.cluster.nodes[index].id;
@@ -230,7 +231,8 @@ impl Nemesis {
 
     /// Waits until the leader is uploading the continuous backup.
     pub async fn wait_for_backup(&self) {
-        // Members' addresses are those of the proxy, which carries no client calls.
+        // Pass the nodes' real addresses. The member list has the proxy's addresses, and the proxy
+        // does not forward client calls.
         let addresses: Vec<_> =
             self.cluster.nodes.iter().map(|node| node.address.as_str()).collect();
         self.run(&format!("snapshot status --cluster {}", addresses.join(","))).await;

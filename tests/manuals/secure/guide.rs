@@ -9,12 +9,12 @@
 use super::shell::Shell;
 use crate::support::program::root;
 
-/// A command of a page.
+/// One command that a page of the operations manual tells the reader to run.
 pub struct Step {
-    /// The heading that it is under, without its `#` signs.
+    /// The heading of the section that contains the command, without its `#` signs.
     pub heading: String,
     pub command: String,
-    /// The error reason with which it must fail.
+    /// The error reason that the command must fail with, or `None` if it must succeed.
     reason: Option<String>,
 }
 

@@ -11,10 +11,11 @@ use guide::read_steps;
 use shell::Shell;
 use std::fmt::Write;
 
-/// The section of the install guide that leads from nothing to a cluster with hospitals.
+/// The heading of the install guide's section that sets up a new cluster and imports its hospitals.
 const FIRST_STEPS_HEADING: &str = "Run on several machines";
 
-/// Defines a test for each `name: "page.md"`. If headings follow, it runs only their steps.
+/// Defines a test for each `name: "page.md"` entry. If the entry also lists headings, the test runs
+/// only the steps under those headings.
 macro_rules! pages {
     ($($name:ident: $page:literal $(, $heading:literal)*;)*) => {$(
         #[tokio::test]
@@ -49,7 +50,8 @@ async fn run_page(page: &str, headings: &[&str]) {
     steps.iter().for_each(|step| step.run(&mut shell));
 }
 
-/// Follows the first steps of the install guide, and fills in the template on the way.
+/// Runs the first steps of the install guide, which start a pilot cluster. Replaces the facility
+/// template that one step creates with a sheet of sample hospitals.
 async fn start_pilot() -> Shell {
     let mut steps = read_steps("install.md");
     steps.retain(|step| step.heading == FIRST_STEPS_HEADING);
@@ -58,7 +60,8 @@ async fn start_pilot() -> Shell {
     for step in steps {
         step.run(&mut shell);
         if let Some(file) = step.command.strip_prefix("cupo facility template ") {
-            // The reader recognises a table by its contents, not by its extension.
+            // Write CSV whatever the file's extension is: the import detects the format from the
+            // contents.
             std::fs::write(shell.home().join(file), sample_hospital_sheet())
                 .expect("a writable file");
         }

@@ -1,4 +1,5 @@
-//! Tests `cupo setup`, its scripts and the service sheet beyond the manual's steps.
+//! Tests the behaviour of `cupo setup`, its scripts and the facility import sheet that the manual's
+//! steps do not cover.
 
 use super::shell::Shell;
 use super::start_pilot;
@@ -6,7 +7,7 @@ use crate::support::cluster::first_free_port;
 
 const SETUP_COMMAND: &str = "cupo setup pilot --machine 10.0.0.1,10.0.0.2,10.0.0.3";
 
-/// Prints the checksum of every file of the set-up.
+/// A shell command that prints the checksum of every file that `cupo setup` wrote.
 const CHECKSUM_COMMAND: &str = "find pilot -type f | sort | xargs sha256sum";
 
 #[tokio::test]

@@ -1,4 +1,5 @@
-//! An operator's shell, whose machines are folders on this one. See `stand-in.sh`.
+//! A shell in which tests run an operator's commands. Each remote machine is simulated by a local
+//! folder; see `stand-in.sh`.
 
 use crate::support::cluster::acquire_cluster_lock;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root};

@@ -47,13 +47,13 @@ sudo() {
   exec "$@"
 }
 
-# Prints a setting of the installed unit, for the instance.
+# Prints the setting $1 of the installed systemd unit, with %i replaced by the instance name.
 setting() {
   sed -z 's/\\\n/ /g' "$DESTDIR/etc/systemd/system/cupo@.service" |
     sed -n "s/%i/${unit#*@}/g; s/^$1=//p" | relocate
 }
 
-# Runs the unit's command, and restarts it as the unit says, for as long as it is wanted.
+# Runs the unit's command and restarts it as the unit file specifies, until the unit is stopped.
 supervise() {
   local status
   while [ -e "$run.wanted" ]; do
@@ -68,7 +68,7 @@ supervise() {
   rm -f "$run.active"
 }
 
-# Starts the unit. It also waits until the node answers, as someone who types the next command does.
+# Starts the unit and waits until the node answers, as an operator would before the next command.
 start() {
   local socket tenths folder=$DESTDIR/var/lib/cupo/node-${unit#*@}
   [ ! -e "$run.active" ] || return 0

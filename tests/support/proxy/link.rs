@@ -16,7 +16,8 @@ pub struct LinkFaults {
     /// Whether the link is blocked. Data waits, as with TCP retransmission, and new connections are
     /// accepted but not forwarded.
     pub blocked: bool,
-    /// Reset counter. Incrementing it resets the link's connections in the middle of a message.
+    /// The number of resets requested so far. Incrementing it makes the proxy reset the link's open
+    /// connections in the middle of a message.
     pub resets: u32,
 }
 
@@ -44,7 +45,7 @@ impl Links {
         Self { nodes, conditions, rng: Arc::new(Mutex::new(StdRng::seed_from_u64(seed))) }
     }
 
-    /// Changes the condition of one directed link.
+    /// Changes the faults of the link from node `from` to node `to`.
     pub fn change(&self, from: usize, to: usize, change: impl FnOnce(&mut LinkFaults)) {
         let index = from * self.nodes + to;
         self.conditions.send_modify(|conditions| change(&mut conditions[index]));
@@ -59,7 +60,8 @@ impl Links {
         });
     }
 
-    /// Waits until both directions are unblocked, as a handshake requires.
+    /// Waits until neither direction between two nodes is blocked, because a TCP handshake needs
+    /// both.
     pub(super) async fn wait_until_unblocked(&self, from: usize, to: usize) {
         let (up, down) = (from * self.nodes + to, to * self.nodes + from);
         let mut conditions = self.conditions.subscribe();

@@ -16,7 +16,7 @@ const CHUNKS_MAX: usize = 64;
 /// How one direction of a proxied connection ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PumpExit {
-    /// The sender closed it cleanly.
+    /// The sender closed its side of the connection cleanly.
     Closed,
     /// The connection was reset or broke.
     Reset,

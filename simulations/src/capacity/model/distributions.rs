@@ -80,7 +80,7 @@ pub const fn max_wait_seconds(triage: Triage) -> u32 {
 /// How long a patient waits for a visit offer before going elsewhere, in seconds. Assumed.
 pub const VISIT_MAX_WAIT_SECONDS: u32 = 72 * 3_600;
 
-/// Returns these assumptions for the report.
+/// Returns the assumptions behind this module's demand distributions, for listing in the report.
 pub fn assumptions() -> Vec<Assumption> {
     let assumption =
         |subject, value: &str, source| Assumption { subject, value: value.into(), source };

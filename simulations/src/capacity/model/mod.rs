@@ -100,8 +100,8 @@ pub fn state_number_from_code(letters: &str) -> Option<u8> {
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
 
-/// Assigns a facility to the parent of its institution: IMSS, ISSSTE or IMSS-Bienestar, the three
-/// institutions that exchange patients. Returns `None` if the facility belongs to none of them.
+/// Replaces a facility's institution with the one that it counts as in the simulation: IMSS, ISSSTE
+/// or IMSS-Bienestar. Returns `None` if the facility belongs to none of these three.
 fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
     let institution = parent_institution(facility.record.profile.institution.as_str())?;
     facility.record.profile.institution = institution;

@@ -115,8 +115,8 @@ impl Arrivals {
 /// Returns the arrivals on each day: the next day's occupancy minus the patients who stay.
 /// Fractions and negative values carry over to the next day, so that fluctuating data does not
 /// inflate the total. While a hospital is full, its arrivals are raised to the mean of its last
-/// `ARRIVAL_ESTIMATE_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
-/// discharges.
+/// `ARRIVAL_ESTIMATE_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times
+/// its discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
     const FIXED_POINT_SCALE: i64 = 1_000;
     let taken = |percent: u8| i64::from(beds) * i64::from(percent) * FIXED_POINT_SCALE / 100;

@@ -36,7 +36,7 @@ pub struct Options {
     pub seed: u64,
 }
 
-/// The kinds of beds whose occupancy hospitals reported.
+/// The kinds of bed for which hospitals reported their occupancy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum BedCategory {
     /// Beds with a ventilator

@@ -25,7 +25,7 @@ pub struct OccupancyData {
     pub excluded: Vec<(&'static str, usize)>,
 }
 
-/// A hospital and what it reported.
+/// A hospital in the data files, with the daily occupancy that it reported.
 pub struct ReportedHospital {
     pub clues: String,
     pub name: String,

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// from its backup.
 const INCARNATION: u64 = 1;
 
-/// How long before the first day the setup happens, in seconds.
+/// How many seconds before the first simulated day the institutions and facilities are registered.
 const SETUP_LEAD_SECONDS: u64 = 3_600;
 
 impl<'a> World<'a> {

@@ -59,8 +59,8 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
                 }
                 violations.extend(check_visits(entry, &granted));
             }
-            // Places granted for a referral are attributed to the principal that requested it, so
-            // do not report them as granted without a request.
+            // Places granted for a referral are attributed to the principal that requested the
+            // referral, so do not report them as granted without a request.
             Operation::RequestReferral(_) => drop(grants.remove(&entry.principal)),
             Operation::GrantConsent(_) | Operation::RevokeConsent(_) => {
                 violations.extend(check_consent(entry, &consents));

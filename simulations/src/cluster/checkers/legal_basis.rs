@@ -49,8 +49,8 @@ struct LegalState {
     emergencies: BTreeMap<u64, PersonId>,
     /// Live commitments that have a patient.
     live: BTreeMap<CommitmentId, LiveCommitment>,
-    /// Legal bases that have ended, by kind and number. Live commitments may still name them as
-    /// their basis.
+    /// Legal bases that have ended, by kind and number. A live commitment may still refer to one of
+    /// them.
     ended_bases: BTreeSet<(BasisKind, u64)>,
 }
 
@@ -238,7 +238,8 @@ impl LegalState {
             .then(|| format!("{action:?} of {id:?} at {now} under {:?}: {basis:?}", event.policy))
     }
 
-    /// Returns whether a basis is still valid and stays valid until the visit starts.
+    /// Returns whether a legal basis is still valid at `now`. A consent must also stay valid until
+    /// the visit starts.
     fn is_valid(&self, live: &LiveCommitment, basis: Basis, action: Action, now: Moment) -> bool {
         match basis.kind {
             BasisKind::Consent => self.consents.get(&basis.reference).is_some_and(|consent| {

@@ -26,41 +26,41 @@ use std::fmt;
 /// The checker that found a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
 pub enum Checker {
-    /// The cluster bootstraps and loads the initial data.
+    /// Checks that the cluster bootstraps and loads the initial data.
     Founding,
     /// Checks that a node can restart from whatever a fault left on its disk.
     Starts,
-    /// No node diverges from the others or fails to apply an entry.
+    /// Checks that no node diverges from the others or fails to apply an entry.
     Soundness,
-    /// The cluster recovers soon after the faults end.
+    /// Checks that the cluster recovers soon after the faults end.
     Healing,
-    /// All nodes have the same history and state.
+    /// Checks that all nodes have the same history and state.
     Sameness,
-    /// No place is granted beyond its capacity.
+    /// Checks that no bed or slot is granted beyond its capacity.
     Capacity,
     /// Checks that an older ward report never replaces a newer one.
     Reports,
-    /// Every acknowledged write took effect, and no rejected one did.
+    /// Checks that every acknowledged write took effect, and that no rejected write did.
     Acknowledged,
     /// Checks that a request is rejected with `Taken` only if its slots had no free capacity.
     Refusals,
-    /// The log order is consistent with real time.
+    /// Checks that the order of the log is consistent with the real-time order of client requests.
     Order,
     /// Checks that all reads of the same revision return the same state digest.
     Digests,
-    /// Watchers see every event exactly once.
+    /// Checks that watchers see every event exactly once.
     Watchers,
     /// Checks that the raft voters are exactly the nodes that still exist.
     Membership,
     /// Checks that log timestamps follow the majority of the nodes' clocks, not a single wrong one.
     Time,
-    /// Nothing panics.
+    /// Checks that no task panics during the run.
     Panics,
-    /// No node exits without cause.
+    /// Checks that a node exits only because of an injected fault.
     Endings,
-    /// Every hold expires at its deadline in log time.
+    /// Checks that every hold expires at its deadline, as measured by the log's timestamps.
     Deadlines,
-    /// Neither the log nor the checkpoints grow without limit.
+    /// Checks that neither the log nor the checkpoints grow without limit.
     Growth,
     /// Checks that no patient is cared for by another institution without a legal basis, such as
     /// consent.
@@ -68,16 +68,16 @@ pub enum Checker {
     /// Checks that each search for a place has at most one accepted offer, that each referral has
     /// at most one place, and that every referral ends.
     Referral,
-    /// No personal identifier appears on a disk or in a message.
+    /// Checks that no personal identifier appears on a disk or in a message.
     Identity,
-    /// A healthy cluster serves every kind of request at every node.
+    /// Checks that a healthy cluster serves every kind of request at every node.
     Service,
 }
 
 /// A violated invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The checker that found it.
+    /// The checker that found the violation.
     pub checker: Checker,
     /// A description of the violation.
     pub message: String,
@@ -111,7 +111,7 @@ pub struct RunEvidence {
     /// Where on a disk or in a message a canary was found. Canaries are the known names and CURPs
     /// that clients send to test for leaks.
     pub leaks: Vec<String>,
-    /// The IDs of the existing machines.
+    /// The IDs of the machines that exist at the end of the run.
     pub machines: Vec<u64>,
     /// Each node's log status once the cluster was idle, before a checkpoint was requested. Empty
     /// if the cluster never became idle.

@@ -46,7 +46,8 @@ struct ReferralTracker {
     referral_of: BTreeMap<CommitmentId, ReferralId>,
     /// Referrals that changed in the current revision.
     changed: BTreeSet<ReferralId>,
-    /// The referral created by each request, keyed by principal and revision.
+    /// The referral that each request created, keyed by the request's principal (user number) and
+    /// revision.
     requested: BTreeMap<(u64, u64), ReferralId>,
 }
 
@@ -241,8 +242,8 @@ fn check_requests(
     violations
 }
 
-/// Advances time without further input. Referrals whose patient has arrived may remain; all others
-/// must end and release their commitments.
+/// Advances a copy of the ledger through its deadlines, without new commands, and checks that every
+/// referral ends and releases its commitments. Referrals whose patient has arrived may stay open.
 fn check_termination(view: &View) -> Vec<String> {
     let mut ledger = view.clone();
     let unfinished = |ledger: &View| {

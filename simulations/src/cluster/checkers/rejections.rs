@@ -47,7 +47,8 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
     violations
 }
 
-/// The number of commitments and pending invitations for each slot.
+/// How much of each slot's capacity is used by holds, bookings and pending invitations (referral
+/// offers for which no place is held).
 #[derive(Default)]
 struct SlotUsage {
     invited: BTreeMap<(ReferralId, u32), SlotId>,

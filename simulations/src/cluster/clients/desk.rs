@@ -79,7 +79,7 @@ pub struct Desk {
     unanswered: Vec<(usize, Command)>,
 }
 
-/// A commitment that was granted to the desk.
+/// A hold or booking that the cluster granted to this simulated desk.
 #[derive(Clone, Copy)]
 struct OwnedCommitment {
     commitment: CommitmentId,
@@ -97,9 +97,9 @@ enum CommitmentStage {
     Arrived,
 }
 
-/// Maximum staleness of a stale read.
+/// How far out of date the result of a desk's bounded-staleness read may be.
 const MAX_STALENESS: Duration = Duration::from_millis(1_000);
-/// Timeout of one attempt.
+/// How long a desk waits for a response to one attempt at a request.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Maximum number of entries in a desk's `given_up` list of commitments that it no longer tracks.
 const GIVEN_UP_COMMITMENTS_MAX: usize = 8;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinHandle;
 
-/// Requests a replacement at random nodes until it succeeds.
+/// A simulated operator who asks random nodes to replace a lost member until the request succeeds.
 pub struct Operator {
     rng: ChaCha8Rng,
     /// The pending replacement: the IDs of the lost node and the new one.
@@ -15,7 +15,7 @@ pub struct Operator {
     attempt: Option<JoinHandle<bool>>,
 }
 
-/// Timeout of one attempt.
+/// How long the operator waits for a response to one request to replace a node.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Returns the membership entry of a node.

@@ -16,7 +16,7 @@ use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use std::num::NonZeroU128;
 
-/// Number of people.
+/// The number of patients that are registered in a simulation run.
 pub const PEOPLE_COUNT: u32 = 24;
 /// Spacing of the policy versions' start times: version `n` starts `n` times this many microseconds
 /// into the run. In every third version, consent is a valid legal basis only from that start time,

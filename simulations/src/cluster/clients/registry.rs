@@ -15,8 +15,8 @@ use std::time::Duration;
 /// Timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
-/// Until the time `until`, repeatedly sets a random ward's confirmed number of beds to `BEDS_PER_WARD - 1`,
-/// `BEDS_PER_WARD` or `BEDS_PER_WARD + 1`.
+/// Until the time `until`, repeatedly sets a random ward's confirmed number of beds to
+/// `BEDS_PER_WARD - 1`, `BEDS_PER_WARD` or `BEDS_PER_WARD + 1`.
 pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: Instant) {
     while Instant::now() < until {
         let pause = rng.random_range(1_000..=5_000);
@@ -39,7 +39,8 @@ pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: I
 
 /// Number of beds added to every ward at the end.
 const EXTRA_BEDS: u32 = 3;
-/// Sequence number of the final report: higher than any that the ward sent itself.
+/// The sequence number of the bed report that `add_capacity` sends at the end of the run. It is
+/// higher than that of any report from the simulated ward.
 const FINAL_REPORT_SEQUENCE: u64 = 1 << 32;
 
 /// Adds beds to every ward and reports all beds without a commitment as free. Every referral that

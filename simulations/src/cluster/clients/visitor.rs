@@ -15,8 +15,8 @@ use std::time::Duration;
 
 /// The client number under which visitors' requests appear in the recorded history.
 const VISITOR_CLIENT_NUMBER: u32 = 1_000;
-/// Timeouts of a request. The long one outlasts an election, so that a follower could wrongly
-/// forward the request again, to the new leader.
+/// The short and the long request timeout. The long one lasts longer than an election, which
+/// exposes a follower that wrongly forwards the request a second time, to the new leader.
 const REQUEST_TIMEOUTS: [Duration; 2] = [Duration::from_millis(800), Duration::from_secs(3)];
 
 /// Until the time `until`, sends one hold request after another, each from a new visitor (a one-off

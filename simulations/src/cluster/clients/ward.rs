@@ -12,8 +12,8 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant};
 use std::time::Duration;
 
-/// A facility's ward. It sees commitments late, and retries a report until it gets a response or a
-/// newer report replaces it.
+/// A simulated ward that sends bed reports. It learns of its holds and bookings through stale
+/// reads, and retries a report until it gets a response or a newer report replaces it.
 pub struct Ward {
     facility: u32,
     context: ClientContext,

@@ -16,7 +16,7 @@ use std::time::Duration;
 pub struct WatchLog(Arc<Mutex<(Vec<Event>, u64)>>);
 
 impl WatchLog {
-    /// Returns the events and the revision that they reach.
+    /// Returns the events seen so far, and the revision up to which they are complete.
     pub fn read(&self) -> (Vec<Event>, u64) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -68,8 +68,8 @@ pub async fn watch(context: ClientContext, mut rng: ChaCha8Rng, log: WatchLog) {
                     }
                     log.write(&batch.events, batch.last_revision.0);
                 }
-                // The watcher is too slow or ahead of this node, or the node is stopping or silent.
-                // Resume elsewhere.
+                // The watcher is too slow or ahead of this node, or the node is stopping or not
+                // responding. Resume the watch at a random node.
                 _ => break,
             }
         }

@@ -51,7 +51,7 @@ struct MutantResult {
     /// The crate that contains the mutant, or `(seam)` if it is in the simulated disk, network or
     /// clients.
     crate_name: String,
-    /// Number of seeds within which it must be caught.
+    /// The number of seeds within which the mutant must be caught.
     seed_limit: u64,
     took: Duration,
     outcome: MutantOutcome,
@@ -59,11 +59,11 @@ struct MutantResult {
 
 /// The outcome of running a mutant.
 enum MutantOutcome {
-    /// It was caught after this many seeds, with this violation.
+    /// A checker caught the mutant. Holds the number of seeds that it took and the violation found.
     Caught(u64, String),
-    /// The mutant survived. Holds the description of the behaviour that it breaks.
+    /// No checker caught the mutant. Holds the description of the injected bug.
     Missed(String),
-    /// It could not be run.
+    /// The mutant could not be run. Holds the error message.
     Failed(String),
 }
 

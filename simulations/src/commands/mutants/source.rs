@@ -10,13 +10,13 @@ use std::path::Path;
 /// A bug that is injected into a copy of the source.
 #[derive(Debug)]
 pub struct SourceMutant {
-    /// Its position among all source mutants, starting at 1.
+    /// The mutant's position among all source mutants, starting at 1.
     pub number: usize,
-    /// Its file name without the extension.
+    /// The name of the mutant's file, without the extension.
     pub name: String,
     /// A one-sentence description of the bug.
     pub description: String,
-    /// The simulation that must catch it.
+    /// The simulation that must catch the mutant.
     pub tier: SimulationTier,
     /// The first seed to run. Normally 1. If few seeds expose the mutant, its file names a seed
     /// that is known to expose it.

@@ -22,8 +22,8 @@ impl Model {
     }
 
     /// Returns another referral of the same person that has a place of the same kind and so blocks
-    /// this referral. An emergency referral is blocked only by another emergency that is already
-    /// placed and not overdue.
+    /// this referral. An emergency referral is blocked only by another emergency referral that
+    /// already has a booking and has not been escalated as overdue.
     #[must_use]
     pub fn blocking_referral(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let mut others = self.other_placed_referrals(id, referral).into_iter();

@@ -11,9 +11,9 @@ use ledger::{Done, Rejection};
 
 impl Model {
     /// Undoes a booking status that was recorded by mistake. Undoing a cancellation also restores
-    /// the bookings that were cancelled with it. Those that were granted in the same group must all
-    /// be restored, or the correction fails. Later visits of the same series are restored where
-    /// possible.
+    /// the bookings that were cancelled with it. The correction fails unless every booking that was
+    /// granted in the same group can be restored. Later visits of the same series are restored
+    /// where possible.
     pub(crate) fn correct_booking(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         let booking = self.commitments.get(&operation.commitment).cloned();
         let Some(booking) = booking.filter(|_| operation.ended == Some(Ending::Cancelled)) else {
@@ -40,8 +40,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Rejects restoring a cancelled booking if the patient has died or has made a conflicting
-    /// booking since.
+    /// Fails if a cancelled booking cannot be restored, because its patient has died or has since
+    /// made a conflicting booking.
     fn check_restorable(&self, booking: &Commitment) -> Result<(), Rejection> {
         self.check_alive(booking.person)?;
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
@@ -286,8 +286,8 @@ impl Model {
         closed.collect()
     }
 
-    /// If the patient's arrival has just closed any of their referrals, records the time on the
-    /// booking, so that a correction can reopen them.
+    /// If the patient's arrival has just closed any of their referrals, records the current time on
+    /// the booking. Undoing the arrival uses that time to find and reopen those referrals.
     pub(crate) fn record_referral_close_time(&mut self, booking: CommitmentId) {
         let now = self.moment;
         if self.level.0 >= 3 && !self.referrals_closed_at(booking, now).is_empty() {

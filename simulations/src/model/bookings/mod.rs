@@ -156,7 +156,7 @@ impl Model {
         bases: &mut [Option<Basis>],
     ) -> Result<Option<Moment>, Rejection> {
         let Some(person) = patient else { return Ok(None) };
-        // An anonymous caller cannot book across institutions.
+        // An anonymous caller cannot book at an institution that does not cover the patient.
         if self.author.is_none() && bases.iter().any(Option::is_some) {
             return Err(Rejection::RoleMissing);
         }

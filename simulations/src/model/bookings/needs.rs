@@ -6,8 +6,8 @@ use ledger::operations::RecordDeath;
 use ledger::{Done, Rejection};
 
 impl Model {
-    /// Ends the patient's other searches and holds for this kind of bed, after an admission or a
-    /// transfer between beds.
+    /// After a patient is admitted to a bed or moved to another, closes their other referrals and
+    /// releases their holds for the same kind of bed.
     pub(crate) fn on_admitted(&mut self, booking: CommitmentId) {
         let record = self.commitments[&booking].clone();
         let (Place::Bed(service), Some(person)) = (record.place, record.person) else { return };

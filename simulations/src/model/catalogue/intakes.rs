@@ -60,9 +60,9 @@ impl Model {
         Ok(permitted)
     }
 
-    /// Returns the referrals that are searching for a place and that service `id` suits, except
-    /// those whose search has excluded that service. Emergencies come first, and then the others by
-    /// request time, adjusted for triage level.
+    /// Returns the referrals that are searching for a place and whose need service `id` can meet,
+    /// except those whose search has excluded that service. Emergencies come first, and then the
+    /// others by request time, adjusted for triage level.
     #[must_use]
     pub fn referrals_queued_for(&self, id: ServiceId) -> Vec<ReferralId> {
         let Some(service) = self.services.get(&id) else { return Vec::new() };

@@ -180,8 +180,8 @@ impl Model {
     }
 }
 
-/// Returns a `HasCommitments` rejection, with their count and first few IDs, unless the list of
-/// `live` commitments is empty.
+/// Fails with `HasCommitments` if `live` is not empty. The rejection gives the number of
+/// commitments and the first few IDs.
 pub(super) fn reject_if_live(live: &[CommitmentId]) -> Result<(), Rejection> {
     if live.is_empty() {
         return Ok(());

@@ -1,5 +1,5 @@
-//! The evidence behind a consent: what a consent permits if its only evidence is a staff member's
-//! statement that it was given, and how such a consent is countersigned or disputed.
+//! Models the evidence that a patient gave a consent. Covers the limits on a consent whose only
+//! evidence is a staff member's statement, and how such a consent is countersigned or disputed.
 
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
@@ -57,8 +57,9 @@ impl Model {
         alone && (already_relies_on_consent(access, id) || !statement.used && !is_second)
     }
 
-    /// Once a visit based on a consent is over, marks that consent as used if its evidence is a
-    /// staff statement without a countersignature.
+    /// Marks a consent as used once a visit that relied on it is over. Applies only to a consent
+    /// whose sole evidence is a staff statement without a countersignature, which covers just one
+    /// booking.
     pub(crate) fn mark_statement_used(&mut self, basis: Option<Basis>, ending: Ending) {
         let is_over = [Ending::Fulfilled, Ending::NoShow, Ending::Unreported].contains(&ending);
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);

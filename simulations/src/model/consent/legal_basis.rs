@@ -31,8 +31,8 @@ pub(crate) struct AccessRequest {
     pub may_request_consent: bool,
 }
 
-/// The ID of a valid legal basis. The error is a specific rejection that explains why there is no
-/// basis, or `None` if there is no specific reason.
+/// The result of looking for one kind of legal basis. `Ok` holds the ID of a valid basis. `Err`
+/// holds the rejection that explains why there is none, or `None` if there is no specific reason.
 type BasisLookup = Result<u64, Option<Rejection>>;
 
 impl Model {

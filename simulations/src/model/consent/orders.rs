@@ -48,7 +48,8 @@ impl Model {
         Ok(Done::Order(id))
     }
 
-    /// Returns the calling officer and an order that has not ended.
+    /// Returns the command's author and the judicial order `id`. Fails if the author may not manage
+    /// judicial orders, or if the order is unknown or has ended.
     fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Rejection> {
         let officer = self.require_order_officer()?;
         let order = self.orders.get(&id).ok_or(Rejection::UnknownOrder)?;

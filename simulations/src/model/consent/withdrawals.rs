@@ -19,7 +19,8 @@ impl Model {
         live.filter(|(_, c)| c.extras.basis.is_some_and(same)).map(|(id, _)| *id).collect()
     }
 
-    /// Returns the live bookings that await a person's decision.
+    /// Returns a person's live bookings that lack a legal basis and wait for that person to keep or
+    /// release them.
     #[must_use]
     pub fn undecided_bookings(&self, person: PersonId) -> BTreeSet<CommitmentId> {
         let waiting = self.commitments.iter().filter(|(_, c)| {
@@ -29,8 +30,8 @@ impl Model {
         waiting.map(|(id, _)| *id).collect()
     }
 
-    /// Sets a commitment's legal basis and clears any pending decision. An unchanged basis keeps
-    /// its policy version.
+    /// Sets a commitment's legal basis, so that it no longer waits for the patient's decision to
+    /// keep or release it. If the basis is unchanged, its recorded policy version stays the same.
     pub(crate) fn set_basis(&mut self, id: CommitmentId, basis: Option<Basis>) {
         self.change_commitment(id, |commitment| {
             commitment.extras.decision_deadline = None;
@@ -49,8 +50,8 @@ impl Model {
         self.set_basis(id, Some(Basis { kind: BasisKind::Kept, reference, policy }));
     }
 
-    /// Withdraws a commitment's group, except members whose patient has arrived. Returns the number
-    /// withdrawn.
+    /// Withdraws commitment `id` and those that were granted together with it, except any whose
+    /// patient has arrived. Returns the number withdrawn.
     pub(crate) fn withdraw_group(&mut self, id: CommitmentId) -> u32 {
         let mut together = self.commitments[&id].group(id);
         together.retain(|member| {

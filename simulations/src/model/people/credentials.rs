@@ -1,4 +1,4 @@
-//! Credentials: issuing, suspending and revoking.
+//! Models issuing, suspending and revoking credentials (patients' health cards).
 
 use crate::model::Model;
 use ledger::model::{Credential, CredentialStatus, Day, Moment, PersonId, PersonStatus};

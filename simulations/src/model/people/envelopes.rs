@@ -1,4 +1,5 @@
-//! Envelopes with a patient's identifying data (attach, release, shred), and disclosures.
+//! Models envelopes, which hold a patient's encrypted identifying data: attaching one to a booking,
+//! releasing it to the facility and destroying it. Also models disclosures of patient data.
 
 use crate::model::Model;
 use ledger::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;

@@ -25,8 +25,8 @@ impl Model {
         citizen && names_person && !self.acts_for_another(person)
     }
 
-    /// Returns whether the caller is a desk that is attending this person, at a facility of an
-    /// institution that covers the person. Always false without a policy.
+    /// Returns whether the caller is a desk clerk who is currently serving this person, at a
+    /// facility whose institution covers the person. Always false if no policy is installed.
     pub(crate) fn is_desk_attending(&self, person: Option<PersonId>) -> bool {
         let desk = self.author.is_some_and(|author| author.role == Role::Desk);
         let is_present = self.caller.person.0.is_some() && !self.acts_for_another(person);

@@ -1,5 +1,5 @@
-//! Protects the free places that referrals have an open invitation for, so that lower-priority
-//! requests cannot take them. An invitation is an offer to a facility for which no place is held.
+//! Keeps lower-priority requests from taking a free place for which a referral has an open
+//! invitation. An invitation asks a facility to take a patient, without holding a place.
 
 use crate::model::{Model, ModelMutant};
 use ledger::Rejection;
@@ -8,9 +8,9 @@ use ledger::model::{
 };
 
 impl Model {
-    /// Checks that a place has more free capacity than it has open invitations of higher priority
-    /// than this request. For a request without a referral, the priority is computed from `triage`
-    /// and `requested_at`.
+    /// Checks that `place` would still have room for this request if all higher-priority referrals
+    /// with an open invitation (an offer without a hold) for it were accepted. For a request
+    /// without a referral, the priority is computed from `triage` and `requested_at`.
     pub(crate) fn check_invitations(
         &self,
         place: Place,

@@ -174,9 +174,9 @@ impl Model {
             referral.escalated = None;
         }
         if is_emergency {
-            // The referral is now an emergency, which a facility is only notified of and need not
-            // answer. So services that were excluded for not answering an offer become eligible
-            // again.
+            // The referral is now an emergency, and a facility does not have to answer an
+            // emergency: it is only notified. So services that were excluded for not answering an
+            // offer become eligible again.
             let Referral { offers, skipped_services, .. } = &mut referral;
             skipped_services.retain(|service| {
                 let last = offers.iter().rfind(|offer| offer.service == *service);

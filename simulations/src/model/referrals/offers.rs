@@ -121,7 +121,8 @@ impl Model {
         Ok(())
     }
 
-    /// Books a place that a facility accepted and that only awaited the patient's consent.
+    /// Books the place of `hold` once the patient consents, if the facility has already accepted
+    /// the referral's offer.
     pub(crate) fn on_consent_granted(&mut self, hold: CommitmentId) {
         let Some(id) = self.commitments[&hold].extras.referral else { return };
         let Some(referral) = self.referrals.get(&id) else { return };
@@ -184,7 +185,8 @@ impl Model {
         }
     }
 
-    /// Ends an unanswered offer. A service that had reported free capacity loses reliability.
+    /// Ends an offer that the service did not answer. If the service had reported free capacity,
+    /// this counts against its reliability.
     pub(crate) fn mark_unanswered(&mut self, id: ReferralId, offer: &Offer, reported_free: bool) {
         self.end_offer(id, offer.number, OfferAnswer::Unanswered);
         self.skip_service(id, offer.service);

@@ -124,7 +124,7 @@ impl Model {
                 return Err(Rejection::NotTheOrigin);
             }
         }
-        // The visit back at the referring facility never counts as an emergency.
+        // Never book the return visit at the referring facility as an emergency.
         let request = self.hold_request_for(id, candidates, Terms::Book, 0, None);
         let booking = self.grant_as_referrer(id, &Hold { triage: None, ..request })?.first;
         let (now, expected) = (self.moment, self.expected_arrival(booking));
@@ -249,7 +249,8 @@ impl Model {
         self.facility_by_clues[&self.facilities[&facility].clues]
     }
 
-    /// Returns whether the referral's origin is a different facility than the booking's.
+    /// Returns whether the patient was referred from a facility other than the one where `booking`
+    /// is.
     fn has_other_origin(&self, referral: &Referral, booking: &Commitment) -> bool {
         let service = self.service_of(booking.place).and_then(|id| self.services.get(&id));
         let at = service.map(|service| self.resolve_facility(service.facility));

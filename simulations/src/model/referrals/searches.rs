@@ -194,7 +194,8 @@ impl Model {
             .or(booked)
     }
 
-    /// Returns the first of these offers whose place can be held or, in an emergency, booked.
+    /// Holds the place of the first of `offers` that is available, or books it in an emergency.
+    /// Returns that offer, updated with the new hold or booking.
     fn hold_first_offer(
         &mut self,
         id: ReferralId,
@@ -271,7 +272,7 @@ impl Model {
         }
     }
 
-    /// Takes one of these places for a referral, on behalf of its author.
+    /// Holds or books one of these places for a referral, on behalf of the referral's author.
     pub(crate) fn hold_for_referral(
         &mut self,
         id: ReferralId,

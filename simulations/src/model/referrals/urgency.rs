@@ -44,8 +44,9 @@ impl Model {
         }
     }
 
-    /// Places a referral that has become an emergency, without waiting for answers to its offers.
-    /// Uses a nearer place from `advice` if possible, or else the place already held.
+    /// Books a place for a referral that has become an emergency, without waiting for answers to
+    /// its offers. Uses a nearer place from the candidates in `advice` if possible, or else the
+    /// place that is already held.
     pub(crate) fn place_emergency(&mut self, id: ReferralId, advice: &InitialOffering) {
         let open = self.referrals[&id].offers.iter().filter(|offer| offer.answer.is_open());
         let mut held_offer = None;

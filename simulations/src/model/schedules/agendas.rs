@@ -44,7 +44,7 @@ impl Agenda {
             .plus_seconds(OUTCOME_WINDOW_SECONDS)
     }
 
-    /// Drops all per-slot data of slots that the agenda does not have.
+    /// Removes the per-slot data, such as blocks, of slots that are no longer in the agenda.
     pub(crate) fn trim(&mut self) {
         let snapshot = self.clone();
         for marks in [&mut self.blocked, &mut self.dropped, &mut self.closed] {

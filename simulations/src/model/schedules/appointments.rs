@@ -249,8 +249,8 @@ impl Model {
         entry.hold.filter(|_| hold.status == Status::Held && self.moment < hold.deadline)
     }
 
-    /// Checks that the caller may change a waiting-list entry. A caller who acts for a person is
-    /// accepted, so call this only after checking that this person is the entry's patient.
+    /// Checks that the caller may change a waiting-list entry. This accepts any caller who acts for
+    /// a person, so first check that the person is the entry's patient.
     fn check_entry_owner(&self, service: ServiceId, entry: &WaitingEntry) -> Result<(), Rejection> {
         let (caller, caller_facility) =
             (self.author.ok_or(Rejection::NotYours)?, self.caller.facility.0);

@@ -20,7 +20,8 @@ use ledger::operations::{PutSchedule, RollSchedule};
 use ledger::{Done, Limit, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The slots that a schedule requires and the agenda shapes that they come from, by practitioner.
+/// For each practitioner, the slots that a schedule requires and the agenda shapes that those slots
+/// come from.
 type SlotsByPractitioner = BTreeMap<Option<u32>, (Vec<PlannedSlot>, Vec<AgendaShape>)>;
 
 const SCHEDULE_OUT_OF_BOUNDS: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };

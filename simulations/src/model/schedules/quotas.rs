@@ -13,8 +13,8 @@ impl Agenda {
         all.find(|item| (item.from..item.until).contains(&self.slot_start(index)))
     }
 
-    /// Filters sessions to those of this agenda's practitioners. If sessions have practitioners and
-    /// two of them overlap, keeps the earlier session.
+    /// Returns the sessions in `list` that belong to this agenda's practitioners. If sessions have
+    /// practitioners and two of them overlap, keeps only the earlier one.
     fn filter_sessions(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|item| {
             let mut slots = (0..self.slot_count() as u16).filter(|index| self.has_slot(*index));

@@ -96,9 +96,9 @@ impl Model {
         }
     }
 
-    /// Returns whether hold `id` is a slot that is currently offered to a patient on the service's
-    /// waiting list. If its slot is closed, such a hold is withdrawn instead of being left to be
-    /// rescheduled (stranded).
+    /// Returns whether hold `id` is an offer of a slot to a patient on the service's waiting list.
+    /// When its slot is closed, such a hold is withdrawn, whereas other commitments wait to be
+    /// rescheduled.
     pub(crate) fn is_waitlist_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
         let mut entries = self.services[&service].waiting_list.iter();
         self.level.0 >= 9 && entries.any(|entry| self.offered_hold(entry) == Some(id))
