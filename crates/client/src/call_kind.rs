@@ -1,4 +1,4 @@
-//! The kinds of call.
+//! The kinds of call to the cluster: reads, changes and membership changes.
 
 /// The kind of a call, which determines its timeout per server and what a missing response means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

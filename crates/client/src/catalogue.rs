@@ -7,8 +7,8 @@ use wire::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
 };
 
-/// Builds the record of a ward with a confirmed number of beds. Whether its beds are *censable*
-/// (census beds) follows from the area.
+/// Builds the record of a ward with a confirmed number of beds. The beds are marked *censable*
+/// (counted in the official inpatient census) in general, burns and psychiatric wards.
 #[must_use]
 pub fn ward_record(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
     let censable = matches!(bed.area(), BedArea::General | BedArea::Burns | BedArea::Psychiatric);

@@ -24,7 +24,7 @@ pub(crate) fn is_local_address(address: &str) -> bool {
     address.starts_with("localhost:") || address.parse().is_ok_and(is_loopback)
 }
 
-/// The prefix of an address that requires TLS.
+/// The prefix that marks a server address as requiring TLS.
 const TLS_PREFIX: &str = "https://";
 
 /// Returns whether any address in the comma-separated server list `setting` requires TLS.

@@ -28,7 +28,7 @@ pub enum ClientError {
     /// The server list is empty.
     #[error("{setting:?} names no server")]
     NoEndpoints {
-        /// The setting's value.
+        /// The text that was given as the server list.
         setting: String,
     },
     /// An address is invalid.
@@ -86,7 +86,7 @@ pub enum ClientError {
         /// The request ID.
         request: Uuid,
     },
-    /// The requested revision is ahead of every server.
+    /// The requested revision is newer than any that the servers have.
     #[error("no server has reached revision {revision}; the newest is {newest}")]
     RevisionAhead {
         /// The requested revision.
@@ -141,7 +141,7 @@ impl ClientError {
         t!("client-not-respond").into()
     }
 
-    /// Describes the server at `address` as having failed with this error.
+    /// Returns an `UnresponsiveServer` for `address`, with this error as its last error.
     #[must_use]
     pub fn to_unresponsive(&self, address: &str) -> UnresponsiveServer {
         UnresponsiveServer { address: address.to_owned(), last_error: self.summary() }

@@ -6,8 +6,8 @@ use std::time::Duration;
 /// election takes several times this long.
 pub const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
-/// The maximum retry delay, even if a server advises a longer one. A leader election usually ends
-/// before the advised delay would.
+/// The maximum retry delay, even if a server advises a longer one. The usual cause of a retry is a
+/// leader election, which tends to end sooner than the server advises.
 pub const RETRY_PAUSE_MAX: Duration = Duration::from_millis(500);
 
 const _: () = assert!(RETRY_PAUSE.as_millis() <= RETRY_PAUSE_MAX.as_millis());

@@ -211,7 +211,7 @@ impl Session {
         self.request
     }
 
-    /// Returns the author of the calls.
+    /// Returns the caller's role and ID, which requests carry as their author.
     #[must_use]
     pub const fn author(&self) -> Option<Author> {
         self.author
@@ -297,8 +297,9 @@ impl Session {
         for turn in 0.. {
             let index = (first + turn) % self.servers.len();
             let remaining = until.saturating_duration_since(Instant::now());
-            // Give the server the call's full remaining deadline, not the shorter timeout of this
-            // attempt, so that it does not reject a call that is merely slow as too late.
+            // Give the server the call's full remaining deadline, not this attempt's shorter
+            // timeout. Otherwise it could reject a slow call as expired while the call still has
+            // time.
             let current = self.new_attempt(index, remaining);
             let address = current.address.clone();
             let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
@@ -419,7 +420,7 @@ impl Session {
         self.status_error(CallKind::Read, status, Vec::new(), self.servers[index].address.clone())
     }
 
-    /// Makes the next server the preferred one.
+    /// Moves on to the next server in the list, so that later calls try that server first.
     pub fn rotate_server(&self) {
         self.preferred_server.fetch_add(1, Ordering::Relaxed);
     }

@@ -147,7 +147,8 @@ impl Contexts {
         replace(file, text.reveal().as_bytes())
     }
 
-    /// Returns the named context, or else the current one, or else an empty one.
+    /// Returns the context called `requested_name`. Without a name, returns the current context, or
+    /// an empty one if there is no current context.
     ///
     /// # Errors
     /// Fails if no context has this name.
@@ -160,7 +161,7 @@ impl Contexts {
         }
     }
 
-    /// Returns the given name, or else the current context's, or else `default`.
+    /// Returns `requested_name`, or else the name of the current context, or else `default`.
     #[must_use]
     pub fn name<'a>(&'a self, requested_name: Option<&'a str>) -> &'a str {
         let current = Some(self.current.as_str()).filter(|name| !name.is_empty());

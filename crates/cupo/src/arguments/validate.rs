@@ -1,4 +1,4 @@
-//! Validation of arguments that clap cannot express.
+//! Checks on arguments that clap's own validation rules cannot express.
 
 use super::Arguments;
 use crate::commands::{

@@ -152,7 +152,7 @@ fn print_invitations(
             link.insert_str(0, &context.session.server_url());
         }
     }
-    // Without a width limit, because a shortened link would not work.
+    // Print without a width limit, because a truncated invitation link would not work.
     let rows = INVITATION.with_rows(accounts.iter().map(invitation));
     context.printer().with_max_width(None).print_rows(&rows)?;
     let count = accounts.iter().filter(|account| account.invitation_link.is_empty()).count();

@@ -114,7 +114,7 @@ pub struct PageArgs {
 }
 
 sheet! {
-    /// The ID of a created or changed resource, and the revision.
+    /// A table row with the ID of a created or changed resource, and the revision of the change.
     NUMBERED numbered(id: u64, revision: u64) {
         "id" t!("column-numbered-id") => Cell::Number(id);
         "revision" t!("column-numbered-revision") => Cell::Number(revision);
@@ -122,7 +122,7 @@ sheet! {
 }
 
 sheet! {
-    /// The name of a changed resource, and the revision.
+    /// A table row with the name of a changed resource, and the revision of the change.
     CHANGED changed(name: &str, revision: u64) {
         "name" t!("column-changed-name") => Cell::text(name);
         "revision" t!("column-changed-revision") => Cell::Number(revision);
@@ -151,8 +151,8 @@ impl Context {
         Self::from_saved(common, saved)
     }
 
-    /// Builds a context that connects like the named one, but presents no identity. It is for
-    /// signing in, so the named context need not exist yet.
+    /// Builds a context with the saved context's connection settings but no credentials. It is used
+    /// for signing in, so the saved context need not exist yet.
     ///
     /// # Errors
     /// Fails if the saved contexts or the connection settings are invalid.

@@ -21,7 +21,7 @@ pub enum CommandError {
     /// A call to the cluster failed or was rejected.
     #[error(transparent)]
     Client(#[from] ClientError),
-    /// The place was just taken, but alternatives are available.
+    /// Someone else just took the requested bed or slot, but alternatives are available.
     #[error("{error}")]
     PlaceTaken {
         /// The cluster's rejection.

@@ -1,7 +1,8 @@
 //! `cupo keys`: rotates and retires identity keys.
 //!
-//! The operator's key file is the original. A new key is written there before any node sees it, so
-//! the operator always has every key that a backup may need, and can resume after an interruption.
+//! The operator's key file is the master copy. A new key is written there before any node sees it,
+//! so the operator always has every key that a backup may need, and can resume after an
+//! interruption.
 
 use super::settings::report_unresponsive;
 use super::{CommandError, Context};
@@ -70,7 +71,7 @@ pub async fn run(context: &Context, command: KeysCommand) -> Result<Exit, Comman
     status(context).await
 }
 
-/// Prints each key version. Returns a conflict unless all members use the same one.
+/// Prints each key version. Returns `Exit::Conflict` unless all members use the same version.
 async fn status(context: &Context) -> Result<Exit, CommandError> {
     let request = v1::GetIdentityKeysRequest {};
     let get = call!(SettingsServiceClient::get_identity_keys, request);

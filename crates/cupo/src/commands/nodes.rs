@@ -43,7 +43,8 @@ pub(super) async fn call_each<T, A: Future<Output = Result<Response<T>, Status>>
     Ok(results.map(|(node, (address, result))| NodeResult { node, address, result }).collect())
 }
 
-/// Returns the address of each node by ID: the members, and the listed servers that respond.
+/// Returns the address of each node by ID. It covers all cluster members, and any other server in
+/// `--cluster` that responds.
 async fn discover(context: &Context) -> Result<BTreeMap<u64, String>, ClientError> {
     let responses = require_one_success(context.session.probe_all(Attempt::status).await)?;
     let responding: Vec<(String, GetStatusResponse)> = responses

@@ -34,7 +34,8 @@ pub enum OccupancyCommand {
     },
 }
 
-/// The rows of `cupo occupancy show`, in place of the region's states or hospitals.
+/// How `cupo occupancy show --by` groups its rows. Without `--by`, there is one row for each state
+/// or hospital in the region.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum Grouping {
     Total,

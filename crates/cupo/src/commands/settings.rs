@@ -41,8 +41,8 @@ pub enum SettingsCommand {
 pub struct ChangeOptions {
     #[arg(long, help = localize(t!("settings-help-dry-run")))]
     dry_run: bool,
-    #[arg(long, value_parser = values::parse_duration, default_value = "5m", hide_default_value = true,
-        value_name = "5m", help = localize(t!("settings-help-wait")))]
+    #[arg(long, value_parser = values::parse_duration, default_value = "5m",
+        hide_default_value = true, value_name = "5m", help = localize(t!("settings-help-wait")))]
     wait: Duration,
 }
 
@@ -125,7 +125,8 @@ async fn get_members(context: &Context) -> Result<Vec<MemberSettings>, ClientErr
     Ok(context.session.read(get).await?.members)
 }
 
-/// Prints why members did not respond. Returns a conflict if any did not.
+/// Prints the error of each member that did not respond. Returns `Exit::Conflict` if there is such
+/// a member.
 pub(super) fn report_unresponsive(context: &Context, members: &[MemberSettings]) -> Exit {
     let mut exit = Exit::Success;
     for member in members.iter().filter(|member| !member.problem.is_empty()) {
@@ -173,7 +174,8 @@ async fn reload(context: &Context, node_id: u64) -> Result<Exit, CommandError> {
     Ok(report_unresponsive(context, &members))
 }
 
-/// Asks the cluster for one step after another, until all members run with the wanted settings.
+/// Changes the shared settings by calling the cluster repeatedly, until all members run with the
+/// `wanted` settings. Each call may restart one member.
 async fn change(
     context: &Context,
     wanted: SharedSettings,
@@ -196,7 +198,8 @@ async fn change(
                 continue;
             }
             Ok(step) => step.waiting_for,
-            // The node that was called may be the one that is restarting.
+            // Keep waiting after a transient error: the node that was called may be the one that is
+            // restarting.
             Err(error) if has_begun && is_transient(&error) => error.to_string(),
             Err(error) => return Err(error.into()),
         };

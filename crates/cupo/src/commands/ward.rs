@@ -41,8 +41,8 @@ pub enum WardCommand {
 /// Arguments of `cupo ward report`.
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
-    #[arg(value_parser = values::parse_clues, value_name = "CLUES", required_unless_present = "table",
-        help = localize(t!("help-facility-current-former")))]
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
+        required_unless_present = "table", help = localize(t!("help-facility-current-former")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
         conflicts_with = "table",
@@ -267,7 +267,8 @@ sheet! {
         let number = |number: Option<u32>| number.map_or(Cell::Empty, |n| Cell::Count(n.into()));
         "clues" t!("column-ward-report-clues") => Cell::text(clues);
         "service" t!("column-ward-report-service") => Cell::text(service);
-        "result" t!("column-ward-report-result") => if is_rejected { REJECTED_LABEL } else { ACCEPTED_LABEL };
+        "result" t!("column-ward-report-result") =>
+            if is_rejected { REJECTED_LABEL } else { ACCEPTED_LABEL };
         "available" t!("column-ward-report-available") =>
             number(beds.and_then(|beds| beds.reported_available));
         "bookable" t!("column-ward-report-bookable") => number(beds.map(|beds| beds.available));
@@ -307,8 +308,8 @@ fn explain_outcome(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let beds = ward.capacity.clone().unwrap_or_default();
     let reserved = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
     // When a count is reported again, its outcome does not say that it exceeds the ward's
-    // registered beds. Infer that if more of the available beds are unbookable than bookings
-    // account for.
+    // registered beds. Assume that it does if the gap between the reported and the bookable beds is
+    // larger than the number of held and booked beds.
     let excess_over = (reserved > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(excess_over);
 

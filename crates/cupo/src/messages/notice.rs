@@ -59,7 +59,7 @@ pub enum Notice {
         /// The names of the other referrals.
         others: String,
     },
-    /// Slots with bookings were closed.
+    /// Slots with bookings were closed, which leaves those bookings stranded (without a slot).
     Stranded {
         /// The facility.
         clues: Clues,
@@ -84,7 +84,7 @@ pub enum Notice {
         first: u64,
         /// The node whose signature vouches for the revisions before `first`.
         node: u64,
-        /// The public key of the node in `node`.
+        /// The public key of the node that signed the export.
         key: String,
     },
     /// A configuration is valid.

@@ -10,7 +10,7 @@ use i18n::{Texts, t};
 /// The bed counts in one row of a hospital's census.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Census {
-    /// The values of the standard columns, which cupo's own ward list also prints.
+    /// The counts from the standard columns, which are those that cupo prints in its own ward list.
     pub numbers: RawCounts,
     /// The number of out-of-service beds. The census may also count them as free.
     pub out_of_service: u32,

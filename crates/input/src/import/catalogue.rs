@@ -37,7 +37,7 @@ pub struct Diagnostic {
     pub line: u64,
     /// The line's CLUES, if it has one.
     pub clues: String,
-    /// The diagnostic.
+    /// Whether the row got a warning, was skipped or was rejected, and why.
     pub kind: DiagnosticKind,
 }
 

@@ -17,9 +17,10 @@ pub enum Column {
     CluesCurrent,
     /// The former CLUES.
     CluesFormer,
-    /// INEGI's number of the state.
+    /// The state's number, as assigned by INEGI, Mexico's statistics institute.
     State,
-    /// INEGI's number of the municipality within the state.
+    /// The municipality's number within the state, as assigned by INEGI, Mexico's statistics
+    /// institute.
     Municipality,
     /// The facility's name.
     Name,
@@ -57,9 +58,9 @@ pub enum Column {
     Town,
     /// The number of beds, in older catalogues that include it.
     Beds,
-    /// The lower limit of the number of beds.
+    /// The lower end of the range, in catalogues that give the number of beds as a range.
     BedsMin,
-    /// The upper limit of the number of beds.
+    /// The upper end of the range, in catalogues that give the number of beds as a range.
     BedsMax,
     /// The number of services. This column appears in the output of `cupo facility list`, which
     /// counts a facility's services without naming them.

@@ -82,7 +82,8 @@ pub enum Warning {
         /// The number in the sheet.
         to: u32,
     },
-    /// A service sheet changes a facility's name, which may point to a mistyped code.
+    /// A service sheet changes a facility's name, which may mean that the facility's code was
+    /// mistyped.
     Renamed {
         /// The name in the cluster.
         from: String,
@@ -146,7 +147,7 @@ pub enum Problem {
         /// The cell's text.
         text: String,
     },
-    /// The municipality's number has another state's prefix.
+    /// The municipality's number starts with the number of a state other than the row's.
     OtherState {
         /// The cell's text.
         text: String,

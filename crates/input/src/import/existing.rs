@@ -1,5 +1,6 @@
-//! Compares catalogue rows with the cluster's data before they are sent, to find those that are
-//! unchanged and those that an operator's decision overrides.
+//! Compares catalogue rows with the cluster's data before they are sent. This finds the unchanged
+//! rows, and the rows that would have no effect, for example because an operator closed the
+//! facility.
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::diagnostic::{SkipReason, Warning};
@@ -247,8 +248,8 @@ mod tests {
         let skipped = DiagnosticKind::Skipped(SkipReason::FormerCode { present: current_code });
         let existing = [survivor, duplicate];
         assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
-        // The row is not skipped if it lists the code of the facility that survived the merge as a
-        // former code, because that makes the row's own code the current one.
+        // The row is not skipped if its former codes include the code of the facility that survived
+        // the merge. Such a row makes its own code the current one.
         let since = ledger::model::Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(compare(&again, &existing), (vec![], 1, 0));

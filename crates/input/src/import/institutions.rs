@@ -1,6 +1,6 @@
 //! The names of the institutions whose codes appear in a CLUES.
 
-/// The code and name of every institution in the DGIS catalogue.
+/// The code and name of every institution in the health ministry's facility catalogue (DGIS).
 const INSTITUTIONS: [(&str, &str); 18] = [
     ("CIJ", "Centros de Integración Juvenil"),
     ("CRO", "Cruz Roja Mexicana"),

@@ -1,4 +1,5 @@
-//! Parses one catalogue row into a facility to register, or the reason not to.
+//! Parses one catalogue row into a facility to register, or into the reason for skipping or
+//! rejecting the row.
 
 use super::columns::Column;
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};

@@ -1,8 +1,8 @@
 //! Derives default services from a catalogue row.
 //!
-//! The catalogue gives a facility's type, not its services. A hospital gets one service of general
-//! beds, with the row's number as a proposal for an operator to confirm; a first-level unit gets a
-//! consulting room. The facility registers any other services itself.
+//! The catalogue gives a facility's type, not its services. A hospital gets one general ward, whose
+//! number of beds comes from the row and must be confirmed by an operator. A primary care unit gets
+//! a general practice service. The facility registers any other services itself.
 
 use super::columns::Column;
 use super::diagnostic::Warning;
@@ -13,10 +13,10 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::{BedArea, BedType, Level, ServiceKind, Specialty};
 use ledger::operations::PutService;
 
-/// The code of a hospital's general beds.
+/// The service code of the general ward that a hospital gets by default.
 pub const GENERAL_BEDS_CODE: &str = "bed-general";
 
-/// The code of a first-level unit's consulting room.
+/// The service code of the general practice service that a primary care unit gets by default.
 pub const GENERAL_PRACTICE_CODE: &str = "general-practice";
 
 /// The API's enum number for the specialty "general practice".

@@ -1,4 +1,5 @@
-//! Normalises the catalogue's telephone numbers, whose formats span thirty years.
+//! Normalises the catalogue's telephone numbers, which use the dialling formats of the last thirty
+//! years.
 
 use super::diagnostic::Warning;
 use ledger::limits::TELEPHONE_BYTES_MAX;

@@ -79,8 +79,8 @@ struct PolicyFile {
     referral: Option<Referral>,
 }
 
-/// The purposes for which a staff member's statement that the person consented is enough evidence.
-/// See `EvidenceRules` in the API.
+/// The purposes for which a consent needs no proof beyond a staff member's statement. See
+/// `EvidenceRules` in the API.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Evidence {

@@ -19,8 +19,8 @@ pub(super) fn is_formula_error(cell: &str) -> bool {
     is_code || ["N/A", "N/D"].contains(&name) || name.starts_with("##")
 }
 
-/// Returns the start of a cell, to quote in a message. A cell with a CURP is masked, because if a
-/// file has no heading row, the first person's row is quoted as if it were the heading.
+/// Returns the start of a cell, to quote in a message. A cell with a CURP (national ID) is masked:
+/// in a file without headings, an error would quote the first person's row as the heading.
 pub(super) fn excerpt(cell: &str) -> String {
     let text: String = cell.trim().chars().take(EXCERPT_CHARACTERS_MAX).collect();
     let is_curp = |word: &str| {

@@ -9,8 +9,9 @@ use std::borrow::Cow;
 
 /// The columns of one kind of table.
 pub trait Column: Copy + Eq + 'static {
-    /// Each column with its accepted headings, ignoring case and accents. Messages use the first
-    /// heading. If a table has several headings for one column, the one listed first is read.
+    /// Each column with its accepted headings, which match regardless of case and accents. Messages
+    /// use the first heading. If a table has several of a column's headings, the one that comes
+    /// first in this list is read.
     const HEADINGS: &'static [(Self, &'static [&'static str])];
     /// The required columns: a table must have at least one column of each group.
     const REQUIRED: &'static [&'static [Self]];

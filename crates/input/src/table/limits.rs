@@ -4,9 +4,9 @@
 /// million affiliations are about 600 MB.
 pub const TABLE_BYTES_MAX: usize = 1 << 30;
 
-/// Maximum length of a line, in bytes. The national catalogue's longest line has about 2,000 bytes.
-/// If all its 68 cells had the maximum length that a spreadsheet allows, a line would be twice this
-/// limit.
+/// Maximum length of a line, in bytes. The national facility catalogue's longest line has about
+/// 2,000 bytes, so this leaves ample room. Even 68 cells of the maximum length that a spreadsheet
+/// allows would be only twice this limit.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
 
 /// Maximum size of a decompressed workbook, in bytes. The national catalogue needs less than a

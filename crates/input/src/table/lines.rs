@@ -19,8 +19,8 @@ pub(super) fn candidate_separators(text: &str) -> (&[u8], &str) {
             let rest = rest.strip_prefix('\r').unwrap_or(rest);
             (&directive.as_bytes()[4..], rest.strip_prefix('\n').unwrap_or(rest))
         }
-        // `sep=` with nothing after it means a tab, because some programs drop a whitespace
-        // separator from this line.
+        // Treat `sep=` with nothing after it as a tab separator, because some programs trim the tab
+        // from this line.
         Some(_) if directive.len() == 4 => (b"\t", rest.trim_start_matches(['\r', '\n'])),
         _ => (SEPARATORS, text),
     }

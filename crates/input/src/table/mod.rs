@@ -56,8 +56,8 @@ pub struct Line<'a> {
     merged_indexes: &'a [usize],
 }
 
-/// Reads a table, calling `on_row` for every non-empty line below the heading with its row or its
-/// error. Titles above the heading and total rows are skipped.
+/// Reads a table. For every non-empty line below the heading, calls `on_row` with the parsed row or
+/// the line's error. Titles above the heading and rows of totals are skipped.
 ///
 /// Returns the warnings that the caller must show to the user.
 ///

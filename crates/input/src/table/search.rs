@@ -120,8 +120,9 @@ impl<C: Column> HeadingSearch<C> {
         true
     }
 
-    /// Records a line that comes before the heading, as a title and as a possible near miss for the
-    /// error message. Returns `Break` after too many such lines.
+    /// Records a line above the heading. It may be the table's title, or a heading that lacks a
+    /// required column and should be quoted in the error. Returns `Break` after too many such
+    /// lines.
     fn record_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
         let heading = Heading::<C>::from_cells(line.cells.clone());
         let matched_count = heading.indexes().count();
@@ -216,9 +217,9 @@ fn is_total(line: &Line<'_>) -> bool {
     }) && cells.all(is_numeric)
 }
 
-/// Detects a row into which an unclosed quotation mark has merged several lines. The sign of this
-/// is a later line within the row that has enough separators to be a whole row. If so, reports an
-/// error for each merged line and returns `true`.
+/// Returns whether an unclosed quotation mark has merged several lines into this row, and if so
+/// reports an error for each merged line. Such a row contains a later line with enough separators
+/// to be a row of its own.
 fn report_open_quote<C: Column>(
     heading: &Heading<C>,
     line: &Line<'_>,

@@ -61,7 +61,7 @@ impl Warnings {
         }
     }
 
-    /// The text of each warning, without a prefix.
+    /// Returns the text of each warning, followed by the number of omitted warnings, if any.
     #[must_use]
     pub fn texts(&self) -> Vec<Texts<String>> {
         let omitted = self.omitted;

@@ -8,8 +8,8 @@ use output::Cell;
 use output::tables::labels;
 use wire::v1;
 
-/// Defines enum parsers. The unspecified value is never accepted. An enum that cupo displays can
-/// also be entered by its labels.
+/// Defines a parser for each enum. The unspecified value is never accepted. If cupo displays labels
+/// for an enum, the parser also accepts those labels.
 macro_rules! enum_parsers {
     ($(
         $(#[$doc:meta])* $function:ident($list:ty, $prefix:literal $(, $shown:path)?;
@@ -116,7 +116,7 @@ pub(super) fn stem(word: &str) -> &str {
 }
 
 enum_parsers! {
-    /// Parses a kind of representation.
+    /// Parses the way in which one person legally represents another.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         output::tables::representation_kind;
         t!("input-must-parent-guardian"));
@@ -159,7 +159,7 @@ enum_parsers! {
     /// Parses the reason for closing a referral.
     close_reason(v1::CloseReason, "CLOSE_REASON", labels::close_reason;
         t!("input-close-reason-must"));
-    /// Parses the reason why a patient is not counter-referred.
+    /// Parses the reason why a patient is not referred back to the facility that sent them.
     return_reason(v1::ReturnReason, "RETURN_REASON";
         t!("input-reason-must-not-needed"));
     /// Parses the reason for declining an offer.

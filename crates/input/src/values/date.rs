@@ -127,7 +127,8 @@ fn split_time(text: &str) -> (&str, &str) {
 
 fn candidates_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
-    // Reject any time of day other than midnight, which database exports append to plain dates.
+    // Accept a midnight time, because database exports append it to plain dates. Reject any other
+    // time of day.
     if !["", "T", "Z", "TZ", "12AM"].contains(&normalize(time).replace(['0', ' '], "").as_str()) {
         return None;
     }

@@ -47,7 +47,7 @@ pub fn parse_day_part(text: &str) -> Result<DayPart, ValueError> {
     (from_minute < ends).then_some(DayPart { from_minute, until_minute }).ok_or(NOT_A_DAY_PART)
 }
 
-/// Parses `8`, `8:30` or `08:30` into minutes since midnight. `24:00` is the next midnight, 0.
+/// Parses `8`, `8:30` or `08:30` into minutes since midnight. `24:00` gives 0.
 pub(crate) fn parse_minute_of_day(text: &str) -> Result<u32, ValueError> {
     let text = text.trim();
     let (hour, minute) = text.split_once(':').unwrap_or((text, "00"));

@@ -32,11 +32,12 @@ pub struct ParsedTime {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum TimeNotation {
-    /// 1 to 11 o'clock, with no leading zero and no a.m. or p.m.
+    /// An hour from 1 to 11 with no leading zero and no a.m. or p.m., which could be morning or
+    /// afternoon.
     Bare,
     /// With p.m., which shows that the writer uses the 12-hour clock.
     Afternoon,
-    /// Any other unambiguous form.
+    /// Any other form, such as `08:00`, `14:00` or `8 a.m.`, which is unambiguous.
     Explicit,
 }
 

@@ -8,9 +8,9 @@ use i18n::{Texts, t};
 /// The error for text that matches no state.
 const UNKNOWN_STATE: ValueError = invalid(t!("input-specify-state-name-inegi"));
 
-/// Abbreviations and former names of states, without spaces or dots, each with the CLUES prefix of
-/// the state or states that it can mean. Those that are just the start of a state's name need no
-/// entry.
+/// Abbreviations and former names of states, without spaces or dots. Each is paired with the
+/// two-letter code (CLUES prefix) of every state that it can mean. An abbreviation that is just the
+/// start of a state's name needs no entry.
 const ALIASES: [(&str, &str); 30] = [
     ("AGS", "AS"),
     ("BCN", "BC"),

@@ -4,7 +4,8 @@
 use i18n::Language;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-/// One typeface, black on white. Table headers repeat on each page, and rows are not split.
+/// The style sheet of printable pages: one typeface, black on white. Table headers repeat on each
+/// page, and no row is split across pages.
 const STYLE: &str = "
 @page { size: letter landscape; margin: 12mm; }
 body { font: 10pt/1.35 system-ui, sans-serif; color: #000; margin: 0 auto; max-width: 64rem; }

@@ -23,8 +23,9 @@ const VALUE_FONT: (u32, u32) = (3_100, 4_000);
 const HANDWRITING_LINE: u32 = 7_000;
 /// The font size and line height of the text below a signature line.
 const CAPTION_FONT: (u32, u32) = (2_500, 3_200);
-/// The space above a signature line, and the gap between two signatures.
+/// The blank height above a signature line, in micrometres.
 const SIGNATURE_SPACE: u32 = 16_000;
+/// The margin on each side of a signature line, in micrometres.
 const SIGNATURE_GAP: u32 = 2_000;
 /// The stroke width, thick enough to show on screens.
 const STROKE_WIDTH: u32 = 300;

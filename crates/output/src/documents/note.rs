@@ -8,8 +8,9 @@ use i18n::Texts;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
 use std::fmt::{self, Write as _};
 
-/// Maximum length, in characters, of a single-line field and of a multi-line field.
+/// Maximum length of a single-line field, in characters.
 const LINE_CHARS_MAX: usize = 120;
+/// Maximum length of a multi-line field, in characters.
 const TEXT_CHARS_MAX: usize = 2_000;
 
 /// A field of the form.

@@ -4,7 +4,7 @@ use super::{Drawing, QrImage, Shape};
 use crate::drawing::error::{PictureError, SHEET_CARDS_MAX};
 use identity::SignedCredential;
 
-/// An ID-1 card (ISO/IEC 7810): 85.60 × 53.98 mm.
+/// The width and height of a bank-card-sized card (ID-1 in ISO/IEC 7810), in micrometres.
 const CARD_UM: (u32, u32) = (85_600, 53_980);
 
 /// Letter paper, the standard in Mexico: 215.9 × 279.4 mm.
@@ -26,7 +26,7 @@ const QR_CODE_SIDE_UM: u32 = 46_000;
 /// Margin between the card's edge and its text.
 const MARGIN_UM: u32 = 4_000;
 
-/// The font size of the card's text. `LINE_SPACING_UM` is its line spacing.
+/// The font size of the card's text, in micrometres.
 const FONT_SIZE_UM: u32 = 2_300;
 const LINE_SPACING_UM: u32 = 2_900;
 

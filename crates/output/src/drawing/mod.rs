@@ -45,7 +45,8 @@ impl QrImage {
         Ok(Self::from_code(&code))
     }
 
-    /// Encodes a number as its decimal digits, which a scanner types like a keyboard.
+    /// Encodes a number as its decimal digits, so that a barcode scanner can enter it as if it were
+    /// typed.
     #[must_use]
     pub fn encode_number(number: u64) -> Self {
         let code = QrCode::with_error_correction_level(number.to_string(), EcLevel::M);

@@ -58,7 +58,8 @@ fn card_has_id1_size_and_can_be_scanned() {
     assert!(svg.contains("2026-04-13 - 2036-04-12"));
     assert!(svg.contains("Generación 3"));
 
-    // All shapes are inside the card, and the code scans at five or more pixels per millimetre.
+    // Check that all shapes are inside the card, and that the QR code can be read at five or more
+    // pixels per millimetre.
     let mut dark = vec![false; 860 * 860];
     for shape in drawing.shapes() {
         if let Shape::Fill { x, y, width, height } = shape {

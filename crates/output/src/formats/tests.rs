@@ -7,7 +7,7 @@ use i18n::{Language, t};
 const OPEN: Cell = Cell::Label { code: "open", names: t!("word-service-status-open") };
 
 sheet! {
-    /// A ward.
+    /// A test table with one row per ward.
     WARD ward(name: &str, free: u64, metres: u64, seconds: u64, start: Cell) {
         "clues" t!("column-facility-clues") => Cell::text(name);
         "status" t!("column-commitment-status") => OPEN;

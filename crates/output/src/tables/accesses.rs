@@ -1,4 +1,4 @@
-//! Tables and labels for reports of staff's access to personal data.
+//! Tables and labels for reports on which staff members accessed personal data.
 
 use super::audit::{ACCESS, access};
 use super::labels::{self, enum_labels};
@@ -108,7 +108,7 @@ sheet! {
 }
 
 sheet! {
-    /// A login's accesses in a period.
+    /// A table row that summarises one staff login's accesses to personal data in a period.
     SUMMARY summary(row: &v1::ViewerSummary) = {
         VIEWER row.viewer.as_ref().map(viewer);
         TOTALS totals(row);
@@ -124,7 +124,8 @@ sheet! {
 }
 
 sheet! {
-    /// An access, with its author's name and the person concerned.
+    /// A table row for one access to personal data, with the staff member's name and the person
+    /// whose data it was.
     NAMED_ACCESS named_access(event: &v1::Event, display_name: &str) = {
         ACCESS access(event);
         PARTIES parties(event, display_name);
@@ -132,7 +133,8 @@ sheet! {
 }
 
 sheet! {
-    /// A finding of unusual access, with its newest review.
+    /// A table row for a detected case of unusual access to personal data, with an auditor's latest
+    /// review of it.
     pub FINDING finding(finding: &v1::Finding) {
         let viewer = finding.viewer.clone().unwrap_or_default();
         let review = finding.reviews.first().cloned().unwrap_or_default();

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use wire::v1;
 
 sheet! {
-    /// A granted place, with times in its facility's time zone.
+    /// A table row for a new hold or booking, with times in its facility's time zone.
     pub GRANT grant(granted: &v1::Grant, response: &v1::GrantResponse, zone: &str) {
         "name" t!("column-grant-name") => Cell::text(&granted.name);
         "id" t!("column-grant-id") => Cell::Number(granted.id);

@@ -160,7 +160,7 @@ fn non_member_problem(status: &v1::GetStatusResponse) -> Texts<String> {
 }
 
 sheet! {
-    /// A membership entry.
+    /// A table row for one entry of the cluster's member list.
     pub MEMBERSHIP membership(member: &v1::Member) {
         "node" t!("column-membership-node") => Cell::Number(member.id);
         "address" t!("column-membership-address") => Cell::text(&member.address);

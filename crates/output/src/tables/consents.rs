@@ -8,7 +8,7 @@ use i18n::t;
 use wire::v1;
 
 sheet! {
-    /// A consent.
+    /// A table row for a patient's consent.
     pub CONSENT consent(consent: &v1::Consent) {
         let statement = consent.given.unwrap_or_default();
         let [purposes, institutions, from, until] = scope(consent.scope.as_ref());
@@ -57,7 +57,7 @@ sheet! {
 }
 
 sheet! {
-    /// A consent request.
+    /// A table row for a request that asks a patient for consent.
     pub CONSENT_REQUEST consent_request(request: &v1::ConsentRequest) {
         "id" t!("column-consent-request-id") => Cell::Number(request.id);
         "purposes" t!("column-consent-request-purposes") => purposes(&request.purposes);

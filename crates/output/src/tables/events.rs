@@ -9,8 +9,8 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// An event. If the table is for a single facility, `zone` is that facility's time zone. If the
-    /// table spans facilities, `zone` is empty.
+    /// A table row for a journal event. If the table is for a single facility, `zone` is that
+    /// facility's time zone. If the table spans facilities, `zone` is empty.
     pub EVENT event(event: &v1::Event, zone: &str) {
         let event_cells = event_cells(event.happening.as_ref());
         "revision" t!("column-event-revision") => Cell::Number(event.revision);
@@ -117,7 +117,7 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
     }
 }
 
-/// Returns the resource name that a person or legal-basis event is about.
+/// Returns the name of the resource, such as a consent, that a `PersonChange` event is about.
 fn subject(change: &v1::PersonChange) -> String {
     use v1::person_change::Kind;
     let number = change.number;

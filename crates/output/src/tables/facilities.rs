@@ -52,7 +52,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service's intake rules.
+    /// The columns for a service's intake rules, which say which patients it admits.
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
         let show_if = |is_set: bool, cell: Cell| if is_set { cell } else { Cell::Empty };

@@ -309,7 +309,7 @@ enum_labels! {
         Called: "called", t!("message-status-called");
     }
 
-    /// Returns the label of a consent's evidence.
+    /// Returns the label of the kind of evidence that supports a consent.
     evidence(v1::Evidence) {
         Unspecified: "unspecified", t!("word-evidence-unspecified");
         Account: "account", t!("word-evidence-account");
@@ -328,7 +328,8 @@ enum_labels! {
         Kept: "kept", t!("word-basis-kind-kept");
     }
 
-    /// Returns the label of a person or legal-basis event.
+    /// Returns the label of an event about a person or about a legal basis for their care, such as
+    /// a consent.
     person_change(v1::person_change::Kind) {
         Unspecified: "person", t!("word-person-change-person");
         PersonRegistered: "person_registered", t!("word-person-change-person-registered");

@@ -22,7 +22,7 @@ sheet! {
 }
 
 sheet! {
-    /// The columns that name a region and an area.
+    /// The columns that name a geographic region and a bed area, such as intensive care.
     NAME name(region: &v1::RegionOccupancy) {
         "region" t!("occupancy-column-region") => Cell::text(last_segment(&region.name));
         "display_name" t!("occupancy-column-name") => Cell::text(&region.display_name);
@@ -68,7 +68,7 @@ sheet! {
 }
 
 sheet! {
-    /// A table row for one sample of the history.
+    /// A table row for the bed occupancy at one past time.
     pub SAMPLE sample(sample: &v1::OccupancySample) = {
         TIME time(sample);
         BEDS sample.beds.as_ref().map(beds);

@@ -48,7 +48,7 @@ labels::enum_labels! {
 }
 
 sheet! {
-    /// One person's representation of another.
+    /// A table row for one person's authority to act for another.
     REPRESENTATION representation(entry: &v1::Representation) {
         "representative" t!("column-representation-representative") =>
             bookings::person(&entry.representative);
@@ -65,7 +65,7 @@ pub fn person_number(bytes: &[u8]) -> Cell {
 }
 
 sheet! {
-    /// An affiliation.
+    /// A table row for an affiliation: a person's coverage by an institution.
     AFFILIATION affiliation(entry: &v1::Affiliation) {
         "institution_code" t!("column-affiliation-institution-code") =>
             Cell::text(&entry.institution_code);

@@ -38,7 +38,8 @@ sheet! {
     pub REMEDY remedy(label: Cell, place: &v1::Candidate) {
         "remedy" t!("column-remedy-remedy") => label;
         "place" t!("column-remedy-place") => Cell::text(&place.place);
-        "distance_metres" t!("column-remedy-distance-metres") => distance_cell(place.distance_metres);
+        "distance_metres" t!("column-remedy-distance-metres") =>
+            distance_cell(place.distance_metres);
         "cost_minutes" t!("column-remedy-cost-minutes") =>
             minutes(place.cost.unwrap_or_default().total_seconds);
         "start_time" t!("column-remedy-start-time") =>

@@ -54,7 +54,8 @@ sheet! {
     }
 }
 
-/// Returns the search radius in minutes, or an empty cell for the whole country.
+/// Returns the search radius in minutes of travel, or an empty cell if the search covers the whole
+/// country.
 pub(super) fn search_radius(routing: &v1::Decision) -> Cell {
     routing.within_seconds.map_or(Cell::Empty, minutes)
 }
@@ -174,7 +175,7 @@ pub fn triage_rules(
 }
 
 sheet! {
-    /// An offer.
+    /// A table row for an offer of a referred patient to a facility, with the facility's answer.
     pub MADE_OFFER made_offer(offer: &v1::Offer) {
         "number" t!("column-made-offer-number") => Cell::Number(offer.number.into());
         "place" t!("column-made-offer-place") => Cell::text(&offer.place);

@@ -42,7 +42,8 @@ enum_labels! {
         TooManyVisits: "too_many_visits", t!("word-visit-problem-too-many-visits");
     }
 
-    /// Returns the label of a slot's quota.
+    /// Returns the label of a slot's quota: the use that the slot is reserved for, such as
+    /// walk-ins.
     quota(v1::Quota) {
         Unspecified: "anybody", t!("word-quota-anybody");
         WalkIn: "walk_in", t!("word-quota-walk-in");
@@ -267,7 +268,7 @@ sheet! {
 }
 
 sheet! {
-    /// An appointment after an exchange or a move.
+    /// A table row for an appointment that was swapped with another or moved to a new slot.
     pub EXCHANGED exchanged(entry: &v1::Commitment) {
         "transferred_from" t!("column-exchanged-transferred-from") =>
             Cell::text(&entry.transferred_from);
@@ -327,7 +328,7 @@ fn end_time_cell(minute: u32) -> Cell {
     time_of_day_cell(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
 }
 
-/// Returns a number cell, or an empty cell if it has the default value.
+/// Returns a cell with `number`, or an empty cell if `number` equals `default`.
 fn non_default_cell(default: u32, number: u32) -> Cell {
     if number == default { Cell::Empty } else { Cell::Count(number.into()) }
 }

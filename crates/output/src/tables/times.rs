@@ -8,7 +8,8 @@ use i18n::{Texts, t};
 use ledger::model::Moment;
 use prost_types::Timestamp;
 
-/// The zone argument for times that belong to no facility, which are shown in Mexico City time.
+/// The `zone` argument to pass for a time that belongs to no facility. Such times are shown in
+/// Mexico City time.
 pub const NO_FACILITY: &str = "";
 
 /// Returns a time cell for a facility in `zone`. Machine-readable output gives the time with that

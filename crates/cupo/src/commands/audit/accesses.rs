@@ -1,4 +1,4 @@
-//! The `cupo audit` commands that report staff's access to personal data.
+//! The `cupo audit` commands that report which staff members accessed personal data.
 
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
@@ -83,8 +83,8 @@ pub struct FilterArgs {
     by: Option<v1::Author>,
 }
 
-/// Returns a parser that accepts the code that `label` gives for any of the enum values in
-/// `numbers`, and yields that enum value.
+/// Returns a parser for one of the enum values in `numbers`. The user types the value's code, which
+/// `label` provides.
 fn enum_code_parser(
     numbers: &'static [i32],
     label: fn(i32) -> Cell,

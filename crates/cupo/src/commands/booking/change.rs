@@ -85,7 +85,8 @@ pub enum CorrectableEvent {
     Cancellation,
 }
 
-/// Calls an RPC that changes a hold or booking, and prints its name and the revision.
+/// Calls an RPC that changes a hold or booking, then prints the name of that hold or booking and
+/// the revision.
 macro_rules! change {
     ($context:ident, $call:ident, $message:ident {
         $name:expr $(, $field:ident: $value:expr)*

@@ -46,7 +46,7 @@ struct ListedBooking {
 /// The result of looking up a booking in the cluster.
 enum LookupResult {
     NotFound,
-    /// The booking ended and has been evicted from the ledger.
+    /// The booking has ended, and the ledger has since removed it from its state.
     Evicted,
     Found(Box<Commitment>),
 }

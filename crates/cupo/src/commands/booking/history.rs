@@ -1,5 +1,5 @@
-//! `cupo booking history`, which prints a booking's events, and `cupo booking list` by person or by
-//! day, which prints the resulting bookings.
+//! `cupo booking history`, which prints a booking's events, and `cupo booking list` for a person or
+//! a day, which rebuilds each booking from its events.
 
 use super::get::BookingArg;
 use crate::commands::context::PageArgs;
@@ -112,7 +112,8 @@ fn show(
     Ok(Exit::Success)
 }
 
-/// Prints one row per booking, in the same format as live bookings.
+/// Rebuilds each booking in `response` from its history, and prints it in the same table as active
+/// bookings.
 fn list(
     context: &Context,
     response: &ListBookingHistoryResponse,

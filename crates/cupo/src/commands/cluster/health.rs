@@ -14,11 +14,14 @@ use wire::health::{NODE_DOWN, QUORUM_LOST};
 use wire::v1::health_service_client::HealthServiceClient;
 use wire::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
 
-/// The condition of a node whose release has no health checks. It is a notice, and has no alert.
+/// The name of the health notice for a node whose release has no health checks. No monitoring alert
+/// corresponds to it.
 const NODE_NOT_CHECKED: &str = "CupoNodeNotChecked";
-/// The condition of a listed server that runs outside the cluster. It has no alert.
+/// The name of the health problem for a server that is in `--cluster` but is not a member. No
+/// monitoring alert corresponds to it.
 const NODE_NOT_MEMBER: &str = "CupoNodeNotMember";
-/// The condition of a drained member. It is a notice, and has no alert.
+/// The name of the health notice for a member that is drained for maintenance. No monitoring alert
+/// corresponds to it.
 const NODE_DRAINED: &str = "CupoNodeDrained";
 
 /// The options of `cupo cluster health`.
@@ -45,7 +48,8 @@ type Reply = (String, Result<GetHealthResponse, ClientError>);
 /// Fails if no server responds and one of them rejects the caller.
 pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandError> {
     let mut replies = query_all(&context.session).await;
-    // If the caller's credentials are the problem, the nodes are not down.
+    // Report a rejection of the caller's credentials as such, instead of reporting the nodes as
+    // down.
     let is_rejection = |(_, reply): &Reply| {
         matches!(reply, Err(ClientError::Rejected { .. } | ClientError::TlsFailed { .. }))
     };
@@ -79,7 +83,8 @@ async fn query_all(session: &Session) -> Vec<Reply> {
     session.probe_all(get_health).await
 }
 
-/// Returns the members according to the most current server. A removed node may still list itself.
+/// Returns the member list of the most up-to-date server. Other lists may be outdated: a removed
+/// node may still list itself.
 fn membership(replies: &[Reply]) -> Vec<Member> {
     let responses = replies.iter().filter_map(|(_, reply)| reply.as_ref().ok());
     let newest = responses.max_by_key(|health| (health.has_leader, health.revision));
@@ -94,7 +99,7 @@ fn member_reply<'a>(member: &Member, replies: &'a [Reply]) -> Option<&'a Reply> 
 }
 
 /// Returns the members' problems, most severe first. If no members are known, every queried server
-/// counts as one.
+/// is treated as a member.
 fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> Vec<HealthProblem> {
     let nodes: Vec<(Option<u64>, &str, _)> = if members.is_empty() {
         replies.iter().map(|(address, reply)| (None, address.as_str(), Some(reply))).collect()
@@ -107,7 +112,8 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
         match reply {
             Some(Ok(health)) => {
                 may_have_leader |= health.has_leader;
-                // Skip what the node has heard from its peers, since they are asked directly.
+                // Skip the problems that this node reports about its peers, since each peer is
+                // asked directly.
                 let is_own = |it: &&HealthProblem| it.node_id.is_none_or(|id| id == health.node_id);
                 problems.extend(health.problems.iter().filter(is_own).cloned());
             }
@@ -127,7 +133,8 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
             }
         }
     }
-    // If no node responds, the fault may as well be in the caller's network.
+    // Report a lost quorum only if some node responds. If none does, the fault may be in the
+    // caller's network.
     if !may_have_leader && replies.iter().any(|(_, reply)| reply.is_ok()) {
         problems.push(quorum_lost_problem(language));
     }
@@ -149,7 +156,7 @@ fn non_member_warnings(
     replies: &[Reply],
     language: Language,
 ) -> Vec<HealthProblem> {
-    // Without members, there is no cluster to join.
+    // If no members are known, there is no cluster yet, so no server can be outside it.
     if members.is_empty() {
         return Vec::new();
     }

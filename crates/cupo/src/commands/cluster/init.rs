@@ -1,6 +1,6 @@
 //! `cupo cluster init`: bootstraps the cluster and installs the default policy. Without a policy,
-//! access to patient data is not checked, so the command always does both. If it is interrupted
-//! between the two steps, running it again resumes it.
+//! access to patient data is not checked, so the command always does both. If the command is
+//! interrupted between the two steps, run it again to finish.
 
 use super::upgrade;
 use crate::commands::{CommandError, Context, policy};

@@ -193,7 +193,8 @@ sheet! {
 }
 
 sheet! {
-    /// A person's consents, consent requests, undecided bookings and judicial orders.
+    /// A person's consents, consent requests and judicial orders, and the bookings that the person
+    /// has yet to keep or release after withdrawing a consent.
     PERMISSIONS permissions(answer: &GetPermissionsResponse) {
         "consents" t!("column-listed-consents") =>
             Cell::Records(tables::CONSENT.with_rows(answer.consents.iter().map(tables::consent)));

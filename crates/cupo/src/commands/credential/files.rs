@@ -200,7 +200,8 @@ pub(crate) async fn sign(context: &Context, args: &SignArgs) -> Result<Exit, Com
     Ok(Exit::Success)
 }
 
-/// Reads the person's ID, the generation and the end date from the output of `issue -o json`.
+/// Reads the person's ID and the credential's generation number and end date from the output of
+/// `cupo credential issue -o json`.
 fn read_issued_credential(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
     let text = files::read_text(file, ISSUED_JSON_BYTES_MAX)?;
     let parsed = || {

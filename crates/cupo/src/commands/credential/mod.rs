@@ -37,8 +37,8 @@ pub enum CredentialCommand {
         key: PathBuf,
         #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
         to: PathBuf,
-        #[arg(long, value_parser = values::parse_duration, default_value = "24h", value_name = "24h",
-            help = localize(t!("help-credential-list-next")))]
+        #[arg(long, value_parser = values::parse_duration, default_value = "24h",
+            value_name = "24h", help = localize(t!("help-credential-list-next")))]
         next: Duration,
     },
 }

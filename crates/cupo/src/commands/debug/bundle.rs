@@ -28,7 +28,7 @@ pub struct BundleArgs {
 }
 
 sheet! {
-    /// Whether a bundle includes a node.
+    /// A table row that shows whether the debug bundle includes a node's diagnostics.
     BUNDLED bundled(node: &NodeDiagnostics, language: Language) {
         "node" t!("column-member-node") => Cell::Number(node.node);
         "address" t!("column-member-address") => Cell::text(&node.address);
@@ -82,7 +82,8 @@ fn archive(nodes: &[NodeDiagnostics], now: &str) -> io::Result<Vec<u8>> {
     }
     for NodeResult { node, result, .. } in nodes {
         for (name, text) in result.iter().flat_map(|diagnostics| &diagnostics.files) {
-            // Keep the file in its folder, whatever name the node sent.
+            // Replace path separators, so that a file name sent by the node cannot escape that
+            // node's folder.
             zip.start_file(format!("node-{node}/{}", name.replace(['/', '\\'], "_")), options)?;
             zip.write_all(text.as_bytes())?;
         }

@@ -19,8 +19,8 @@ pub struct LogLevelArgs {
     #[arg(value_name = "FILTER", value_parser = NonEmptyStringValueParser::new(),
         help = localize(t!("debug-help-filter")))]
     filter: Option<String>,
-    #[arg(long = "for", value_parser = values::parse_duration, value_name = "10m", requires = "filter",
-        help = localize(t!("debug-help-for")))]
+    #[arg(long = "for", value_parser = values::parse_duration, value_name = "10m",
+        requires = "filter", help = localize(t!("debug-help-for")))]
     duration: Option<Duration>,
     #[arg(long, conflicts_with_all = ["filter", "duration"],
         help = localize(t!("debug-help-reset")))]

@@ -120,14 +120,16 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
     context.print_changed(&name, added.revision)
 }
 
-/// Whether the cluster's feature level, or the server's release, lacks `AddFacilityService`.
+/// Returns whether the error means that `AddFacilityService` is unavailable, because the cluster's
+/// feature level is too low or the server is too old.
 fn is_unsupported(error: &ClientError) -> bool {
     let ClientError::Rejected { status, .. } = error else { return false };
     error.reason() == Some(ErrorReason::UpgradeUnfinished)
         || status.code() == tonic::Code::Unimplemented
 }
 
-/// Whether the beds that this caller adds count as confirmed at once, as an operator's do.
+/// Returns whether the caller may add beds without a separate confirmation: true for an operator,
+/// or if the caller's role is unknown.
 async fn caller_can_confirm_beds(context: &Context) -> bool {
     let caller = request!(context, read, AccessServiceClient::get_caller, GetCallerRequest {});
     let author = caller.ok().and_then(|caller| caller.author).or(context.session.author());

@@ -67,8 +67,8 @@ sheet! {
 /// Maximum number of report rows in table format. Machine-readable formats get all of them.
 const LINES_SHOWN_MAX: usize = 100;
 
-/// Facilities per request for a service sheet. Each may have 256 services, and a request must stay
-/// below the server's message limit.
+/// The number of facilities sent per request when importing a service sheet. Each facility may have
+/// 256 services, and a request must stay below the server's message size limit.
 const SHEET_BATCH_FACILITIES: usize = 50;
 
 /// Imports a catalogue or a service sheet, or only validates it in a dry run. A facility's former
@@ -152,7 +152,8 @@ async fn import_service_sheet(
         }
         match plan_services(context, catalogue).await {
             Ok(beds) => new_beds = beds,
-            // The office that fills in the sheet may have no access to the cluster.
+            // A dry run continues without the cluster, because the office that fills in the sheet
+            // may have no access to it.
             Err(error) if args.dry_run => {
                 let cause = error.explain().description;
                 context.print_notice(t!("setup-sheet-not-compared", cause));
@@ -184,7 +185,8 @@ async fn plan_services(
     Ok(catalogue.plan_services(&existing, &confirmed))
 }
 
-/// Sends the facilities. Each one that the cluster rejects is replaced by a diagnostic.
+/// Sends the catalogue's facilities to the cluster in batches. Each facility that the cluster
+/// rejects is removed from `catalogue` and gets a diagnostic.
 async fn send(
     context: &Context,
     catalogue: &mut Catalogue,

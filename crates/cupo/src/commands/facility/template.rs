@@ -8,8 +8,8 @@ use input::import::template;
 use std::io::{self, Write};
 use std::path::Path;
 
-/// Writes the template of a service sheet in the user's language, in the format that the file's
-/// extension names. `-` writes CSV to stdout.
+/// Writes the template of a service sheet in the user's language. The file's extension selects the
+/// format; `-` writes CSV to stdout.
 ///
 /// # Errors
 /// Fails if the file exists, because it may have been filled in, or cannot be written.

@@ -9,7 +9,7 @@ use std::io::{self, BufRead, Read, Write};
 use wire::v1;
 use wire::v1::account_service_client::AccountServiceClient;
 
-/// Reads the password and the code from stdin, one per line, and signs in.
+/// Reads the password and the one-time code from stdin, one per line, and signs in.
 pub(super) fn sign_in(common: &GlobalOptions, username: &str) -> Result<Tokens, CommandError> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {

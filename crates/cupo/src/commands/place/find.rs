@@ -125,7 +125,7 @@ fn is_not_offered_anywhere(response: &SearchPlacesResponse) -> bool {
 }
 
 /// If a new referral is still searching and no place matches its need, returns suggestions for
-/// relaxing the need. Errors are ignored, because the referral has already been created.
+/// widening the search. Errors are ignored, because the referral has already been created.
 pub(crate) async fn referral_hints(
     context: &Context,
     requested: &ReferralCommand,

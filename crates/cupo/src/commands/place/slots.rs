@@ -119,8 +119,8 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
     Ok(if days.is_empty() && slots.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }
 
-/// Called when the day in `request` has no free slot. Prints the first later date that has one or,
-/// if there is none, the first such date from now on.
+/// Prints the next date with a free slot after the fully booked day in `request`. If no later date
+/// has one, prints the earliest date from today that does.
 async fn print_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), CommandError> {
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > tables::now()).and_then(to_timestamp);

@@ -211,7 +211,8 @@ pub async fn extend(
     print_grants(context, response).await
 }
 
-/// Prints the grants, or returns the error with alternatives if all places were taken.
+/// Prints the new holds or bookings. If all requested places were taken, returns the error with
+/// alternative places added.
 async fn print_outcome(
     context: &Context,
     response: Result<GrantResponse, ClientError>,

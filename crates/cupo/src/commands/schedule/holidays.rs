@@ -148,7 +148,7 @@ fn empty_day_reason(schedule: &v1::Schedule, day: &str) -> Option<Texts<String>>
     }
 }
 
-/// Fetches an institution by code. If there is none, prints the existing codes.
+/// Fetches an institution by its code. If the code is unknown, prints the valid codes.
 async fn find_institution(
     context: &Context,
     code: &str,

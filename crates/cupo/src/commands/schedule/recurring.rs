@@ -64,8 +64,8 @@ pub struct ImpactOptions {
 /// Arguments of `cupo schedule publish`: one shift, or a table of shifts.
 #[derive(Debug, Args)]
 pub struct PublishArgs {
-    #[arg(value_parser = values::parse_clues, value_name = "CLUES", required_unless_present = "file",
-        help = localize(t!("help-facility-current-former")))]
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
+        required_unless_present = "file", help = localize(t!("help-facility-current-former")))]
     clues: Option<Clues>,
     #[arg(value_name = "CODE", required_unless_present = "file",
         help = localize(t!("help-service-code")))]

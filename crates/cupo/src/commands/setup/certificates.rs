@@ -1,5 +1,5 @@
-//! The certificates of a set-up. The CA's key is opened only to issue or revoke one, so it can be
-//! kept offline in between.
+//! The certificates that `cupo setup` issues. The CA's key is read only to issue or revoke a
+//! certificate, so it can be kept offline at other times.
 
 use super::folder::{Folder, unwritable_error};
 use super::members::Member;

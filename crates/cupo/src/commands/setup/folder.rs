@@ -1,4 +1,4 @@
-//! The layout of a set-up's folder, and the writing of its files.
+//! The layout of the folder that `cupo setup` creates, and the writing of its files.
 
 use super::members::{ClusterFile, Member};
 use super::templates;
@@ -17,10 +17,11 @@ use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-/// The key that signs tokens for any identity. It is never copied to a node.
+/// The file with the token issuer's key, which can sign a token for any identity. It is never
+/// copied to a node.
 const ISSUER_FILE: &str = "issuer.toml";
 
-/// The operator's files that every node gets, whether or not a setting names them.
+/// The files in `operator/` that are copied to every node, even if no setting refers to them.
 const SHARED_FILES: [&str; 4] = [CLUSTER_FILE, "callers.toml", "identity.toml", "backup.key"];
 
 /// The output folder of `cupo setup`, locked against concurrent runs.
@@ -42,7 +43,8 @@ impl Drop for Folder {
 }
 
 impl Folder {
-    /// Opens or creates the folder, and waits for other runs in it to end.
+    /// Opens or creates the folder and locks it, waiting for any other `cupo setup` run that holds
+    /// the lock.
     pub fn lock(root: PathBuf) -> Result<Self, LocalError> {
         let is_created = !root.exists();
         create_directory(&root)?;
@@ -88,8 +90,8 @@ impl Folder {
     /// Reads the cluster file; `None` if the folder has no cluster yet.
     ///
     /// # Errors
-    /// Fails if a cluster's original file is missing. A new key in its place would make the
-    /// cluster's data unreadable.
+    /// Fails if the folder has a cluster but a shared file is missing from `operator/`. Such a file
+    /// is not recreated, because a new key would make the cluster's data unreadable.
     pub fn read_cluster_file(&self) -> Result<Option<ClusterFile>, CommandError> {
         let file = self.cluster_file();
         let has_node_file = |node: &u64| self.node(*node).join("node.toml").exists();
@@ -119,7 +121,8 @@ impl Folder {
         Ok(checked.map(drop)?)
     }
 
-    /// Creates the keys and the callers file of a new cluster.
+    /// Creates the keys of a new cluster, and its `callers.toml`, which says how callers are
+    /// authenticated.
     pub fn create_keys_and_callers(&self, cluster: &str) -> Result<(), LocalError> {
         let operator = self.operator_dir();
         create_directory(&operator)?;
@@ -174,7 +177,8 @@ impl Folder {
         for name in ["authority.pem", "revoked.pem"] {
             copy(&certificates.join(name), &directory.join(name))?;
         }
-        // A revocation deletes the key. The node gets a new one only with `--renew`.
+        // The key is missing if the node's certificate was revoked. Only `--renew` issues a new
+        // one.
         let key = certificates.join(format!("node-{}.key", member.node));
         if key.exists() {
             copy(&key, &directory.join("node.key"))?;
@@ -185,8 +189,8 @@ impl Folder {
         Ok(update_script(&directory.join("install"), &templates::install_script(&config, cluster))?)
     }
 
-    /// Returns the names of the operator's files that a node needs: the shared ones, and those that
-    /// a setting names, such as a mail server's login.
+    /// Returns the names of the files in `operator/` that a node needs: `SHARED_FILES`, and any
+    /// file that a setting refers to, such as a mail server's credentials.
     fn files_for_node(&self, node_file: &Path) -> Result<BTreeSet<String>, LocalError> {
         let (operator, mut names) =
             (self.operator_dir(), BTreeSet::from(SHARED_FILES.map(String::from)));

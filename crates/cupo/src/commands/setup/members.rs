@@ -43,7 +43,7 @@ pub(super) struct Change {
     pub is_new: bool,
     /// The new nodes.
     pub added: Vec<u64>,
-    /// The nodes that `--machine` names, whether new or not.
+    /// The IDs of the nodes given with `--machine`, whether new or not.
     pub named: Vec<u64>,
 }
 
@@ -101,7 +101,8 @@ impl ClusterFile {
         Ok(())
     }
 
-    /// Removes a member's table. Comments stay, because they may describe the next table.
+    /// Removes a member's TOML table from the text. Comments stay, because they may describe the
+    /// next table.
     fn remove(&mut self, node: u64, file: &Path) -> Result<(), LocalError> {
         let lines: Vec<&str> = self.text.split_inclusive('\n').collect();
         let mut text = String::new();

@@ -50,7 +50,7 @@ pub struct Setup {
 }
 
 sheet! {
-    /// A node of the set-up.
+    /// A table row for a node that `cupo setup` configured.
     NODE node(member: &Member, certificate: &Certificate, folder: &Path) {
         "node" t!("setup-column-node") => Cell::Number(member.node);
         "address" t!("setup-column-address") => Cell::text(member.address.to_string());
@@ -83,7 +83,8 @@ pub(super) fn run(common: &GlobalOptions, args: &Setup) -> Result<Exit, CommandE
     Ok(Exit::Success)
 }
 
-/// Returns the new cluster file, and how its members differ from the folder's.
+/// Returns the new cluster file, and how its member list differs from the one already in the
+/// folder.
 fn plan(folder: &Folder, args: &Setup) -> Result<(ClusterFile, Change), CommandError> {
     let existing = folder.read_cluster_file()?;
     let is_new = existing.is_none();

@@ -72,7 +72,7 @@ pub(super) fn describe(
     }))
 }
 
-/// Returns what is left to do before backups run.
+/// Returns the steps that the operator must still take before backups can run.
 fn backup_advice(
     folder: &Folder,
     args: &Setup,
@@ -95,8 +95,9 @@ fn backup_advice(
     advice
 }
 
-/// Returns the commands that remove nodes, and those that add nodes. Each new node replaces a
-/// removed one, unless that one's address is reused, which `cupo cluster replace` rejects.
+/// Returns the commands that remove nodes, and those that add nodes. Where possible, a new and a
+/// removed node are paired in one `cupo cluster replace`. That command rejects a reused address, so
+/// nodes that share an address get a separate `remove` and `join`.
 fn membership_commands(
     folder: &Folder,
     joining: &[&Member],

@@ -53,7 +53,8 @@ pub(super) fn identity_keys(secret: &str) -> Zeroizing<String> {
 
 pub(super) fn node(member: &Member) -> String {
     let Member { node, address } = member;
-    // A host name may resolve to any of the machine's addresses.
+    // If the address is a host name, listen on all interfaces (or on loopback for a loopback name),
+    // because the name may resolve to any of the machine's addresses.
     let unnamed = if address.is_loopback() { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
     let listen = SocketAddr::new(address.ip().unwrap_or(unnamed.into()), address.port());
     let metrics = SocketAddr::new(listen.ip(), listen.port().saturating_add(METRICS_PORT_OFFSET));

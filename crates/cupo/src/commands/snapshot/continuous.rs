@@ -25,7 +25,7 @@ sheet! {
 }
 
 sheet! {
-    /// A snapshot at the destination.
+    /// A table row for a snapshot in the backup storage.
     BACKUP backup_row(backup: &Backup) {
         "create_time" t!("backup-column-create-time") => time_cell(backup.create_time);
         "incarnation" t!("column-restored-incarnation") => Cell::Number(backup.incarnation);
@@ -38,10 +38,11 @@ pub(super) fn time_cell(time: Option<Timestamp>) -> Cell {
     tables::moment(time.as_ref(), tables::NO_FACILITY)
 }
 
-/// Prints each server's upload progress. Returns whether one of them keeps the backup complete.
+/// Prints each server's upload progress. Returns whether backups are working: some server has
+/// uploaded a complete backup and reports no error.
 pub(super) async fn status(context: &Context) -> Result<bool, CommandError> {
     let request = GetBackupStatusRequest {};
-    // Only the leader uploads, and it may be a member that is not among the listed servers.
+    // Call every member, because only the leader uploads and `--cluster` may not list it.
     let nodes = call_each(context, &[], call!(BackupServiceClient::get_backup_status, request));
     let responses: Vec<_> =
         nodes.await?.into_iter().map(|node| (node.address, node.result)).collect();
@@ -60,7 +61,8 @@ pub(super) async fn status(context: &Context) -> Result<bool, CommandError> {
     Ok(is_working)
 }
 
-/// Prints the snapshots, as the cluster lists them or, with `config`, as that node would.
+/// Prints the snapshots in the backup storage. With `config`, reads the storage directly using that
+/// node's configuration; otherwise asks the cluster.
 pub(super) async fn list(context: &Context, config: Option<&Path>) -> Result<(), CommandError> {
     let backups = match config {
         Some(file) => {

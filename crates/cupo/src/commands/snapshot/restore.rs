@@ -1,4 +1,5 @@
-//! `cupo snapshot restore`: restores a lost cluster from its remaining data, as a new incarnation.
+//! `cupo snapshot restore`: rebuilds a lost cluster from its remaining backups and data
+//! directories. The result is a new incarnation, distinct from the old cluster.
 
 use super::continuous::time_cell;
 use crate::commands::options::person_args;
@@ -81,7 +82,8 @@ sheet! {
     }
 }
 
-/// Returns the code and the label of a kind of withdrawal.
+/// Returns the code and the label for a kind of withdrawal: a change, such as an erasure or a
+/// revoked consent, that a restore must not undo.
 const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
     match kind {
         Withdrawal::Erasure => ("erasures", t!("backup-reapplied-erasures")),
@@ -97,7 +99,8 @@ const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
     }
 }
 
-/// Returns the withdrawals that are applied again, as a list of `KIND=COUNT`.
+/// Returns how many erasures, revocations and similar changes the restore applies again, as a list
+/// of `KIND=COUNT`.
 fn withdrawals_cell(restored: &RestoreSummary) -> Cell {
     let counts = restored.recovered.reapplied.iter();
     let cells =
@@ -183,7 +186,8 @@ async fn ensure_no_leader(
     for (address, response) in
         context.session.with_servers(members)?.probe_all(Attempt::status).await
     {
-        // Without credentials, a running node is seen but does not tell its status.
+        // If the caller lacks credentials, a running node accepts connections but does not return
+        // its status. Warn that it is still running.
         if response.is_err() && accepts_connections(&address).await {
             context.print_notice(t!("backup-member-still-running", address));
         }

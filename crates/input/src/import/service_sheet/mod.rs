@@ -52,8 +52,8 @@ pub(super) fn service_headings(row: &Row<'_>) -> Vec<String> {
     headings.map(|(_, heading)| heading.into_owned()).collect()
 }
 
-/// The line numbers and original cells of a service sheet, kept for comparing the sheet with the
-/// cluster.
+/// The line numbers and original cells of a service sheet (a table with one row per service), kept
+/// for comparing the sheet with the cluster.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceSheet {
     headings: BTreeMap<Column, String>,
@@ -89,7 +89,8 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    /// Creates a reader for the table that has this row.
+    /// Creates a reader for a service sheet. `row` may be any row of the sheet; it provides the
+    /// headings.
     pub fn new(row: &Row<'_>) -> Self {
         let headings = row.headings().map(|(column, text)| (column, text.into_owned())).collect();
         let sheet = ServiceSheet { headings, ..ServiceSheet::default() };
@@ -149,7 +150,8 @@ impl Reader {
         catalogue.service_sheet = Some(self.sheet);
     }
 
-    /// Rejects the rows that describe the facility differently than `details`, which are on `line`.
+    /// Rejects each row whose facility cells contradict `details`, the facility cells of the row at
+    /// `line`.
     fn check_details(
         &mut self,
         clues: Clues,

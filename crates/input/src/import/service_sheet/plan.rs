@@ -93,7 +93,8 @@ impl Catalogue {
             lines_with_new_beds: BTreeSet::new(),
         };
         for (line, row) in &mut self.facilities {
-            // `compare_with` skips a closed facility, and one that the row names by a former code.
+            // Compare only the facilities that the import will update. `compare_with` later drops a
+            // row whose facility is closed or that uses a former code.
             let is_updated = |facility: &&Facility| {
                 facility.status() == FacilityStatus::Open
                     && last_segment(&facility.name) == row.clues.as_str()
@@ -121,7 +122,8 @@ struct Plan<'a> {
 }
 
 impl Plan<'_> {
-    /// Fills the row's empty cells from the cluster, and warns of a new name.
+    /// Fills the row's empty cells with the cluster's data, and warns if the row renames the
+    /// facility.
     fn compare_profile(&mut self, line: u64, row: &mut PutFacility, facility: &Facility) {
         let Ok(stored) = facility_profile(facility) else { return };
         if normalize(&stored.name) != normalize(&row.profile.name) {
@@ -194,8 +196,8 @@ impl Plan<'_> {
     }
 }
 
-/// Replaces the defaults of empty cells with the stored values, so that a sheet without coordinates
-/// does not move a hospital to the centre of its state.
+/// For each cell that the sheet left empty, uses the cluster's stored value instead of the default.
+/// Otherwise a sheet without coordinates would move a hospital to the centre of its state.
 fn fill_empty_cells(
     profile: &mut FacilityProfile,
     filled: &FacilityCells,

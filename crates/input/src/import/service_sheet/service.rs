@@ -48,7 +48,8 @@ fn read_ward(row: &Row<'_>) -> Result<ServiceRecord, RowRejection> {
         ventilator: parse(row, Column::Ventilator, parse_flag)?,
         ..BedType::default()
     };
-    // A merged cell may be a total, which must not be counted once for each ward.
+    // Reject a bed count in a merged cell: it may be the total of several wards, and each of them
+    // would get the whole total.
     if row.is_merged(Column::WardBeds) {
         return Err(reject(Column::WardBeds, t!("setup-sheet-beds-merged")));
     }

@@ -193,7 +193,8 @@ fn edited_sheet_is_compared_with_the_cluster() {
         let expected = (finding.to_owned(), unchanged, to_confirm);
         assert_eq!(compare(&facility, &beds(40), row), expected, "{row:?}");
     }
-    // The import itself confirms a number that was only proposed.
+    // If the stored number of beds was never confirmed, the import replaces it, so no separate
+    // confirmation is needed.
     let row = (HOSPITAL_CELLS, "Ward,general,35,,,,");
     assert_eq!(compare(&facility, &none(), row), (String::new(), 0, none()));
     facility.services[0].status = ServiceStatus::Closed.into();

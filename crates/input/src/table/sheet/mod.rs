@@ -17,8 +17,8 @@ use std::ops::ControlFlow;
 /// cell far to the right from widening a row.
 const COLUMNS_MAX: u32 = 1_024;
 
-/// The magic bytes of workbooks: ZIP for current formats, OLE for legacy and password-protected
-/// ones.
+/// The magic bytes of workbooks: ZIP for current formats, and Microsoft's OLE container for `.xls`
+/// and password-protected files.
 const MAGIC_BYTES: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
 
 /// The number of trailing bytes of a ZIP archive that are searched for its file names.

@@ -110,9 +110,11 @@ fn read_phrases(words: &mut [Word<'_>], need: &mut ParsedNeed) -> Result<(), Val
 }
 
 /// Interprets `count` and `unit` as an age or a duration. Returns the phrase's meaning and, for an
-/// age, the whole years. `reason` is the preceding word, if that is part of the reason for the
-/// referral; a short period after it is a duration, as in `fiebre 3 días`. An infant's exact age is
-/// kept in the reason, because a case summary has only whole years.
+/// age, the whole years.
+///
+/// `reason` is the preceding word, if that word is part of the reason for the referral. A short
+/// period after such a word is a duration, as in `fiebre 3 días` (fever for 3 days). An infant's
+/// exact age is added to the reason, because a case summary stores only whole years.
 fn read_age_or_duration(
     count: u32,
     unit: &str,
@@ -189,8 +191,8 @@ fn apply(word: &Word<'_>, need: &mut ParsedNeed) -> Result<(), ValueError> {
 }
 
 /// Sets the bed area or specialty. A word such as `trauma` can name a specialty or be part of the
-/// reason for the referral. It is tried as a name first, unless the text has other reason words and
-/// no other name words, as in `dolor abdominal`.
+/// reason for the referral. It is first tried as a specialty, unless the other words only describe
+/// the reason, as in `dolor abdominal` (abdominal pain).
 fn read_area_or_specialty(words: &mut [Word<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
     let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
     let is_name =

@@ -20,7 +20,8 @@ pub(super) enum Meaning {
     Ventilator,
     Isolation,
     Sex(Sex),
-    /// Both a sex and an age group. `niño` is only an age group, because it can mean any child.
+    /// A word such as `niña` (girl), which gives both a sex and an age group. `niño` gives only an
+    /// age group, because it can mean any child.
     Girl,
     AgeGroup(AgeGroup),
     Triage(i32),
@@ -54,8 +55,8 @@ const KEYWORDS: [(Meaning, &str); 15] = [
     (Meaning::Name, "UCI ICU UTI UCIN NICU TERAPIA NEONATO DENTISTA PEDIATRA"),
 ];
 
-/// Words of common reasons for a referral. They are passed on as typed, and never affect the
-/// search or the triage level.
+/// Words that commonly appear in the reason for a referral. They are kept as typed, and never
+/// affect the search or the triage level.
 const REFERRAL_REASON_WORDS: &str = "\
     ABDOMEN ABDOMINAL ABORTO ABSCESO ACCIDENTE AGUDO AHOGAMIENTO ALACRAN ALTERACION AMENAZA \
     AMPUTACION ANAFILAXIA ANEURISMA ANGINA ARMA ARRITMIA ARTERIAL ASFIXIA ASMA ASMATICA \
@@ -107,7 +108,8 @@ static WORDS: LazyLock<BTreeMap<String, (Meaning, String)>> = LazyLock::new(|| {
     words
 });
 
-/// Returns the meaning of a correctly spelt word, in any gender and number.
+/// Returns the meaning of a correctly spelt word, whether masculine or feminine, singular or
+/// plural.
 pub(super) fn meaning(word: &str) -> Option<Meaning> {
     use crate::values::{ValueError, parse_bed_area, specialty};
     let listed = WORDS.get(word).map(|(meaning, _)| *meaning);

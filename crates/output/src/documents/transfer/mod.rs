@@ -1,6 +1,6 @@
-//! The transfer form of a referral: the referral and transfer note of NOM-004-SSA3-2012 (6.3, 7.3),
-//! plus the counter-referral section. It is part of a Mexican clinical record, so it is always in
-//! Spanish.
+//! The transfer form of a referral: the note required by Mexico's clinical record standard,
+//! NOM-004-SSA3-2012 (6.3, 7.3), plus the section for referring the patient back. It is part of a
+//! Mexican clinical record, so it is always in Spanish.
 
 use super::layout::{Document, Field};
 use super::note::{FORM_FIELDS, Note};
