@@ -45,7 +45,7 @@ impl Archive {
         self.list_range(&[], &[u64::MAX, u64::MAX, u64::MAX])
     }
 
-    /// Lists the objects whose names start with at least the numbers `from` and less than `until`.
+    /// Lists the objects whose names, read as sequences of numbers, are in the range `from..until`.
     pub(crate) fn list_range<N: ObjectName + Ord>(
         &self,
         from: &[u64],
@@ -68,7 +68,8 @@ impl Archive {
         self.destination.put(&path, &object).map_err(|problem| self.destination_error(problem))?;
         match self.destination.get(&path, object.len() + 1) {
             Ok(Some(stored)) if stored == object => Ok(()),
-            // Another node may have uploaded the same object meanwhile, with another salt.
+            // The bytes differ if another node has just uploaded the same object with another salt.
+            // That is fine as long as the stored copy decrypts.
             Ok(Some(_)) => self.get_bytes(name).map(drop),
             Ok(None) => Err(ArchiveError::Missing(path)),
             Err(problem) => Err(self.destination_error(problem)),
@@ -140,7 +141,8 @@ pub(crate) fn transfer_in_parallel<'a, I: Sync, T: Send>(
     })
 }
 
-/// Turns a damaged object into `None`, for callers that can do without it.
+/// Turns the error for a missing or corrupt object into `None`, for callers that can do without the
+/// object.
 pub(crate) fn none_if_damaged<T>(read: Result<T, ArchiveError>) -> Result<Option<T>, ArchiveError> {
     match read {
         Err(error) if error.is_damage() => Ok(None),

@@ -1,5 +1,5 @@
-//! Downloads a backup into folders that are laid out like a node's data, from which
-//! `replica::restore` recovers as from a surviving disk.
+//! Downloads a backup into folders that are laid out like a node's data directory, so that
+//! `replica::restore` can read them like the disk of a surviving node.
 
 use crate::archive::{Archive, transfer_in_parallel};
 use crate::error::ArchiveError;
@@ -127,21 +127,23 @@ impl Downloader<'_> {
         Ok(Snapshot { name, manifest, disk })
     }
 
-    /// Downloads the log after a snapshot, at least through the entry `last`, up to its first gap.
+    /// Downloads the log entries that follow a snapshot, at least through index `last`. Stops early
+    /// at the first missing entry.
     fn download_log(&mut self, snapshot: &Snapshot, last: u64) -> Result<(), ArchiveError> {
         let (archive, name) = (self.archive, snapshot.name);
         let mut next = name.log_index + 1;
         let list_until =
             |end| archive.list_range::<LogName>(&name.log_prefix(next), &name.log_prefix(end));
-        // A listing made during uploads may have an object but not the one before it. A second
-        // listing has everything up to the end of the first.
+        // A listing made during uploads may include an object but miss the one before it. So list
+        // twice: the second listing is complete up to the newest object of the first.
         let newest = list_until(last.saturating_add(OBJECT_ENTRIES_MAX as u64))?.pop();
         let mut names = list_until(newest.map_or(next, |newest| newest.last + 1))?;
         names.retain(|name| name.first <= last);
 
         let mut log = Log::open(Arc::clone(&snapshot.disk), "log", &LogOptions::default())?;
         log.purge_to(name.log_index, &snapshot.manifest.log_mark)?;
-        // An object may be damaged or start too late, and yet be covered by an overlapping one.
+        // Do not report a gap at once: if an object is damaged or starts too late, a later
+        // overlapping object may still supply the missing entries.
         let mut gap = None;
         for (name, object) in transfer_in_parallel(&names, |name| archive.get::<LogObject>(name)) {
             match object {
@@ -166,7 +168,8 @@ impl Downloader<'_> {
         Ok(log.sync()?)
     }
 
-    /// Downloads the journal before a snapshot. After damage, only the later part is kept.
+    /// Downloads the journal up to a snapshot. If an object is damaged, only the part of the
+    /// journal after that object is kept.
     fn download_journal(&mut self, snapshot: &Snapshot) -> Result<(), ArchiveError> {
         let archive = self.archive;
         let end = snapshot.manifest.journal_end(&snapshot.name);

@@ -28,16 +28,17 @@ pub enum ArchiveError {
     OtherCluster(String),
     /// This object has a format that this version does not support.
     NewerFormat(String),
-    /// This object is from a cluster with the same name that this one does not continue.
+    /// This object was written by a cluster with the same name but a different history.
     OtherHistory(String),
-    /// This object is from a later restore of this cluster.
+    /// This object was written by a newer cluster that was restored from this cluster's backups.
     Superseded(String),
     /// The replica or the local disk failed, for this reason.
     Local(String),
 }
 
 impl ArchiveError {
-    /// Returns whether only single objects are affected, so that others may make up for them.
+    /// Returns whether the error is a missing or corrupt object. A restore may still succeed with
+    /// the other objects.
     #[must_use]
     pub const fn is_damage(&self) -> bool {
         matches!(self, Self::Missing(_) | Self::Corrupt(_))

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-/// The interval between uploads of the log. It is about what losing every disk can cost, and leaves
-/// room for an election and a retry within ten seconds.
+/// The interval between uploads of the log, and so roughly how much recent data is lost if every
+/// disk fails. It is short enough that the backup lags by under ten seconds even after an election
+/// and a retry.
 pub const LOG_UPLOAD_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The number of waiting log entries at which an upload starts early: a quarter of those that a
@@ -13,8 +14,8 @@ pub const LOG_BACKLOG_ENTRIES: u64 = 500;
 /// The interval at which the uploader checks whether it has work. A check does no I/O.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// The size at which an object of log entries or journal batches is complete. It bounds the memory
-/// that catching up takes.
+/// The size at which the uploader stops adding log entries or journal batches to an object. It
+/// bounds the memory used to upload a backlog.
 pub const OBJECT_BYTES_TARGET: usize = 4 << 20;
 
 /// The maximum number of entries in one object. It bounds how far a listing must look for the
@@ -40,12 +41,13 @@ pub const DESTINATION_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 /// The number of objects that are transferred at once, which hides a remote store's latency.
 pub const TRANSFERS_MAX: usize = 8;
 
-/// The timeout of a request to the store, besides the time for its data, and of a wait for the
-/// replica. A small upload that hangs is retried within the ten seconds that a backup may lag.
+/// The timeout of a request to the store, excluding the time allowed for transferring data. It also
+/// limits waits for the replica. It is short so that a small upload that hangs is retried within
+/// the ten seconds that a backup may lag.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How long the store may stay silent during a request. A download of unknown size is otherwise
-/// given the minutes that the largest object needs.
+/// How long the store may send nothing during a request. Without this limit, a stalled download of
+/// unknown size would wait for minutes, as long as the largest object may take.
 pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The slowest transfer that does not time out, in bytes per second. Chosen, not measured.
@@ -61,7 +63,7 @@ pub const SIGNATURE_VALIDITY: Duration = Duration::from_secs(900);
 /// two reads of one byte, and is half of the ten seconds that a backup may lag.
 pub const PRESENCE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
-/// How often a restore repeats a failed read: enough for a dropped connection or a busy store,
+/// How many times a restore retries a failed read: enough for a dropped connection or a busy store,
 /// while a wrong setting is still reported within seconds.
 pub const READ_RETRIES_MAX: u32 = 3;
 

@@ -64,16 +64,16 @@ object_names! {
     pub SnapshotName in "snapshots" {
         /// The cluster's incarnation.
         incarnation,
-        /// The first number that the incarnation assigned, or 0 if it was not restored. It tells
-        /// apart two restores that were given the same incarnation.
+        /// The first revision or ID that this incarnation assigned, or 0 if the cluster was never
+        /// restored. It tells apart two restores that were given the same incarnation.
         first_number,
         /// The index of the last log entry that the snapshot covers.
         log_index,
         /// When the snapshot was taken, in microseconds since 1970.
         taken_micros,
-        /// The revision of its state.
+        /// The ledger revision that the snapshot contains.
         revision,
-        /// The total size of its chunks.
+        /// The total size of the snapshot's chunks.
         bytes,
     }
 
@@ -99,12 +99,13 @@ object_names! {
         last_head,
         base,
         base_head,
-        /// The timestamp of the newest event up to its end.
+        /// The timestamp of the newest event in this object or any earlier one, in microseconds.
         newest_micros,
     }
 
-    /// A position in the journal's hash chain. An empty object of this name states that the journal
-    /// before it has expired or was never available, as opposed to having gone missing.
+    /// A position in the journal's hash chain. It also names an empty marker object, which records
+    /// that the journal before this position expired or was never available. A restore then does
+    /// not report that part as lost.
     pub(crate) ChainPosition in "journal-starts" {
         revision,
         /// The first eight bytes of the chain's head.
@@ -118,8 +119,8 @@ object_names! {
     }
 }
 
-/// One run of the cluster, from its bootstrap or a restore: its incarnation and first number. Log
-/// indices are comparable only within a timeline.
+/// One run of the cluster since its bootstrap or a restore, identified by its incarnation and the
+/// first revision or ID that it assigned. Log indices are comparable only within a timeline.
 pub(crate) type Timeline = [u64; 2];
 
 impl SnapshotName {
@@ -127,7 +128,8 @@ impl SnapshotName {
         [self.incarnation, self.first_number]
     }
 
-    /// Returns the first numbers of the name of a log object that ends at `index`.
+    /// Returns the leading numbers in the name of a log object that belongs to this snapshot's
+    /// timeline and ends at `index`.
     pub(crate) const fn log_prefix(&self, index: u64) -> [u64; 3] {
         [self.incarnation, self.first_number, index]
     }
@@ -172,7 +174,8 @@ pub(crate) struct Manifest {
     /// The checkpoint's metadata.
     #[prost(bytes = "vec", tag = "1")]
     pub meta: Vec<u8>,
-    /// The purge mark of a log that starts after the checkpoint.
+    /// The bytes that a restore passes to `Log::purge_to`, so that the restored log starts right
+    /// after the checkpoint.
     #[prost(bytes = "vec", tag = "2")]
     pub log_mark: Vec<u8>,
     /// The [`ChainPosition::head`] at the snapshot's revision.
@@ -186,7 +189,8 @@ pub(crate) struct Manifest {
 }
 
 impl Manifest {
-    /// Returns where the journal ended at this snapshot, whose name is `name`.
+    /// Returns the journal's last position at the time of this snapshot. `name` is the snapshot's
+    /// name.
     pub const fn journal_end(&self, name: &SnapshotName) -> ChainPosition {
         ChainPosition { revision: name.revision, head: self.journal_head }
     }
@@ -220,8 +224,8 @@ impl ChunkReference {
 pub(crate) struct LogObject {
     #[prost(bytes = "vec", repeated, tag = "1")]
     pub entries: Vec<Vec<u8>>,
-    /// With `journal_head`, a [`ChainPosition`] that the uploader had reached. The next uploader
-    /// checks that it has the same history.
+    /// The journal revision that the uploader had reached. With `journal_head` it forms a
+    /// [`ChainPosition`], which the next uploader uses to check that it has the same history.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
     #[prost(fixed64, tag = "3")]
@@ -234,7 +238,7 @@ pub(crate) struct JournalObject {
     /// The encoded summary of all earlier batches, with which a journal can start at this object.
     #[prost(bytes = "vec", tag = "1")]
     pub summary_before: Vec<u8>,
-    /// The summary that also covers this object.
+    /// The encoded summary of all batches up to and including those in this object.
     #[prost(bytes = "vec", tag = "2")]
     pub summary_after: Vec<u8>,
     #[prost(message, repeated, tag = "3")]

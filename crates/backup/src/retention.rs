@@ -1,4 +1,5 @@
-//! Deletes expired objects. It can be interrupted at any point, or run on two nodes at once.
+//! Deletes expired objects. The cleanup can safely be interrupted at any point, or run on two nodes
+//! at once.
 
 use crate::archive::{Archive, none_if_damaged};
 use crate::error::ArchiveError;
@@ -8,7 +9,8 @@ use crate::objects::{
 use ledger::model::Moment;
 use std::collections::BTreeSet;
 
-/// Deletes what no restore to `cutoff` or later needs, and the journal before `journal_cutoff`.
+/// Deletes the objects that are not needed to restore to `cutoff` or any later time. Also deletes
+/// the journal before `journal_cutoff`.
 pub(crate) fn delete_expired(
     archive: &Archive,
     cutoff: Moment,
@@ -24,7 +26,8 @@ pub(crate) fn delete_expired(
         .delete(&archive.list_range::<LogName>(&[], &oldest.log_prefix(oldest.log_index + 1))?)?;
     archive.delete(&archive.list_range::<PartialName>(&[], &[cutoff.micros()])?)?;
 
-    // A newer chunk may belong to a snapshot that is still being uploaded.
+    // Consider only old chunks, because a newer one may belong to a snapshot that is still being
+    // uploaded.
     let mut unused = BTreeSet::from_iter(archive.list_range::<ChunkName>(&[], &[cutoff.micros()])?);
     for name in retained {
         if unused.is_empty() {

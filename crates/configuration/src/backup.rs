@@ -67,7 +67,8 @@ impl Backup {
         Some((bucket, prefix.trim_end_matches('/')))
     }
 
-    /// Checks the settings against the cluster's allowed `jurisdictions`.
+    /// Validates the backup settings. `jurisdictions` lists the countries where the cluster may
+    /// store data.
     pub(super) fn check(&self, jurisdictions: &[String]) -> Result<(), ConfigurationError> {
         let (minutes, days) = (self.snapshot_minutes, self.retention_days);
         check_range("backup.snapshot_minutes", minutes, 1, SNAPSHOT_MINUTES_MAX, "min")?;

@@ -5,7 +5,7 @@ use std::time::Duration;
 /// The maximum length of a cluster name in bytes. It appears in prompts and log lines.
 pub const CLUSTER_NAME_BYTES_MAX: usize = 32;
 
-/// The maximum initial members. More voters slow down every write without adding safety.
+/// The maximum number of initial members. More voters slow down every write without adding safety.
 pub const MEMBERS_MAX: usize = 9;
 
 /// The maximum worker threads. A value above a large machine's core count is probably a typo.

@@ -1,4 +1,4 @@
-//! Reads both files, and checks them against each other.
+//! Reads the node's configuration file and the cluster's, and checks them against each other.
 
 use crate::address::Address;
 use crate::cluster::{self, Cluster};

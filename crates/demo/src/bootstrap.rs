@@ -1,5 +1,5 @@
-//! Bootstraps a cluster and loads a synthetic country: members, institutions, facilities, agendas
-//! and first reports.
+//! Bootstraps a cluster and loads a synthetic country into it: institutions, facilities, agendas
+//! and each ward's first bed report.
 
 use super::connections::Connections;
 use super::error::DemoError;

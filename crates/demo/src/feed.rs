@@ -52,7 +52,7 @@ struct OpenStream {
 }
 
 impl CapacityReporter {
-    /// Creates a feed. The stream is opened on first use.
+    /// Creates a reporter. Its stream is opened on first use.
     #[must_use]
     pub fn new(connections: Connections) -> Self {
         Self {

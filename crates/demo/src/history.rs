@@ -16,7 +16,7 @@ pub enum Outcome {
     Booked {
         /// The booking's ID.
         id: u64,
-        /// The place's number.
+        /// The numeric ID of the booked place.
         place: u64,
     },
     /// The request was rejected and must have no effect.

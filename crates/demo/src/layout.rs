@@ -159,8 +159,8 @@ fn with_ports(text: &str, first: u16) -> String {
     })
 }
 
-/// Returns the first of three consecutive free ports whose peer ports are free too, and the sockets
-/// that claim both blocks.
+/// Finds three consecutive free client ports whose peer ports are also free. Returns the first
+/// client port, and two sockets that keep other demos from taking the client and peer ports.
 fn claim_ports() -> io::Result<(u16, [TcpListener; 2])> {
     let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
     let claim = |first: u16| {

@@ -29,7 +29,8 @@ pub fn write(layout: &Layout, country: SyntheticCountry, now: Moment) -> io::Res
     nodes.try_for_each(|node| std::fs::copy(&source, node.data.join(file::NAME)).map(drop))
 }
 
-/// Returns each ward as `load_country` first reports it, from the same random stream.
+/// Returns each ward's initial bed counts. They match those that `load_country` reports, because
+/// both use the same random sequence.
 fn initial_ward_counts(country: SyntheticCountry) -> Vec<(Clues, u8, Beds)> {
     let (mut wards, mut rng) = (Vec::new(), SeededRng::new(country.seed, u64::from(u32::MAX)));
     for record in country.establishments().map(|establishment| establishment.record) {
@@ -63,7 +64,7 @@ fn generate_history(country: SyntheticCountry, now: u64) -> History {
         let (Region::State(code) | Region::Hospital(code)) = region else { continue };
         let (today, is_state) = (series.daily[0].beds, matches!(region, Region::State(_)));
         let is_short = SHORTAGE_STATES.iter().any(|state| code.starts_with(state));
-        // All states share the daily wave. The other waves differ.
+        // The daily cycle has the same phase in every state. The longer cycles get random phases.
         let phases =
             OCCUPANCY_CYCLES.map(|(days, _)| if days > 1.0 { rng.below(360).into() } else { 0.0 });
         let wanted = ages.iter().filter(|age| is_state || age.is_multiple_of(DAY_SECONDS));

@@ -4,7 +4,7 @@ use futures::future::select_all;
 use std::io;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-/// Listens for Ctrl-C, SIGTERM and SIGHUP, which a closed terminal sends.
+/// Listens for Ctrl-C, SIGTERM and SIGHUP. SIGHUP arrives when the terminal is closed.
 #[derive(Debug)]
 pub struct StopSignals(Vec<Signal>);
 
@@ -19,7 +19,8 @@ impl StopSignals {
         kinds.map(signal).collect::<io::Result<_>>().map(Self)
     }
 
-    /// Waits for one of the signals. It may have arrived at any time since they were installed.
+    /// Waits for a stop signal. Returns at once if one has arrived since the handlers were
+    /// installed.
     pub async fn wait(&mut self) {
         select_all(self.0.iter_mut().map(|signal| Box::pin(signal.recv()))).await;
     }

@@ -1,4 +1,5 @@
-//! Connects the settings of `[backup]`, the uploader and the gateway.
+//! Starts the backup uploader from the `[backup]` settings, and reports its progress to the
+//! gateway.
 
 use super::error::StartError;
 use backup::{
@@ -41,7 +42,8 @@ pub(crate) fn open(config: &Configuration) -> Result<Option<Archive>, ArchiveErr
     Ok(Some(Archive::new(bucket, cipher)))
 }
 
-/// Like [`open`], for a command that needs a destination. Failed reads are repeated.
+/// Like [`open`], but fails if no destination is configured. The returned archive retries failed
+/// reads.
 pub(crate) fn open_required(config: &Configuration) -> Result<Archive, ArchiveError> {
     let problem = t!("backup-not-configured").into();
     let archive = open(config)?.map(Archive::with_read_retries);

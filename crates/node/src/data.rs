@@ -27,7 +27,7 @@ pub(super) struct DataDirectory {
     pub store_id: u128,
     /// The node's signing key.
     pub signer: Signer,
-    /// The shared settings that the node has accepted.
+    /// The cluster-wide settings that this node has accepted.
     pub shared: SettingsRecord,
     /// The exclusive lock on the directory, held until the process ends.
     pub lock: DirectoryLock,
@@ -56,7 +56,8 @@ impl DataDirectory {
         Ok(Self { disk, index, store_id, signer, shared, lock })
     }
 
-    /// Returns the configuration with the shared settings that the node has accepted.
+    /// Returns `config` with its cluster-wide settings replaced by those that this node has
+    /// accepted.
     pub fn config_in_force(&self, config: &Configuration) -> Configuration {
         let mut in_force = config.clone();
         in_force.cluster = with_shared_settings(&config.cluster, &self.shared.settings);

@@ -88,7 +88,8 @@ impl KeyFingerprints {
         Ok(())
     }
 
-    /// Records the keys in use if they have changed. They may come from a reload.
+    /// Saves the fingerprints of the identity keys in use if they have changed, for example after a
+    /// reload.
     pub fn save(&self, in_use: &Fingerprints) -> Result<(), StoreError> {
         if self.recorded == *in_use { Ok(()) } else { save_fingerprints(&*self.disk, in_use) }
     }

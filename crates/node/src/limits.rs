@@ -16,9 +16,9 @@ pub const BYTES_AHEAD_OF_HEARTBEAT_MAX: usize = 256 << 10;
 /// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
 
-/// The maximum number of consensus calls in flight to one peer. This many are affordable because
-/// few of them are appends, and gossip and read-index calls are small. No other kind of peer call
-/// has a higher limit.
+/// The maximum number of consensus calls in flight to one peer. The limit can be this high because
+/// most of these calls are small gossip and read-index calls, not log appends. No other kind of
+/// peer call has a higher limit.
 pub const PEER_CONSENSUS_CALLS_MAX: usize = 64;
 
 /// The maximum forwarded batches in flight to one peer. The replica's own limit is lower.
@@ -71,7 +71,8 @@ pub const LOG_BURST_LINES: u64 = 10;
 /// The period after which the number of suppressed log lines is reported.
 pub const LOG_RATE_WINDOW: Duration = Duration::from_secs(60);
 
-/// How often the log's timers are checked, and so how late a level override can end.
+/// How often the logging timers are checked. A temporary log level can therefore last this much
+/// longer than requested.
 pub const LOG_TIMER_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The size of each of the two buffers of recent log lines: about 6,000 lines. Both fit in one gRPC
@@ -94,18 +95,20 @@ pub const READY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long a node waits for a peer to report its settings. A silent peer counts as down.
 pub const SETTINGS_STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// How often a key rotation asks whether all members have switched; less than a round of gossip.
+/// How often a key rotation checks whether all members use the new key. It is shorter than the
+/// gossip interval.
 pub const KEY_SWITCH_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// During a rolling restart, a member counts as ready only if it was in sync with the leader within
 /// this time, or within its election timeouts if those are longer.
 pub const READY_STALENESS_MAX: Duration = Duration::from_secs(2);
 
-/// How many past fingerprints of the shared settings a node remembers. A cluster.toml that has
-/// missed more changes than this is rejected.
+/// How many fingerprints of past cluster-wide settings a node remembers. The node rejects a
+/// cluster.toml that is more than this many changes out of date.
 pub const PAST_FINGERPRINTS_MAX: usize = 64;
 
-/// The maximum size of the record of the shared settings, which holds those fingerprints.
+/// The maximum size, in bytes, of the file in which a node stores its accepted cluster-wide
+/// settings and their past fingerprints.
 pub const SETTINGS_RECORD_BYTES_MAX: u64 = 16 << 10;
 
 /// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six

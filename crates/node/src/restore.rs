@@ -39,11 +39,11 @@ const INCARNATIONS_SEARCHED_MAX: usize = 10_000;
 pub struct RestoreSources {
     /// Manual backups, node data, or folders that contain them.
     pub directories: Vec<PathBuf>,
-    /// Whether to leave out the continuous backup that is configured.
+    /// Whether to ignore the configured continuous backup.
     pub skip_continuous: bool,
     /// Whether to go on without the continuous backup's missing or corrupt objects.
     pub accept_damage: bool,
-    /// The time whose state is restored; `None` for the newest.
+    /// The point in time to restore to; `None` for the latest state.
     pub at: Option<Moment>,
 }
 
@@ -134,7 +134,7 @@ impl DownloadFolder {
         created.map_err(|error| directory_error(&path, error))?;
         let folder = Self { _lock: DirectoryLock::acquire(&path).map_err(StartError::from)?, path };
         if folder.parts().exists() {
-            // An earlier attempt was interrupted.
+            // Remove what an interrupted earlier attempt left behind.
             fs::remove_dir_all(folder.parts())
                 .map_err(|error| directory_error(&folder.path, error))?;
         }
@@ -263,7 +263,7 @@ impl RestorePlan {
         let target = &config.node.data;
         let staging = target.with_extension("restoring");
         if staging.exists() {
-            // An earlier attempt was interrupted.
+            // Remove what an interrupted earlier attempt left behind.
             fs::remove_dir_all(&staging).map_err(|error| directory_error(&staging, error))?;
         }
         let recovered = self.report();

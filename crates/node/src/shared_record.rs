@@ -1,8 +1,8 @@
-//! The record of the shared settings that a node has accepted from `cupo settings apply`.
+//! Stores the cluster-wide settings that a node has accepted from `cupo settings apply`.
 //!
 //! A node does not write its cluster.toml, which is often read-only. It keeps the new values in its
-//! data directory, and uses them instead of any version of the file that it accepted earlier. Any
-//! other file is still rejected.
+//! data directory. At startup, those values override cluster.toml if the file matches settings that
+//! the node accepted earlier. Otherwise the file is rejected.
 
 use crate::limits::{PAST_FINGERPRINTS_MAX, SETTINGS_RECORD_BYTES_MAX};
 use configuration::Cluster;
@@ -77,8 +77,8 @@ impl SettingsRecord {
         Self { change: Some(change), ..self }
     }
 
-    /// Of the old and the new settings of the unfinished change, returns those that the node does
-    /// not start with.
+    /// During a settings change, returns the other side's settings: the new ones if this node
+    /// starts with the old ones, and vice versa.
     pub fn transition_settings(&self) -> Option<&SharedSettings> {
         let SharedSettingsChange { before, after } = self.change.as_ref()?;
         [before, after].into_iter().flatten().find(|settings| **settings != self.settings)

@@ -109,7 +109,7 @@ pub struct Reminder {
     pub booking: String,
     /// The patient's person ID.
     pub person: String,
-    /// Where the patient goes.
+    /// The facility that the patient must go to.
     pub facility: String,
     /// The start of the visit, in RFC 3339 and in the facility's local time.
     pub start_time: String,

@@ -28,7 +28,7 @@ pub struct FetchedBooking {
     pub revision: u64,
 }
 
-/// The name of the facility where the patient of a booking goes.
+/// Returns the resource name of the facility that the patient must go to for a booking.
 pub fn visit_facility(response: &GetBookingResponse, stored: &Appointment) -> Option<String> {
     let booking = response.commitment.as_ref()?;
     let teleconsultation = response.teleconsultation.as_ref();

@@ -14,12 +14,14 @@ addEventListener("click", (event) => {
   if (detail && isButton && Date.now() - shiftedAt < 700) event.preventDefault();
 });
 
-// A page that Back restores from memory has outdated numbers and request IDs that were used.
+// When the Back button restores a cached page, its counts are outdated and its request IDs are
+// already used, so reload it.
 addEventListener("pageshow", ({ persisted }) => {
   if (persisted && document.querySelector("[data-stream]")) location.reload();
 });
 
-// The URL keeps a ward open after a report. Once the user closes it, live updates must not reopen it.
+// After a bed report, the URL keeps that ward's row expanded. Once the user collapses the row, live
+// updates must not expand it again.
 addEventListener(
   "toggle",
   ({ target }) => {

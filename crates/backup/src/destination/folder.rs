@@ -10,8 +10,8 @@ use std::hash::{BuildHasher, RandomState};
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::PathBuf;
 
-/// A folder, usually on a network file system. It is never created, so that backups do not end up
-/// on the local disk while that file system is not mounted.
+/// A backup folder, usually on a network file system. cupo never creates the folder, so that
+/// backups do not end up on the local disk while that file system is not mounted.
 pub struct Folder(pub PathBuf);
 
 impl Folder {
@@ -32,7 +32,7 @@ impl Folder {
             handle.sync_all()?;
             fs::rename(&partial, &file)
         });
-        // A file that cannot be removed now is removed when it expires.
+        // If the partial file cannot be removed now, the retention cleanup deletes it later.
         written.inspect_err(|_| drop(fs::remove_file(&partial)))?;
         File::open(folder)?.sync_all()
     }

@@ -37,11 +37,11 @@ pub struct S3Bucket {
     agent: Agent,
     bucket: Bucket,
     credentials: Credentials,
-    /// Empty, or ends with a slash.
+    /// The folder within the bucket. It is either empty or ends with a slash.
     prefix: String,
 }
 
-/// The most that is read of an error response.
+/// The maximum number of bytes to read from the body of an error response.
 const ERROR_BYTES_MAX: usize = 4 << 10;
 
 impl S3Bucket {

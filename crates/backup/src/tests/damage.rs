@@ -16,7 +16,8 @@ fn damaged_object_is_reported_and_the_rest_is_restored() {
     let remove = |file: &PathBuf| fs::remove_file(file).unwrap();
     let replace_with_next = |file: &PathBuf| fs::write(file, fs::read(last_log).unwrap()).unwrap();
     let replace_with_text = |file: &PathBuf| fs::write(file, "not a backup").unwrap();
-    // The file, what happens to it, the message, the revisions lost and whether a journal remains.
+    // A test case: the file to damage, the function that damages it, the expected error message,
+    // the number of revisions lost, and whether a journal remains.
     type Row<'a> = (&'a PathBuf, &'a dyn Fn(&PathBuf), &'a str, u64, bool);
     let rows: [Row<'_>; 10] = [
         (last_log, &flip_last_bit, "object log/", 2, true),

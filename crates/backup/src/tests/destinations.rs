@@ -1,4 +1,4 @@
-//! What a folder and an S3 bucket must both do, and the errors of their settings.
+//! Tests the behaviour that folder and S3 destinations share, and the errors for invalid settings.
 
 use super::mock_store;
 use crate::{ArchiveError, Cipher, Destination, Folder, S3Bucket, S3Settings};

@@ -82,7 +82,7 @@ pub struct TestDestination {
     pub archive: Arc<Archive>,
 }
 
-/// What a restore would find.
+/// The result of restoring from a test destination.
 pub struct Restored {
     pub recovery: Result<Recovery, RecoveryError>,
     pub damage: Vec<ArchiveError>,
@@ -97,7 +97,7 @@ impl TestDestination {
         Self { folder, faults, archive }
     }
 
-    /// Returns the same destination as a restore opens it.
+    /// Opens this destination the way a restore does, with retries for failed reads.
     pub fn retrying_archive(&self) -> Archive {
         let folder = Folder(self.folder.path().to_owned());
         let destination = FaultyFolder(folder, Arc::clone(&self.faults));
@@ -230,7 +230,7 @@ impl Node {
         )
     }
 
-    /// Runs both of an uploader's steps, as if `seconds` from now.
+    /// Uploads the log and any snapshot that is due, with the clock set `seconds` ahead.
     pub fn upload(&self, uploader: &Uploader, seconds: u64) -> Result<(), ArchiveError> {
         uploader.upload_log(self.time_from_now(seconds))?;
         uploader.maintain_snapshots(self.time_from_now(seconds))

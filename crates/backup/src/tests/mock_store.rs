@@ -1,4 +1,4 @@
-//! An S3-compatible store in memory, with one bucket and listings of two names a page.
+//! An in-memory S3-compatible store with one bucket. Its listings return two names per page.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};

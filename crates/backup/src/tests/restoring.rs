@@ -40,8 +40,9 @@ fn restored_cluster_shares_the_destination_and_overwrites_nothing() {
     assert!(matches!(result, Err(ArchiveError::Superseded(_))), "{result:?}");
 }
 
-/// Returns the backup of a cluster that erased a person and ended logins after the returned time,
-/// and the revision at that time. It has a snapshot from before that time, and one from after.
+/// Returns a backed-up cluster, a time to restore to, and the revision at that time. After that
+/// time, the cluster erased a person and revoked logins. The backup has one snapshot from before
+/// that time and one from after.
 fn backup_with_later_withdrawals() -> (Node, TestDestination, Moment, Revision) {
     let (node, store) = (Node::new(1), TestDestination::new());
     let uploader = node.uploader(&store);
@@ -72,7 +73,8 @@ fn restore_to_a_time_keeps_later_withdrawals_and_the_journal() {
     let withdrawals =
         [EventKind::PersonErased { person: PERSON }, EventKind::TokensRevoked { of: OPERATOR }];
     let mut journal = event_kinds(&old);
-    // The second time, the operator goes back across the first restore.
+    // Restore twice to the same time. The second restore thus targets a time before the first
+    // restore took place.
     for incarnation in [2, 3] {
         let restored = store.restore(Some(at));
         let report = restored.recovery.as_ref().unwrap().report().clone();

@@ -39,7 +39,8 @@ fn snapshots_follow_the_schedule_and_share_unchanged_chunks() {
     node.upload(&uploader, 3 * HOUR).unwrap();
     store.count_uploads("chunks");
 
-    // Only the chunk of revoked logins changes, even long after the others were uploaded.
+    // Revoking logins changes one chunk. The other chunks are reused, although they were uploaded
+    // many hours earlier.
     node.apply(Operation::EndLogins(EndLogins { author: OPERATOR }));
     node.upload(&node.uploader(&store), 20 * HOUR).unwrap();
     assert_eq!(store.count_uploads("chunks"), 1);
@@ -118,7 +119,7 @@ fn corrupted_upload_is_retried() {
     assert!(matches!(node.upload(&uploader, 2 * HOUR), Err(ArchiveError::Corrupt(_))));
     store.faults.lock().unwrap().truncates = false;
     node.write(1);
-    // The next leader does not take the garbled object for uploaded.
+    // The next leader must not treat the corrupt object as successfully uploaded.
     node.upload(&node.uploader(&store), 2 * HOUR).unwrap();
     store.assert_complete(&node);
 }
@@ -211,7 +212,7 @@ fn lost_objects_are_reported_until_a_new_snapshot_replaces_them() {
         assert!(progress.last_error.is_none() && progress.complete_until.is_some(), "{progress:?}");
         store.assert_complete(&node);
     };
-    // The share is unmounted while the cluster is idle.
+    // Simulate unmounting the network folder while the cluster is idle.
     let (path, elsewhere) = (store.folder.path(), tempfile::tempdir().unwrap());
     let share = elsewhere.path().join("share");
     fs::rename(path, &share).unwrap();

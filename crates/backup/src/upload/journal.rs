@@ -24,7 +24,8 @@ pub(super) fn upload(
         }
         let beginning = journal.beginning();
         if gap_end.revision <= beginning.base.revision {
-            // This node has nothing older either.
+            // This node's journal has no older batches either, so upload a marker that records
+            // where the journal starts.
             return archive.put(&gap_end, Vec::new());
         }
         let earlier = &names[..names.partition_point(|name| name.last < gap_end.revision)];
@@ -37,7 +38,8 @@ pub(super) fn upload(
     }
 }
 
-/// Returns the summary at the end of the newest of these objects that `journal` continues.
+/// Finds the newest intact object in `names` that is part of `journal`'s hash chain, and returns
+/// the journal summary at the end of that object.
 fn newest_summary(
     archive: &Archive,
     journal: &JournalReader,

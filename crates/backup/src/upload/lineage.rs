@@ -19,7 +19,7 @@ impl Uploader {
     /// Returns the newest readable snapshot, which may be from before a restore.
     ///
     /// # Errors
-    /// If this cluster does not continue it.
+    /// If the snapshot is not part of this cluster's history.
     pub(super) fn newest_snapshot(&self) -> Result<Option<(SnapshotName, Manifest)>, ArchiveError> {
         for name in self.archive.snapshots()?.into_iter().rev() {
             let manifest: Option<Manifest> = none_if_damaged(self.archive.get(&name))?;
@@ -37,7 +37,8 @@ impl Uploader {
         Ok(None)
     }
 
-    /// Checks that this cluster's journal passed through `position`, which `object` records.
+    /// Checks that this cluster's journal contains `position`, which was read from the backup
+    /// object `object`.
     pub(super) fn check_same_chain(
         &self,
         position: ChainPosition,

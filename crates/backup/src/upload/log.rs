@@ -14,7 +14,8 @@ use store::journal::JournalEnd;
 impl Uploader {
     /// Uploads the entries that were applied before `now` and that the destination lacks.
     pub(crate) fn upload_log(&self, now: Moment) -> Result<(), ArchiveError> {
-        // A leader that was cut off may not know the latest commits.
+        // A leader that is cut off from its peers may not know the latest commits, so count the
+        // backup as complete only up to the time when the replica was last known to be current.
         let staleness = self.replica.staleness().map(|staleness| staleness.as_micros() as u64);
         let confirmed = staleness.map(|age| Moment::from_micros(now.micros().saturating_sub(age)));
         let applied = self.replica.applied_index();
@@ -47,8 +48,9 @@ impl Uploader {
         Ok(())
     }
 
-    /// Starts over if the newest snapshot or log object has disappeared, as when a share is
-    /// unmounted or mounted again. Checks before every upload, which would otherwise hide a gap.
+    /// Checks that the newest snapshot and log object still exist, and resets the upload state if
+    /// not. They can disappear when a network folder is unmounted or remounted. The check runs
+    /// before every upload, because a newer object would hide the loss.
     fn check_uploads_exist(&self, now: Moment, applied: u64) -> Result<(), ArchiveError> {
         let state = self.state();
         let interval = PRESENCE_CHECK_INTERVAL.as_secs();
@@ -56,7 +58,8 @@ impl Uploader {
         if is_recent && state.log.as_ref().is_some_and(|log| log.end > applied) {
             return Ok(());
         }
-        // A log object that the snapshot covers may have expired.
+        // Skip a log object that the snapshot already covers, because it may have been deleted as
+        // expired.
         let covered = state.snapshot.map_or(0, |name| name.log_index);
         let log = state.log_object.filter(|name| name.last > covered).map(|name| name.path());
         for path in state.snapshot.map(|name| name.path()).into_iter().chain(log) {

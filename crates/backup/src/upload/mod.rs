@@ -29,7 +29,8 @@ pub struct Schedule {
     pub retention_seconds: u64,
 }
 
-/// How current the backup is. All but `is_uploader` is unset on a node that does not lead.
+/// How up to date the backup is. On a node that is not the leader, `is_uploader` is false and the
+/// other fields are `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Whether this node uploads.
@@ -42,25 +43,28 @@ pub struct Progress {
     pub last_error: Option<ArchiveError>,
 }
 
-/// What the two threads know about the destination, during one term as leader.
+/// What the log thread and the snapshot thread know about the destination, during one term as
+/// leader.
 #[derive(Clone, Default)]
 struct UploadState {
     /// The raft term in which this node leads, if it does.
     term: Option<u64>,
-    /// The newest snapshot of this timeline.
+    /// The newest snapshot taken since the cluster's bootstrap or latest restore.
     snapshot: Option<SnapshotName>,
     /// The identity keys that the newest snapshot records.
     snapshot_keys: Fingerprints,
-    /// The indices of the newest uploaded log entries that have no gap between them.
+    /// The indices of the latest unbroken run of uploaded log entries.
     log: Option<std::ops::Range<u64>>,
-    /// The object that holds the last of those entries.
+    /// The object that holds the most recently uploaded log entry.
     log_object: Option<LogName>,
     /// When the newest snapshot and log object were last found to exist.
     found_present: Option<Moment>,
-    /// The path of an object that disappeared, until a new snapshot makes up for it.
+    /// The path of an object that disappeared from the destination. It is cleared once a new
+    /// snapshot has been uploaded.
     lost: Option<String>,
     complete_until: Option<Moment>,
-    /// When the destination was last found to be in order, after expired objects were deleted.
+    /// When the last successful check of the destination ran, including the deletion of expired
+    /// objects.
     checked: Option<Moment>,
     /// Whether a snapshot was uploaded since expired objects were last deleted.
     needs_cleanup: bool,
@@ -75,7 +79,8 @@ impl UploadState {
         self.snapshot.filter(|snapshot| self.lost.is_none() && first <= snapshot.log_index + 1)
     }
 
-    /// Stops vouching for the backup, because the object at `path` has disappeared.
+    /// Records that the object at `path` has disappeared, so that the backup is no longer reported
+    /// as complete.
     fn record_loss(&mut self, path: String) {
         tracing::warn!(
             object = path.as_str(),
@@ -161,7 +166,8 @@ impl Uploader {
         let mut delay = LOG_UPLOAD_INTERVAL;
         while self.replica.status().role != Role::Stopped {
             let before = self.state();
-            // While the log cannot be uploaded, a snapshot would only load the node in vain.
+            // Skip the snapshot while log uploads fail, because it would put load on the node and
+            // probably fail too.
             let error = if before.term.is_some() && before.log_error.is_none() {
                 self.run_step(|| self.maintain_snapshots(self.replica.clock().now()))
             } else {
@@ -221,7 +227,7 @@ impl Uploader {
         result.recv_timeout(timeout).inspect_err(|_| task.abort()).map_err(ArchiveError::local)
     }
 
-    /// Returns what would be published now.
+    /// Returns the backup's current progress.
     #[cfg(test)]
     pub(crate) fn progress(&self) -> Progress {
         self.state().progress()

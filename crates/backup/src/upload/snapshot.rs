@@ -1,4 +1,4 @@
-//! Takes and uploads snapshots, and has expired objects deleted.
+//! Takes and uploads snapshots, and triggers the deletion of expired objects.
 
 use super::{UploadState, Uploader, journal};
 use crate::archive::{none_if_damaged, transfer_in_parallel};
@@ -23,7 +23,8 @@ impl Uploader {
         let mut state = self.state();
         let interval = DESTINATION_CHECK_INTERVAL.as_secs();
         let is_checked = state.checked.is_some_and(|checked| now.seconds_since(checked) < interval);
-        // The log must be under way first, or it would not continue the snapshot.
+        // Take no snapshot until log uploads have started. Otherwise there could be a gap between
+        // the snapshot and the uploaded log.
         if state.log.is_none() || (is_checked && !self.is_snapshot_due(&state, now)) {
             return Ok(());
         }
@@ -49,7 +50,8 @@ impl Uploader {
             self.update_in_term(term, |shared| {
                 (shared.snapshot, shared.needs_cleanup) = (Some(name), true);
                 shared.snapshot_keys = keys;
-                // A loss during the upload may include parts of this snapshot.
+                // Clear the recorded loss only if no other object disappeared during the upload,
+                // since that object may belong to this snapshot.
                 if shared.lost == state.lost {
                     shared.lost = None;
                 }
@@ -58,7 +60,8 @@ impl Uploader {
         if state.needs_cleanup {
             let retention = self.schedule.retention_seconds;
             let cutoff = Moment::from_seconds(now.seconds().saturating_sub(retention));
-            // As on the nodes, the journal expires by the log's time, not by a clock's.
+            // Compute the journal's expiry from the time in the replicated log, as the nodes do,
+            // and not from the wall clock.
             let journal_cutoff = self.replica.with_latest_view(|view| {
                 view.policy()?.1.journal_days.retention_cutoff(view.moment())
             });
@@ -142,7 +145,8 @@ impl Uploader {
         previous: &Manifest,
         now: Moment,
     ) -> Result<Vec<ChunkReference>, ArchiveError> {
-        // Any other chunk could expire while this snapshot is being uploaded.
+        // Reuse only recent chunks and those of the previous snapshot. Any other chunk could expire
+        // while this snapshot is being uploaded.
         let recent = Moment::from_seconds(now.seconds().saturating_sub(SNAPSHOT_SECONDS_MAX));
         let recent: Vec<ChunkName> = self.archive.list_range(&[recent.micros()], &[u64::MAX])?;
         let reusable = recent.into_iter().chain(previous.chunks.iter().map(ChunkReference::object));

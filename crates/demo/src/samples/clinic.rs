@@ -24,7 +24,8 @@ const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
     (104, "Dr. Pablo Ejemplo", [16, 20]),
 ];
 
-/// The share of slots to book, in per cent, in each group of 32 slots (about a day), nearest first.
+/// The percentage of slots to book in each successive group of 32 slots (about one day), starting
+/// with the earliest group.
 const BOOKED_PERCENT: [u32; 5] = [80, 65, 50, 35, 20];
 
 /// Adds the clinic to a hospital, and publishes its doctors' hours.

@@ -33,7 +33,8 @@ const SAMPLE_CONDITIONS: [Condition; 6] = [
     ("Insuficiencia renal", BedArea::General, Triage::Green),
 ];
 
-/// No synthetic ward has intensive care with isolation, so this case stays without a place.
+/// A sample condition for which no bed is ever found, because no synthetic ward has intensive care
+/// with isolation.
 const UNPLACEABLE_CONDITION: Condition =
     ("Sepsis; requiere aislamiento", BedArea::Intensive, Triage::Red);
 
@@ -131,7 +132,8 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
     advance_to_stage(session, created.name, case).await
 }
 
-/// Accepts one of a referral's open offers and moves the patient, as far as the case's stage.
+/// Advances a sample referral to the stage that its case specifies, by accepting one of its open
+/// offers and recording the patient's transfer.
 async fn advance_to_stage(
     session: &Session,
     name: String,

@@ -60,7 +60,7 @@ enum Change {
     Diverged(bool),
 }
 
-/// Turns observations into changes.
+/// Compares successive observations of the cluster to detect the changes to log.
 #[derive(Default)]
 struct Tracker {
     previous: Observation,

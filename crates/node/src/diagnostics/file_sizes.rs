@@ -4,8 +4,8 @@ use crate::limits::{BUNDLE_FILES_LISTED_MAX, BUNDLE_FOLDER_FILES_LISTED_MAX};
 use std::fs;
 use std::path::Path;
 
-/// Returns the free space, and the size in bytes of each folder and of the files in it whose names
-/// sort last.
+/// Returns a listing of the free disk space and each folder's size in bytes. For each folder, it
+/// also lists the sizes of the last files in name order.
 pub(super) fn describe(data: &Path) -> String {
     let mut lines = vec![match rustix::fs::statvfs(data) {
         Ok(disk) => format!("{:>15}  free on the disk\n", disk.f_bavail * disk.f_frsize),

@@ -41,7 +41,7 @@ pub(crate) fn set_configuration(config: &Configuration) {
     *ACTIVE_CONFIGURATION.lock().unwrap_or_else(PoisonError::into_inner) = Some(config.clone());
 }
 
-/// The diagnostics of this process.
+/// Gives the debug service access to this process's log level and support bundle files.
 #[derive(Debug)]
 pub(crate) struct ProcessDiagnostics;
 

@@ -15,8 +15,8 @@ pub(super) fn describe(values: &[SourcedValue]) -> String {
     values.iter().map(line).collect()
 }
 
-/// Removes everything after the host of a URL. Removes a value with `@` altogether, because it has
-/// a login or an e-mail address.
+/// Removes everything after the host of a URL. A value that contains `@` is removed entirely,
+/// because it includes credentials or an e-mail address.
 fn redact(value: &str) -> String {
     if value.contains('@') {
         return REDACTED.to_owned();

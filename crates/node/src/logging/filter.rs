@@ -8,11 +8,11 @@ use tracing::level_filters::LevelFilter;
 const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
     [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
 
-/// The directives for each library that a filter does not name.
+/// The default log directives for libraries that the operator's filter does not mention.
 ///
 /// openraft logs every failed call to a peer as an error, in the same module as its fatal errors.
 /// The replica reports both itself, as `peer unreachable` and `raft stopped unexpectedly`. The
-/// others log every network frame at the debug level.
+/// other libraries log every network frame at the debug level.
 const LIBRARY_DIRECTIVES: [(&str, &str); 5] = [
     ("openraft", "openraft=off,openraft::storage=error,openraft::core::sm=error"),
     ("h2", "h2=error"),
@@ -27,7 +27,8 @@ const LIFECYCLE_DIRECTIVE: &str = "node::logging=info";
 /// The `log` setting, and an operator's override of it.
 pub(super) struct FilterState {
     configured: String,
-    /// The override; empty if there is none.
+    /// The temporary filter that an operator requested in place of the `log` setting; empty if
+    /// there is none.
     requested: String,
     /// When the override ends.
     until: Option<Instant>,
@@ -59,8 +60,8 @@ impl FilterState {
         }
     }
 
-    /// Records the setting. A changed setting is the operator's latest instruction, so it ends the
-    /// override.
+    /// Stores the value of the `log` setting. If the value has changed, any temporary override
+    /// ends, because the setting is now the operator's latest instruction.
     pub fn set_configured(&mut self, filter: &str) {
         if filter != self.configured {
             *self = Self::new(filter);

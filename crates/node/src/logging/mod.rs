@@ -143,7 +143,8 @@ pub(crate) fn announce(level: Level, message: Texts<String>, language: Language)
     }
 }
 
-/// Adds the reason why the node did not start to a JSON log. The command prints it as text too.
+/// If the log format is JSON, logs why the node did not start. The command also prints the error as
+/// plain text.
 pub(crate) fn report_start_failure(error: &impl Explain) {
     if is_json() {
         report_fatal(&error.explain(), Language::En);

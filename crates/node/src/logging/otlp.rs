@@ -18,7 +18,8 @@ use tracing::Subscriber;
 use tracing_opentelemetry::OpenTelemetryLayer;
 use tracing_subscriber::registry::LookupSpan;
 
-/// The directive that enables the span of each call, but none of the debug lines.
+/// The log filter directive that enables the tracing span of each RPC without enabling any debug
+/// lines.
 const SPAN_DIRECTIVE: &str = "gateway::admission::span=debug";
 
 static PROVIDER: OnceLock<SdkTracerProvider> = OnceLock::new();
@@ -29,7 +30,7 @@ fn otlp_variable(name: &str) -> Option<String> {
     ["TRACES_", ""].into_iter().filter_map(read).find(|value| !value.is_empty())
 }
 
-/// Adds the spans to a log filter if they are exported.
+/// If span export is configured, adds the directive that enables the spans to a log filter.
 pub(super) fn with_exported_spans(directives: String) -> String {
     match otlp_variable("ENDPOINT") {
         Some(_) => format!("{SPAN_DIRECTIVE},{directives}"),
@@ -87,7 +88,8 @@ impl opentelemetry_http::HttpClient for ExportClient {
             Err(error) => Some(error.to_string()),
         };
         if let Some(error) = failure {
-            // This module's own target is exempt from the rate limit.
+            // Log under another target so that the rate limit applies. This module's own target is
+            // exempt from it.
             tracing::warn!(target: "node::opentelemetry", %error, "OpenTelemetry export failed");
         }
         Ok(response?.map(|_| Bytes::new()))

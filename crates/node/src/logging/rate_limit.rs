@@ -12,15 +12,15 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// The fields that say what a line is about. Each of their values has its own limit, so that one
-/// failing peer or task cannot hide another. They have few values.
+/// The log fields that identify a line's subject. Each distinct value is rate-limited separately,
+/// so that one failing peer or task cannot hide another. These fields have few distinct values.
 const SUBJECT_FIELDS: [&str; 2] = ["peer", "task"];
 
 /// The layer that drops repeated lines. Clones share their counts.
 #[derive(Clone, Default)]
 pub(super) struct RateLimit(Arc<Mutex<BTreeMap<LineSource, Window>>>);
 
-/// What the limit counts separately.
+/// The key by which lines are rate-limited: a log statement and the peer or task that it is about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct LineSource {
     /// The event's name, which consists of the statement's file and line.
@@ -28,7 +28,7 @@ struct LineSource {
     subject: String,
 }
 
-/// The lines of one source since its window opened.
+/// The lines that one source has logged in its current rate-limit window.
 struct Window {
     opened: Instant,
     lines: u64,

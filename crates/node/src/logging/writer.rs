@@ -10,7 +10,8 @@ use tracing_subscriber::fmt::MakeWriter;
 /// The recent lines of the info level and above.
 static RECENT_INFO_LINES: Mutex<RecentLines> = Mutex::new(RecentLines::new());
 
-/// The recent debug and trace lines. They are kept apart, so that they cannot evict the events.
+/// The recent debug and trace lines. They have their own buffer, so that they cannot evict lines of
+/// higher levels.
 static RECENT_DEBUG_LINES: Mutex<RecentLines> = Mutex::new(RecentLines::new());
 
 /// Returns the recent lines of the buffer that holds this level, oldest first.

@@ -11,7 +11,8 @@ use prost::Message;
 use replica::{Instant, Member, NodeId};
 use wire::v1::{self, ErrorReason};
 
-/// Sends steps to the cluster's members for one call of the settings service.
+/// Sends the steps of a reload, settings change or key rotation to the cluster's members, for one
+/// call to the settings service.
 pub(super) struct Coordinator<'a> {
     pub controller: &'a Controller,
     pub network: &'a PeerClient,
@@ -32,7 +33,7 @@ impl<'a> Coordinator<'a> {
         Self { controller, network: &controller.parts.network, call, members }
     }
 
-    /// Creates a coordinator with which a member asks its peers for their reports.
+    /// Creates a coordinator that a member uses only to ask its peers for their current settings.
     pub fn for_reports(controller: &'a Controller) -> Self {
         let deadline = Instant::now() + SETTINGS_STATUS_TIMEOUT;
         Self::new(controller, ControlCall { language: Language::En, deadline })

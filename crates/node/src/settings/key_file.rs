@@ -17,7 +17,7 @@ pub(super) fn parse_key_file(text: String) -> Result<KeyFile, Rejection> {
 }
 
 impl Controller {
-    /// Makes this node hold exactly the request's keys, durably.
+    /// Replaces this node's identity keys with those in the request, both on disk and in memory.
     pub(super) async fn install_keys(
         &self,
         request: PutIdentityKeysRequest,
@@ -40,7 +40,8 @@ impl Controller {
         if request.validate_only {
             return Ok(());
         }
-        // An operator may have replaced the file already, as they must if it is read-only.
+        // The file may already contain these keys: if it is read-only, an operator has to replace
+        // it by hand.
         let is_stored = stored.fingerprints() == wanted_keys
             && stored.current_version() >= wanted.current_version();
         let written = tokio::task::block_in_place(|| match (is_stored, validate_only) {

@@ -61,7 +61,7 @@ struct ControllerState {
     record: SettingsRecord,
     /// The configuration as it was last loaded from the files.
     loaded: Configuration,
-    /// The hash of the secrets with which the message channels were opened.
+    /// A hash of the secret files that the current e-mail and SMS channels use.
     message_secrets: u64,
     last_reload: Option<LastReload>,
     /// Whether this node is restarting for a change of the shared settings, or finishing one.
@@ -120,7 +120,7 @@ impl Controller {
         shared_settings(&self.parts.config.cluster)
     }
 
-    /// Returns whether the cluster can count on this node while another restarts.
+    /// Returns whether this node is ready and caught up, so that another member can safely restart.
     fn is_ready(&self) -> bool {
         let status = self.parts.replica.status();
         let election = self.parts.config.cluster.consensus.election_maximum_milliseconds;

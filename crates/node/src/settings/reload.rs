@@ -45,8 +45,8 @@ struct LoadedFiles {
 enum ApplyTime {
     OnReload,
     OnRestart,
-    /// Editing the file has no effect: `cupo settings apply` changes the shared settings, and `cupo
-    /// cluster` the members.
+    /// The setting changes only through a command, not by editing the file. Use
+    /// `cupo settings apply` for the cluster-wide settings and `cupo cluster` for the members.
     ByCommand,
 }
 
@@ -60,7 +60,8 @@ fn when_setting_applies(key: &str) -> ApplyTime {
     }
 }
 
-/// Returns the keys of the settings with this effect whose values differ.
+/// Returns the keys of the settings that differ between `old` and `new` and that take effect at the
+/// `wanted` time.
 fn changed_keys(old: &Configuration, new: &Configuration, wanted: ApplyTime) -> Vec<String> {
     let pairs = old.values.iter().zip(&new.values);
     let changed = pairs
@@ -69,7 +70,7 @@ fn changed_keys(old: &Configuration, new: &Configuration, wanted: ApplyTime) -> 
 }
 
 impl Controller {
-    /// Reloads this node's files, as on SIGHUP. The outcome is logged and kept.
+    /// Reloads this node's files after a SIGHUP, and logs and stores the outcome.
     pub(crate) async fn reload_on_signal(&self) {
         let _exclusive = self.step_lock.lock().await;
         drop(self.reload_files(false).await);
@@ -158,8 +159,8 @@ impl Controller {
         Ok(applied)
     }
 
-    /// Loads the certificates and the callers file from the paths that the node started with. Both
-    /// are also polled, so this only spares the operator the wait.
+    /// Reloads the certificates and the callers file from the paths that the node started with. The
+    /// node also polls these files, so this only makes a change take effect sooner.
     fn reload_credentials(&self) -> Result<(), Rejection> {
         let config = &self.parts.config;
         if let Some((tls, (files, node))) =

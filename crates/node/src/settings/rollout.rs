@@ -17,7 +17,7 @@ use wire::v1::{
 const ROLLING_RESTART_VOTERS_MIN: usize = 3;
 
 impl Coordinator<'_> {
-    /// Takes the next step towards the wanted settings.
+    /// Performs the next step of a rolling change to the cluster-wide settings in `request`.
     pub(super) async fn advance_change(
         &self,
         request: ChangeSharedSettingsRequest,

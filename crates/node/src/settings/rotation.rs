@@ -1,5 +1,6 @@
-//! Coordinates a key rotation. Every member first stores the new key beside the current one. Only
-//! then does any member's file name it as current, and the members switch together.
+//! Coordinates a rotation of the identity keys. Every member first stores the new key beside the
+//! current one. Only then is the new key marked as current in the key files, and all members switch
+//! to it together.
 
 use super::coordinator::Coordinator;
 use super::key_file::parse_key_file;

@@ -12,7 +12,7 @@ use wire::v1::{self, ErrorReason};
 
 /// An action on one member, which responds with the member's settings after the step.
 #[derive(Clone, PartialEq, Oneof)]
-// The derived `Debug` would print a key file.
+// `Debug` is not derived, because it would print the secret keys in `InstallKeys`.
 #[prost(skip_debug)]
 pub(super) enum Step {
     /// Only reports the member's settings, without changing anything.
@@ -69,7 +69,7 @@ impl StepResponse {
     }
 }
 
-/// The reason why a step changed nothing.
+/// The reason why a member refused a step. A refused step changes nothing.
 #[derive(Clone, Debug)]
 pub(super) struct Rejection {
     pub reason: ErrorReason,

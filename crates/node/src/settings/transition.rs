@@ -14,8 +14,8 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use wire::v1::{MemberSettings, SharedSettings, SharedSettingsChange};
 
-/// How many of a leader's heartbeats must fit into the silence that a follower tolerates. The same
-/// factor relates the heartbeat and the election timeout within one cluster.toml.
+/// The minimum number of heartbeat intervals in a follower's election timeout, when the leader and
+/// the follower run with different settings. Validation of cluster.toml requires the same ratio.
 const HEARTBEATS_PER_TIMEOUT_MIN: u64 = 3;
 
 /// Returns the address on which a node listens for peers with this port offset.
@@ -180,9 +180,9 @@ impl Controller {
         Ok(())
     }
 
-    /// Runs `change` if every peer is ready and as expected. If it succeeds, this node stays marked
-    /// as changing. The mark is set before the peers are asked, so of two members that try at the
-    /// same time, at least one sees the other's mark and gives up.
+    /// Runs `change` if every peer is ready and satisfies `is_expected`. On success, this node's
+    /// `is_changing` flag stays set. The flag is set before the peers are queried, so if two
+    /// members try at the same time, at least one sees the other's flag and gives up.
     async fn change_exclusively(
         &self,
         is_expected: impl Fn(&MemberSettings) -> bool,

@@ -55,7 +55,8 @@ impl PeerClient {
         Self { tls, ..self }
     }
 
-    /// Returns a new client that calls the same members with another port offset.
+    /// Returns a copy of this client that connects to each member at its client port plus
+    /// `port_offset`. The copy opens its own connections.
     #[must_use]
     pub fn with_port_offset(&self, port_offset: u16) -> Self {
         let relocated = self.relocated_nodes.lock().unwrap_or_else(PoisonError::into_inner).clone();

@@ -30,7 +30,7 @@ pub struct SmtpClient {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum TlsMode {
-    /// No TLS: only on this machine, and without a password.
+    /// No TLS. This is allowed only for a server on localhost that needs no password.
     Plain,
     /// STARTTLS is required (RFC 3207).
     StartTls,

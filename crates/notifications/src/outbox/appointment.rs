@@ -88,8 +88,8 @@ pub struct VisitDetails {
 }
 
 impl VisitDetails {
-    /// Returns whether these details, which the patient knows, differ from `current` in a way that
-    /// the patient must be told about.
+    /// Returns whether the visit has changed in a way that the patient must be told about. `self`
+    /// is what the patient knows, and `current` is the visit's present state.
     pub fn is_outdated_by(&self, current: &Self) -> bool {
         let moved = self.number != current.number || self.start != current.start;
         match (self.state, current.state) {

@@ -69,7 +69,7 @@ pub struct OutboxData {
 /// A patient who may be due a message.
 #[derive(Debug, PartialEq, Eq)]
 pub struct DuePatient {
-    /// The bookings to read, in groups of [related](Outbox::related_booking_ids) ones.
+    /// The IDs of the bookings to fetch, grouped by [`Outbox::related_booking_ids`].
     pub groups: Vec<Vec<u64>>,
     /// Whether an earlier message to this patient failed and is waiting for its retry. Later
     /// messages must wait too, so that they do not overtake it.

@@ -34,9 +34,9 @@ pub const FACILITIES: [[&str; 3]; 2] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Agenda {
     Clinic,
-    /// Teleconsultations.
+    /// The specialist's agenda, used for teleconsultations.
     Specialist,
-    /// A clinic at the second facility, where `Room` and `EarlyRoom` also are.
+    /// A clinic at the second facility. `Room` and `EarlyRoom` are at that facility too.
     OtherClinic,
     Room,
     /// A room whose slots start a quarter of an hour earlier.

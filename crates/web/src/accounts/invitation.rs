@@ -41,7 +41,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         _ => t!(context, "web-account-password"),
     };
     render(context, Some(&failure.message_with_label(context, label))).await.map_err(|error| {
-        // The page of a retryable error would repeat the form's fields, including the password.
+        // Do not show the retry page, because its form would contain the submitted password.
         PageError::InvalidInput(error.message(context))
     })
 }

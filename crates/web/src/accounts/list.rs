@@ -12,7 +12,8 @@ use maud::{Markup, html};
 use output::tables::accounts as labels;
 use wire::v1;
 
-/// Returns the facility whose accounts are managed: an operator chooses it.
+/// Returns the facility whose accounts are managed: the one that an operator selected, or else the
+/// user's own.
 pub(super) fn facility_name(context: &RequestContext<'_>) -> String {
     match context.portal {
         Some(Portal::Operations) => {

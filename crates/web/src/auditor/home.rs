@@ -19,8 +19,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, None).await
 }
 
-/// Renders the page. If the search failed with `error`, the overview is left out, so that a typo
-/// does not cause its journal scans.
+/// Renders the auditor's home page. If the search failed with `error`, the weekly overview is left
+/// out, because computing it scans the journal and a typo should not cause that work.
 pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let demo_person = card::demo_person(context).await;
     let (label, hint) = (

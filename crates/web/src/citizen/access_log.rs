@@ -68,7 +68,7 @@ struct Log {
     events: Vec<v1::Event>,
     /// The token and the oldest revision of each fetched page.
     pages: Vec<(String, u64)>,
-    /// If older events exist, the revision from which `events` is complete.
+    /// The oldest revision whose events have all been fetched; `None` if the whole log was fetched.
     complete_from: Option<u64>,
 }
 
@@ -136,8 +136,9 @@ fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     }
 }
 
-/// Lists the other people who read the patient's data or made decisions about the patient, from
-/// the page `from` of the log and below the revision `before`.
+/// Lists the other people who read the patient's data or made decisions about the patient. For
+/// paging, the `from` field holds a page token, and only events older than the revision in the
+/// `before` field are shown.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let (log, mut all) = (fetch_log(context).await?, fetch_booking_corrections(context).await?);
     let is_correction = |event: &v1::Event| {

@@ -88,7 +88,8 @@ fn number_with_qr_code(context: &RequestContext<'_>, id: u64) -> Markup {
     } }
 }
 
-/// Returns the QR code of the number `id` as a PNG. It reads no booking, and so discloses nothing.
+/// Returns a PNG with the QR code of the booking number in the `id` field. The booking itself is
+/// not read, so the response discloses nothing.
 pub async fn qr_code(context: &RequestContext<'_>) -> PageResult {
     let picture = QrImage::encode_number(context.required_field("id")?).png(8);
     Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
@@ -131,7 +132,7 @@ fn next_booking_tips(
     } } }
 }
 
-/// Returns the URL of the other times of an appointment's service.
+/// Returns the URL of the page on which the patient picks another time for this appointment.
 pub fn reschedule_url(commitment: &v1::Commitment) -> String {
     with("service", &commitment.service).with("move", commitment.id).to_url("hours")
 }

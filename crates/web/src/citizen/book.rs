@@ -24,7 +24,7 @@ const COMMON_SPECIALTIES: [Specialty; 5] = [
     Specialty::Dentistry,
 ];
 
-/// Returns the answers so far.
+/// Returns the answers that the user has given so far in the booking wizard.
 pub fn wizard_answers(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
@@ -57,8 +57,9 @@ pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
-/// Offers the services of the patient's own clinic, each of which leads straight to its free times.
-/// Without a clinic, or on request, it asks for a specialty to search for.
+/// Renders the wizard's first question: a choice among the services of the patient's usual clinic,
+/// each linked to its free times. If the patient has no usual clinic or wants to search elsewhere,
+/// it asks for a specialty instead.
 async fn first_question(context: &RequestContext<'_>) -> PageResult {
     if ["elsewhere", "remote", "near"].iter().any(|name| context.fields.has(name)) {
         return specialty_page(context, "for");
@@ -307,7 +308,8 @@ fn candidate_card(
     }
 }
 
-/// Returns the answers of a search for the same kind of appointment near a service's facility.
+/// Returns booking wizard answers that search for the same kind of appointment as `service`, near
+/// `facility`.
 pub fn nearby_search_fields(facility: &v1::Facility, service: &str) -> Option<Fields> {
     let (specialty, remote) = match places::service_kind(facility, service)?.kind? {
         service_kind::Kind::Bed(_) => return None,

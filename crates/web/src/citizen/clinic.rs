@@ -1,5 +1,5 @@
-//! The patient's own clinic, where booking starts: the one in their details, or else that of their
-//! last appointment.
+//! The patient's usual clinic, which the booking wizard offers first. It is the clinic stored in
+//! their details, or else the clinic of their last appointment.
 
 use super::{details, family, location};
 use crate::components::{booking, forms, layout, places};
@@ -14,8 +14,7 @@ use wire::v1::list_booking_history_request::By;
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, commitment_change, event::Happening};
 
-/// The URL of the page for choosing a clinic. It has a query because the script that locates the
-/// user appends to one.
+/// The URL of the page for choosing a clinic. The server ignores the `choose` parameter.
 pub const CHOOSE_URL: &str = "clinic?choose=1";
 
 /// Returns a facility's open outpatient services, each with its specialty.
@@ -114,8 +113,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(title, body)
 }
 
-/// Makes `facility` the patient's own clinic or, without one, forgets it. Then returns to the
-/// booking `id`, if the form came from there.
+/// Saves the `facility` field as the patient's usual clinic, or clears that choice if the field is
+/// empty. Then redirects to the booking in the `id` field, if there is one.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let home_facility = context.fields.text("facility").to_owned();
     let clear = home_facility.is_empty().then(|| "home_facility".to_owned());

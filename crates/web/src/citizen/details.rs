@@ -56,7 +56,8 @@ pub fn last_phone_digits(details: &PersonDetails) -> &str {
 pub fn age_years(context: &RequestContext<'_>, details: &PersonDetails) -> Option<u32> {
     let number = |date: &str| date.replace('-', "").parse::<u32>().ok();
     let today = Zone::MEXICO_CITY.to_local(context.now).date.to_string();
-    // As YYYYMMDD, two dates differ by 10,000 for each whole year between them.
+    // With both dates written as YYYYMMDD numbers, their difference divided by 10,000 is the age in
+    // whole years.
     Some(number(&today)?.checked_sub(number(&details.birth_date)?)? / 10_000)
 }
 

@@ -62,14 +62,14 @@ fn switch_to(context: &mut RequestContext<'_>, representation: v1::Representatio
 pub struct Relative<'a> {
     /// A copy of the request's context whose calls act for this person.
     pub context: RequestContext<'a>,
-    /// The user's authority to act for them.
+    /// The record that authorises the user to act for this person.
     pub representation: v1::Representation,
-    /// Their details, as far as any are stored and the user may see them.
+    /// This person's details; empty if none are stored or the user may not see them.
     pub details: v1::PersonDetails,
 }
 
 impl<'a> Relative<'a> {
-    /// Fetches the people of these representations.
+    /// Fetches the represented person of each representation in `all`.
     pub async fn fetch_all(own: &RequestContext<'a>, all: &[v1::Representation]) -> Vec<Self> {
         let mut relatives = Vec::new();
         for representation in all.iter().cloned() {
@@ -82,7 +82,7 @@ impl<'a> Relative<'a> {
         relatives
     }
 
-    /// Returns their name or, without one, their relationship and short ID.
+    /// Returns the relative's name or, if it is unknown, their relationship and short ID.
     pub fn label(&self) -> String {
         match self.details.full_name.as_str() {
             "" => shared::represented_label(&self.context, &self.representation),
@@ -90,7 +90,8 @@ impl<'a> Relative<'a> {
         }
     }
 
-    /// Returns the relationship and age to show beside a name; empty without a name.
+    /// Returns the relationship and age to show beside the relative's name. It is empty if the name
+    /// is unknown.
     pub fn description(&self) -> String {
         if self.details.full_name.is_empty() {
             return String::new();
@@ -103,7 +104,7 @@ impl<'a> Relative<'a> {
         }
     }
 
-    /// Returns the URL of one of their pages.
+    /// Returns the URL at which the user opens `page` on behalf of this relative.
     pub fn url(&self, page: &str) -> String {
         format!("for-{}/{page}", url_key(&self.representation))
     }

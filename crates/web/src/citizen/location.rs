@@ -31,8 +31,8 @@ pub fn requested_position(context: &RequestContext<'_>) -> Result<Position, Page
     Ok(Position { latitude: position.latitude, longitude: position.longitude })
 }
 
-/// Renders the controls that add `near` to these fields and open `page`. The towns of the
-/// postcode's state are one tap away.
+/// Renders the controls with which the user picks a location. They open `page` with these fields
+/// plus `near`. The towns in the state of the patient's postcode are offered as shortcuts.
 pub fn location_form(
     context: &RequestContext<'_>,
     page: &str,
@@ -72,8 +72,9 @@ fn approximate_distance(from: Position, to: Position) -> u64 {
     (((to.latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
 }
 
-/// Returns the state around a position, and its facilities of the patient's institutions, nearest
-/// first. For a patient without an institution, it returns all of them.
+/// Returns the Mexican state at a position, and the facilities in that state that belong to the
+/// patient's institutions, nearest first. If the patient has no institution, returns all of the
+/// state's facilities.
 pub async fn own_facilities_near(
     context: &RequestContext<'_>,
     from: Position,

@@ -33,7 +33,7 @@ pub async fn send_code(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&with("until", datetime::moment(sent.expire_time).seconds()).to_url("phone"))
 }
 
-/// Asks for the code, which expires at `until`.
+/// Renders the form for entering the one-time code. The `until` field holds the code's expiry time.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, None).await
 }

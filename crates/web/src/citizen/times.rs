@@ -16,8 +16,8 @@ use maud::{Markup, html};
 use wire::time::timestamp;
 use wire::v1;
 
-/// Renders the free days of `service` from the date `since`, and the times of `day` or, by default,
-/// of the first of them.
+/// Renders the days on which `service` has free slots, starting at the date `since`. Also renders
+/// the free times of `day`, which defaults to the first of those days.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let service: String = context.required_field("service")?;
     let facility = context.facility(&service).await?;

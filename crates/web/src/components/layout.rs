@@ -94,7 +94,8 @@ impl RequestContext<'_> {
     }
 
     fn page_heading(&self, logo: &str, navigation: &Markup) -> Markup {
-        // Submitted form data may identify a person, so it must never go into a URL.
+        // Leave a POST's fields out of links to this page, because submitted data may identify a
+        // person and must never go into a URL.
         let (here, fields) = match self.is_post() {
             true => (self.home_path(), Fields::default()),
             false => (String::new(), self.fields.clone()),

@@ -21,7 +21,8 @@ pub fn url_key(representation: &v1::Representation) -> String {
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Returns what the represented person is to their representative, such as `Tu hija o hijo`.
+/// Returns the represented person's relationship to their representative, such as `Tu hija o hijo`
+/// ("your child").
 pub fn relationship(
     context: &RequestContext<'_>,
     representation: &v1::Representation,

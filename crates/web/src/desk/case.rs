@@ -1,4 +1,5 @@
-//! A case, which is one patient's visit to the desk: their identification and their page.
+//! Opens and shows a case: one patient's visit to the desk, which starts when the clerk identifies
+//! the patient.
 
 use super::need::{self, CaseWithNeed};
 use super::{patient, referral, results, worklists};

@@ -63,8 +63,8 @@ pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     } }
 }
 
-/// Sends a code to the patient of the hold `id` or of the `case`: for a consent or, with `verify`,
-/// to verify their phone.
+/// Sends a one-time code to the patient of the hold in the `id` field, or else of the current case.
+/// The code confirms a consent or, if the `verify` field is set, verifies the phone number.
 pub async fn send(context: &RequestContext<'_>) -> PageResult {
     let (person, query, page) = if context.fields.has("id") {
         let hold = BookingView::from_id_field(context).await?.commitment;

@@ -64,7 +64,8 @@ pub fn render(
     } }
 }
 
-/// Returns three rings, of which the last contains the farthest place.
+/// Returns the distances of the map's three rings, in kilometres. The outer ring encloses the
+/// farthest place.
 fn ring_distances_km(farthest: f64) -> [u32; 3] {
     let last = RING_DISTANCES_KM.iter().position(|ring| f64::from(*ring) >= farthest);
     let last = last.unwrap_or(RING_DISTANCES_KM.len() - 1).max(3);

@@ -1,4 +1,5 @@
-//! The patient's need: typed or chosen with buttons, and shown as it was understood.
+//! The form for a patient's care need. The clerk types the need or picks it with buttons, and the
+//! form shows how it was interpreted.
 
 use super::{case, patient, referral};
 use crate::components::forms::{self, TextInput};
@@ -23,7 +24,8 @@ pub struct CaseWithNeed {
     pub need: v1::Need,
     pub triage: i32,
     pub summary: v1::CaseSummary,
-    /// The age and sex in the patient's details, if the typed ones contradict them.
+    /// The age and sex in the patient's stored details. Set only if the clerk typed a different age
+    /// or sex.
     pub contradicted: Option<v1::CaseSummary>,
 }
 
@@ -93,7 +95,8 @@ impl PatientFacts {
     }
 }
 
-/// Fetches the referral that the case created or continues, if it asks for a bed for its patient.
+/// Fetches the referral that this desk visit (`case`) created or continues. Returns `None` unless
+/// it is a bed referral for the same patient.
 pub async fn fetch_bed_referral(context: &RequestContext<'_>, case: &Case) -> Option<v1::Referral> {
     let id = case.0.text("made").strip_prefix("referral?id=")?;
     let item = referral::fetch(context, id.parse().ok()?).await.ok()?;
@@ -106,7 +109,8 @@ pub fn query(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["case", "need"])
 }
 
-/// Returns the text that the request's need was read from, or else the need itself.
+/// Returns the text that the clerk originally typed for the care need. If that text is unavailable,
+/// returns the request's `need` field.
 pub fn typed_text(context: &RequestContext<'_>, case: &Case) -> String {
     let need = context.fields.text("need");
     case.typed_text(need).unwrap_or_else(|| need.to_owned())
@@ -115,7 +119,8 @@ pub fn typed_text(context: &RequestContext<'_>, case: &Case) -> String {
 /// Saves a case with the text of its need, and returns the URL of its page. The URL gets only the
 /// type of place and the triage level.
 pub fn save(context: &RequestContext<'_>, case: &Case, text: &str) -> String {
-    // Keep enough of an overlong text for the page to reject it.
+    // Truncate a long text, but keep it over the limit so that the page still reports it as too
+    // long.
     let text: String = text.trim().chars().take(NEED_CHARACTERS_MAX + 1).collect();
     let need = ParsedNeed::parse(&text).ok().filter(|typed| typed.triage_error().is_none());
     let need = need.map(|typed| typed.without_personal_data().to_text(context.language));
@@ -124,7 +129,7 @@ pub fn save(context: &RequestContext<'_>, case: &Case, text: &str) -> String {
     case.url()
 }
 
-/// Saves the typed need, changed by the button that was pressed.
+/// Saves the care need that the clerk typed, after applying the button that they pressed, if any.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {
         return Box::pin(case::page(context)).await;
@@ -193,7 +198,8 @@ fn buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
         ("isolation", t!("web-desk-isolation"), bed.isolation),
         ("child", t!("web-desk-paediatric"), is_child),
     ];
-    // A known age decides the age group.
+    // Hide the paediatric toggle if the age is known, because the age already determines the age
+    // group.
     let shown = if typed.summary.age_years.is_some() { &toggles[..2] } else { &toggles[..] };
     html! {
         fieldset {

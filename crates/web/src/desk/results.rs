@@ -112,7 +112,8 @@ impl RowRenderer<'_> {
         }
     }
 
-    /// Renders a place. `nth` is its index in the ranking, if it is part of it.
+    /// Renders one search result. `nth` is its index in the ranked results, or `None` if it is
+    /// shown outside them.
     async fn row(&self, place: &v1::Candidate, nth: Option<usize>, fields: Fields) -> Markup {
         let context = self.context;
         let kind = context.kind_label(place.kind);

@@ -16,7 +16,8 @@ use wire::v1;
 enum Query {
     Referral(u64),
     Booking(u64),
-    /// A referral or, if the desk cannot read such a referral, a booking.
+    /// A referral number. If the desk cannot read a referral with that number, it is tried as a
+    /// booking number.
     Number(u64),
     Name,
     Identifier,

@@ -12,8 +12,8 @@ use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1;
 
-/// Stores the summary of a hold, booking or referral, and returns the revision. It uses the request
-/// ID of a form submission's second write.
+/// Stores the case summary of a hold, booking or referral, and returns the revision. It uses the
+/// form's second request ID (step 1), because the first one may have been used to create `item`.
 pub async fn put(
     context: &RequestContext<'_>,
     item: &str,
@@ -27,7 +27,7 @@ pub async fn put(
     Ok(response?.revision)
 }
 
-/// Warns that the summary did not reach the facility, if it did not.
+/// Renders a warning if the case summary could not be sent to the receiving facility.
 pub fn send_failure_alert(context: &RequestContext<'_>) -> Markup {
     html! { @if context.fields.has("unsent") {
         (forms::alert(t!(context, "web-desk-summary-not-sent")))

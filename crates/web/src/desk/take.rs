@@ -58,8 +58,9 @@ async fn referral_to_move(
     (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
 }
 
-/// Moves a referral's bed to another ward, so that the case keeps its number. The bed is kept if
-/// this clerk may not change the booking, or its legal basis does not hold there.
+/// Moves a referral's bed booking to another ward, so that the referral keeps its number. The
+/// original bed stays booked if this clerk may not change the booking, or if the booking's legal
+/// basis does not cover the new ward.
 async fn move_bed(
     context: &RequestContext<'_>,
     case_need: &CaseWithNeed,
@@ -106,8 +107,8 @@ async fn create_referral(
         "" => None,
         _ => referral::fetch(context, created.id).await.ok(),
     };
-    // If another emergency referral has a bed for the patient, this one would wait and book a
-    // second bed later.
+    // If another emergency referral already has a bed for this patient, withdraw the new referral.
+    // Otherwise it would wait for the other one and then book a second bed.
     if let Some(other) = item.as_ref().and_then(|item| last_segment(&item.waits_for).parse().ok())
         && referral::fetch(context, other).await.is_ok()
     {

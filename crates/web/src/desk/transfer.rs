@@ -153,7 +153,8 @@ fn render_place(
             @if item.announced_time.is_some() && is_due {
                 dt { (t!(context, "web-desk-announced-arrival")) }
                 dd {
-                    span.large { (context.format_short_time(item.announced_time, &item.time_zone)) } " "
+                    span.large { (context.format_short_time(item.announced_time, &item.time_zone)) }
+                    " "
                     small { (t!(context, "web-desk-time-left")) " "
                         (context.render_countdown(item.announced_time)) }
                 }

@@ -153,7 +153,8 @@ fn row(
     }
 }
 
-/// Renders a page beside the worklists' counts, or without them if they cannot be read.
+/// Renders a page with a sidebar that shows the size of each worklist. The sidebar is omitted if
+/// the worklists cannot be read.
 pub async fn page_with_counts(
     context: &RequestContext<'_>,
     title: &str,

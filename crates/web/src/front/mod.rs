@@ -1,4 +1,5 @@
-//! The first page, which needs no sign-in: what cupo is, the country's figures, and the portals.
+//! The landing page, which needs no sign-in. It introduces cupo, shows national figures and links
+//! to the portals.
 
 pub(crate) mod emergency;
 
@@ -15,7 +16,8 @@ use maud::{Markup, html};
 use output::Cell;
 use wire::v1;
 
-/// Renders the first page. If the figures are unavailable, it still leads to the portals.
+/// Renders the landing page. If the national figures are unavailable, it still links to the
+/// portals.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let is_demo = demo_token(context, Portal::Citizen).await.is_some();
     let consistency = allow_stale();

@@ -10,7 +10,7 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// Whether a portal's sign-in page offers accounts.
+/// Returns whether a portal's sign-in page offers password sign-in with a staff account.
 pub(super) async fn offers_account_login(context: &RequestContext<'_>, portal: Portal) -> bool {
     matches!(portal, Portal::Desk | Portal::Ward)
         && fetch_caller(context, "").await.is_ok_and(|caller| caller.accounts_enabled)

@@ -30,7 +30,7 @@ impl Period {
     }
 }
 
-/// A time in seconds, and the occupancy then in percent.
+/// A point on the chart: a time in seconds, and the occupancy at that time in percent.
 type Point = (u64, f64);
 
 /// Renders a chart with its heading.

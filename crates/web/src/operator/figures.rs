@@ -13,7 +13,7 @@ pub fn count(context: &RequestContext<'_>, number: u32) -> String {
     context.cell_text(Cell::Count(number.into()))
 }
 
-/// Returns a region's occupancy, if any of its wards reports.
+/// Returns a region's occupancy in percent, or `None` if none of its wards is reporting.
 pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {
     region.beds?.percent
 }

@@ -14,7 +14,8 @@ use wire::v1;
 /// The number of overdue referrals that fit on the national dashboard.
 const DASHBOARD_ROWS_MAX: usize = 3;
 
-/// Fetches the overdue referrals of a state, or of the country if it is empty, most urgent first.
+/// Fetches the overdue referrals of `state`, most urgent first. An empty `state` selects the whole
+/// country.
 async fn fetch(context: &RequestContext<'_>, state: &str) -> Result<Vec<v1::Referral>, PageError> {
     Ok(rpc_list!(
         context,

@@ -1,4 +1,5 @@
-//! The details of the country, a state or a hospital: its history, its parts, and their export.
+//! The page of one region (the country, a state or a hospital): its occupancy history, breakdown
+//! tables and data exports.
 
 use super::chart::{self, Period};
 use super::figures::{self, count, percent};

@@ -12,15 +12,15 @@ use wire::v1::{self, BedArea};
 /// The fields that select a region's page: the whole country, a state, or a hospital's CLUES.
 pub const REGION_FIELDS: [&str; 3] = ["all", "state", "hospital"];
 
-/// The areas that have a tab of their own. The unspecified one stands for all beds.
+/// The bed areas that have a tab of their own. `BedArea::Unspecified` is the tab for all beds.
 const MAIN_AREAS: [BedArea; 4] =
     [BedArea::Intensive, BedArea::General, BedArea::Emergency, BedArea::Unspecified];
 
-/// A region and an area.
+/// The region and bed area that the operator is viewing.
 pub struct RegionSelection {
     /// The region's name in API requests.
     pub region: String,
-    /// The area's number; 0 for all.
+    /// The `BedArea` value as an integer; 0 selects all areas.
     pub area: i32,
 }
 
@@ -103,12 +103,13 @@ pub fn area_label(context: &RequestContext<'_>, area: i32) -> String {
     }
 }
 
-/// Returns the URL of the current region in an area.
+/// Returns the URL of the current region's page with the bed area `area` selected.
 pub fn area_url(context: &RequestContext<'_>, area: i32) -> String {
     context.fields.only(&REGION_FIELDS).with("area", area).to_url(HOME)
 }
 
-/// Returns the URL of a region's page in the current area, given the service's name for the region.
+/// Returns the URL of a region's page, keeping the selected bed area. `region` is the region's name
+/// in the API.
 pub fn region_url(context: &RequestContext<'_>, region: &str) -> String {
     let (field, value) = match region.strip_prefix("facilities/") {
         Some(clues) => ("hospital", clues),

@@ -1,4 +1,4 @@
-//! The operations wall: the whole country on one screen.
+//! The national dashboard, which shows the whole country on one screen.
 
 use super::chart::{self, Period};
 use super::figures::{self, count, percent};
@@ -13,7 +13,7 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The number of states listed.
+/// The number of states in the dashboard's list of those with the highest occupancy.
 const FULLEST_STATES_SHOWN: usize = 5;
 
 /// The number of institutions that fit beside the map.

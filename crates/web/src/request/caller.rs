@@ -18,8 +18,8 @@ pub async fn fetch_caller(
 
 /// Returns the token that signs a visitor in to a portal in demo mode. Returns `None` unless the
 /// server already trusts this unauthenticated caller with everything and the request's `Host` is a
-/// loopback name or address. The host check keeps the token from another website whose name
-/// resolves to this machine.
+/// loopback name or address. The host check prevents another website from obtaining the token by
+/// pointing its own name at this machine (DNS rebinding).
 pub async fn demo_token(context: &RequestContext<'_>, portal: Portal) -> Option<String> {
     let folder =
         context.site.settings.config.trial_logins.as_ref().filter(|_| context.is_local())?;

@@ -11,7 +11,7 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// Renders the board.
+/// Renders the ward portal's home page.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let cases = Cases::fetch(context).await?;
     let details = CaseDetails::fetch(context, &cases).await?;

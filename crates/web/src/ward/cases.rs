@@ -59,8 +59,9 @@ impl Cases {
         self.bookings.iter().filter(|booking| booking.number > 0)
     }
 
-    /// Iterates over the beds whose patients are expected. A bed that is held for an unanswered
-    /// offer is left out, because that patient is among the requests.
+    /// Iterates over the bed holds and bookings whose patients are expected to arrive. A hold for
+    /// an unanswered offer is left out, because that patient is already shown among the requests
+    /// for a place.
     pub fn incoming_bookings(&self) -> impl Iterator<Item = &v1::Commitment> {
         self.beds().filter(|bed| {
             bed.status() != Status::Arrived
@@ -86,7 +87,8 @@ pub async fn fetch_referrals(
     ))
 }
 
-/// The identities of the patients who request a place or are expected, and of their senders.
+/// Identifies the patients who are requesting a place or are expected, and the staff and facilities
+/// that referred them.
 pub struct CaseDetails {
     /// The patients, keyed by resource name: the referral's for a request, and the booking's for an
     /// incoming patient.

@@ -5,8 +5,9 @@ use crate::request::context::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 
-/// Renders a notice. `remedy` is an undo button, or says what to do instead. If the `again` field
-/// is set, the action had already been carried out.
+/// Renders the message that confirms an action. `remedy` is an undo button, or a text that explains
+/// how to correct the action. The request's `again` field indicates that the action had already
+/// been carried out.
 pub fn render(context: &RequestContext<'_>, text: &str, remedy: Markup) -> Markup {
     let dismiss = context.home_path() + &context.page;
     html! { div.done.row.notice {

@@ -1,4 +1,5 @@
-//! Requests for a place: one card per patient, however many of the facility's services were asked.
+//! Incoming requests for a place. Each patient gets one card, even if the referral was offered to
+//! several of the facility's services.
 
 use super::cases::{self, CaseDetails, Cases};
 use super::notice;
@@ -75,7 +76,8 @@ fn render_patient(
     }
 }
 
-/// Renders an accept button for each service that was asked, and one link that declines them all.
+/// Renders an accept button for each service that received an offer, and one link that declines all
+/// the offers.
 fn render_answers(
     context: &RequestContext<'_>,
     asked: &v1::AskedOffer,

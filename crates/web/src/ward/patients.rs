@@ -23,7 +23,7 @@ pub fn booking_label(
     }
 }
 
-/// Lists the admitted patients who have a booking, by name.
+/// Lists the admitted patients who have a booking, sorted by name.
 pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
     let cases = Cases::fetch(context).await?;
     let mut all: Vec<_> = cases.beds().filter(|bed| bed.status() == Status::Arrived).collect();

@@ -45,7 +45,7 @@ impl BookingAction {
         }
     }
 
-    /// Returns a booking's status before and after this step.
+    /// Returns a booking's status before and after this action.
     const fn status_transition(self) -> (Status, Status) {
         match self {
             Self::Arrival => (Status::Booked, Status::Arrived),
@@ -55,7 +55,7 @@ impl BookingAction {
         }
     }
 
-    /// Returns the label of the step's button, and the step's name for use inside a sentence.
+    /// Returns the label of the action's button, and the action's name for use inside a sentence.
     const fn texts(self) -> (Message, Message) {
         match self {
             Self::Arrival => (t!("web-ward-arrived"), t!("web-ward-step-arrival")),
@@ -67,7 +67,7 @@ impl BookingAction {
     }
 }
 
-/// Renders the button that records a step and returns to the current page.
+/// Renders the button that records an action on a booking and returns to the current page.
 pub fn button(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
@@ -83,7 +83,8 @@ pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitmen
     forms::button("record", fields, t!(context, "web-ward-arrival-recorded-mistake"))
 }
 
-/// Returns the text of the notice in `fields`, and the button that undoes its step.
+/// Returns the confirmation text for the action that `fields` describes, and the button that undoes
+/// the action.
 fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
     let (step, id) = (BookingAction::from_code(fields.text("done"))?, fields.parsed("id")?);
     let referral = fields.parsed::<u64>("referral").map(|id| id.to_string()).unwrap_or_default();
@@ -101,7 +102,7 @@ fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Ma
     Some((t!(context, "web-ward-done-recorded", case, what), undo))
 }
 
-/// Describes the step that the user has just recorded or undone.
+/// Renders a confirmation of the action that the user has just recorded or undone.
 pub fn render_notice(context: &RequestContext<'_>) -> Markup {
     html! { @if let Some((text, remedy)) = describe(context, &context.fields) {
         (notice::render(context, &text, remedy))
@@ -153,11 +154,11 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-ward-withdraw-question"), body)
 }
 
-/// Records the step in the `what` field for the booking `id`, or undoes it if `undo` is set.
+/// Records the action in the `what` field for the booking `id`, or undoes it if `undo` is set.
 ///
 /// A form can arrive twice: from a double tap, or from a page that the Back button brought back. If
 /// the booking already has the requested status, the notice says so. If it has changed again since
-/// the form first took effect, the user is asked whether to repeat the step.
+/// the form first took effect, the user is asked whether to repeat the action.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let (step, is_undo) = match context.fields.text("what") {
         MISTAKEN_ARRIVAL => (BookingAction::Arrival, true),
@@ -217,7 +218,7 @@ fn redirect_back(context: &RequestContext<'_>, notice: &Fields) -> PageResult {
     layout::redirect(&format!("{HOME}{page}{separator}{notice}"))
 }
 
-/// Records or undoes a step, and returns the revision at which that took effect.
+/// Records or undoes an action on a booking, and returns the revision at which that took effect.
 async fn write(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
@@ -253,7 +254,7 @@ async fn write(
     Ok(response?.revision)
 }
 
-/// Tells the user that this form was already submitted, and offers to repeat the step with a new
+/// Tells the user that this form was already submitted, and offers to repeat the action with a new
 /// request ID.
 fn confirm_resubmit(
     context: &RequestContext<'_>,
@@ -310,8 +311,8 @@ async fn prepare_readmission(
     Ok(count.with_bed_moved(BedState::Dirty, BedState::Occupied).filter(|_| is_unchanged))
 }
 
-/// Returns whether the ward's last count may include the step that was just undone. Staff must then
-/// look at the bed to know its state.
+/// Returns whether the ward's last bed count may reflect the action that was just undone. Staff
+/// must then look at the bed to know its state.
 async fn needs_recount(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,

@@ -29,7 +29,7 @@ pub const MOVE_BUTTONS: [(Message, BedState, BedState, BedState); 8] = [
     (t!("web-ward-repaired"), BedState::OutOfOrder, BedState::OutOfOrder, BedState::Free),
 ];
 
-/// The class and label of each figure of a row, in the order of [`Ward::figures`].
+/// The CSS class and label of each count in a ward's row, in the order of [`Ward::figures`].
 const FIGURE_COLUMNS: [(&str, Message); 5] = [
     ("occupied", t!("web-ward-occupied")),
     ("reserved", t!("web-ward-reserved")),

@@ -34,10 +34,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p.hint { (t!(context, "web-clinic-calls-hint")) }
         div id="calls" data-live {
-            (forms::list_with_count(t!(context, "web-clinic-calls-pending"), to_call.iter().map(row)))
+            (forms::list_with_count(t!(context, "web-clinic-calls-pending"),
+                to_call.iter().map(row)))
             @if to_call.is_empty() { p { (t!(context, "web-clinic-calls-empty")) } }
             @if !called.is_empty() {
-                (forms::list_with_count(t!(context, "web-clinic-calls-made"), called.iter().map(row)))
+                (forms::list_with_count(t!(context, "web-clinic-calls-made"),
+                    called.iter().map(row)))
             }
         }
     };

@@ -121,7 +121,8 @@ fn choose_appointment<'a>(
     let has = |status| of_today.clone().any(|booking| booking.status() == status);
     let expected: Vec<_> = of_today.clone().filter(|one| one.status() == Status::Booked).collect();
     match expected[..] {
-        // A second scan must not check the patient in for their next appointment too.
+        // If the patient has already arrived, a second scan must not check them in for their next
+        // appointment too.
         _ if has(Status::Arrived) => Err(t!("web-clinic-already-checked-in")),
         [booking] if booking.stranded => Err(t!("web-clinic-slot-closed")),
         [booking] => Ok(booking),

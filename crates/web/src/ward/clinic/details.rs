@@ -159,7 +159,8 @@ fn render(
     };
     let body = html! {
         @if let Some(error) = &error { (forms::alert(error)) }
-        p.hint { (format_booking_number(context, id)) " · " (t!(context, "web-clinic-details-hint")) }
+        p.hint { (format_booking_number(context, id)) " · "
+            (t!(context, "web-clinic-details-hint")) }
         (forms::form("details", hidden, content))
     };
     context.page(t!(context, "web-clinic-details"), body)
