@@ -5,15 +5,15 @@ use sha2::{Digest, Sha256};
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
 
-/// The head of the chain before the first batch.
+/// The initial value of the hash chain, before any batch is added.
 pub const GENESIS: Hash = [0; 32];
 
 /// The domain separator for chain hashes.
 const DOMAIN_SEPARATOR: &[u8; 16] = b"cupo journal 1\n\0";
 
-/// Returns the chain head after the batch of revisions `first..=last`: the SHA-256 of the domain
-/// separator, the previous head, both revisions as 8 little-endian bytes each, and the batch's
-/// bytes.
+/// Returns the chain head (the hash chain's latest value) after the batch of revisions
+/// `first..=last`: the SHA-256 of the domain separator, the previous head, both revisions as 8
+/// little-endian bytes each, and the batch's bytes.
 #[must_use]
 pub fn next_chain_head(head: &Hash, first: u64, last: u64, payload: &[u8]) -> Hash {
     let mut prefix = [0; 64];

@@ -22,7 +22,7 @@ use sha2::{Digest, Sha256};
 pub struct BaseState {
     /// The revision before the first batch.
     pub revision: u64,
-    /// The head of the journal's hash chain at `revision`.
+    /// The value of the journal's hash chain at `revision`.
     pub chain_head: Hash,
     /// The number of events up to `revision`.
     pub event_count: u64,
@@ -122,7 +122,8 @@ impl Header {
     }
 }
 
-/// The trailer of an export: the number of batches and the header's hash, signed.
+/// The last frame of an export, which holds the number of batches and the header's hash, and is
+/// signed by the exporting node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Trailer {
     pub batch_count: u64,
@@ -166,7 +167,8 @@ pub fn append_batch(out: &mut Vec<u8>, first: u64, last: u64, head: &Hash, paylo
     frame::write(out, Kind::Batch, &[&first, &last, head, payload]);
 }
 
-/// Appends a signed head that covers the batches so far.
+/// Appends a signed head (the node's signed statement of the journal's state) that covers all
+/// batches written so far.
 pub fn append_head(out: &mut Vec<u8>, head: &SignedHead) {
     frame::write(out, Kind::Head, &[head.text().as_bytes()]);
 }

@@ -52,13 +52,14 @@ pub enum Problem {
     /// A text frame is malformed.
     #[error("{0}")]
     MalformedText(crate::TextError),
-    /// Revisions have a gap, overlap, or go back.
+    /// The batches' revision numbers are not consecutive: they skip, overlap or go backwards.
     #[error("the batch does not follow the previous one: its revisions leave a gap or overlap")]
     RevisionGap,
     /// A batch's content does not match its chain hash.
     #[error("the batch's content does not match its hash")]
     ChainMismatch,
-    /// The events are inconsistent with their batch.
+    /// A batch's events cannot be parsed, or their revisions or timestamps are out of range or out
+    /// of order. The field describes the violation.
     #[error("{0}")]
     InconsistentEvents(&'static str),
     /// A signature is invalid.

@@ -1,4 +1,5 @@
-//! The frames of an export: length, kind, checksum, content.
+//! The frames (records) that make up an export file. Each has a length, a checksum, a kind and its
+//! content.
 
 use crate::finding::Problem;
 use crate::limits::FRAME_BYTES_MAX;
@@ -7,7 +8,8 @@ use std::io::{self, Read};
 /// The magic number at the start of every export.
 pub(crate) const MAGIC: &[u8; 16] = b"cupo export 1\r\n\0";
 
-/// The size of a frame's prefix: length and checksum (4 little-endian bytes each), and kind.
+/// The size of the prefix before a frame's content: the length and the checksum (4 little-endian
+/// bytes each), and 1 byte for the kind.
 pub(crate) const PREFIX_BYTES: usize = 9;
 
 /// The kind of a frame. The values are stored in files and must never change.

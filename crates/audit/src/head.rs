@@ -25,7 +25,7 @@ pub struct Head {
     pub batches: u64,
     /// The number of events up to `revision`.
     pub events: u64,
-    /// The head of the journal's hash chain at `revision`.
+    /// The value of the journal's hash chain at `revision`.
     pub chain: Hash,
     /// The root of the Merkle tree.
     pub root: Hash,
@@ -33,7 +33,7 @@ pub struct Head {
     pub moment: u64,
 }
 
-/// A head with the signature of the node that issued it.
+/// A statement of a journal's state ([`Head`]), signed by the node that issued it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignedHead {
     /// The signed content.
@@ -44,7 +44,8 @@ pub struct SignedHead {
     pub signature: [u8; 64],
 }
 
-/// The first line of the signed text, which acts as a domain separator.
+/// The first line of the signed text, which keeps the signature from being valid for any other kind
+/// of text.
 const SIGNED_TEXT_TITLE: &str = "cupo head 1";
 
 impl Head {

@@ -21,7 +21,7 @@ impl Writer {
     }
 }
 
-/// A text is malformed.
+/// The error returned when a `key = value` text lacks an expected line or has an invalid value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the line `{key}` is missing, out of order, or has an invalid value")]
 pub struct TextError {

@@ -95,7 +95,8 @@ impl InclusionProof {
 
 impl ConsistencyProof {
     /// Proves that the tree of `from` leaves is a prefix of the tree of `to` leaves. Returns `None`
-    /// if `from` exceeds `to`, or is 0, because an empty tree is a prefix of every tree.
+    /// if `from` exceeds `to`. Also returns `None` if `from` is 0, because an empty tree needs no
+    /// proof.
     ///
     /// # Errors
     /// Fails if a node cannot be read.

@@ -7,8 +7,9 @@
 use crate::chain::Hash;
 use sha2::{Digest, Sha256};
 
-/// Returns a batch's leaf hash, computed from its revisions and the chain head after it. The head
-/// is a hash over the batch's bytes, so a proof does not need to include those bytes.
+/// Returns a batch's Merkle leaf hash, computed from its first and last revisions and from `head`,
+/// the value of the hash chain after the batch. `head` already covers the batch's bytes, so a proof
+/// does not need to include them.
 #[must_use]
 pub fn leaf_hash(first: u64, last: u64, head: &Hash) -> Hash {
     let mut bytes = [0; 49];

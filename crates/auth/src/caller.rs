@@ -6,7 +6,8 @@ use sha2::{Digest, Sha256};
 /// An authenticated caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Caller {
-    /// The caller's identity as recorded in the log.
+    /// The caller's role and numeric ID, which the log records as the author of the caller's
+    /// commands.
     pub author: Author,
     /// If set, the caller may act only for this facility.
     pub facility: Option<Clues>,
@@ -16,7 +17,8 @@ pub struct Caller {
     pub person: Option<PersonId>,
     /// Whether the account holder's identity was verified. Only verified citizens may give consent.
     pub verified: bool,
-    /// Whether the token was issued to a staff account. It is valid only while that account exists.
+    /// Whether the token was issued to a staff account. Such a token is valid only while the
+    /// account exists.
     pub is_staff_account: bool,
     /// The token's issue time in Unix seconds; 0 for a certificate.
     pub issued_at: u64,
@@ -24,8 +26,8 @@ pub struct Caller {
     pub expires_at: u64,
 }
 
-/// The lowest principal number (the numeric ID of a caller) that is derived from the subject of an
-/// external issuer's token. Lower numbers are assigned manually.
+/// The start of the range of principal numbers (numeric caller IDs) that are derived from external
+/// issuers' tokens. Lower numbers are assigned by cupo or by an operator.
 pub(crate) const EXTERNAL_PRINCIPAL_MIN: u64 = 1 << 52;
 
 /// Derives a principal number (the numeric ID of a caller) from a token's issuer and subject,

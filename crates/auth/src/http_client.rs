@@ -130,7 +130,7 @@ fn check_secure_url(address: &str, allow_plaintext: bool) -> Result<(), Texts<St
     if is_safe { Ok(()) } else { Err(t!("auth-https-url-required", address)) }
 }
 
-/// Returns whether the URL's host is localhost.
+/// Returns whether the URL's host is the local machine.
 pub fn is_loopback(address: &str) -> bool {
     let uri: Option<Uri> = address.parse().ok();
     uri.as_ref().and_then(Uri::host).is_some_and(|host| {

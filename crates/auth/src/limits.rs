@@ -8,8 +8,8 @@ pub const TOKEN_BYTES_MAX: usize = 8 << 10;
 /// The maximum token lifetime in seconds.
 pub const TOKEN_SECONDS_MAX: u64 = 24 * 60 * 60;
 
-/// The number of seconds by which Microsoft Entra ID backdates a token's issue time (`iat`). Its
-/// one-day application tokens therefore appear to last this much longer than a day.
+/// The number of seconds by which Microsoft Entra ID backdates a token's issue time (`iat`). A
+/// one-day Entra token therefore appears to last one day plus this many seconds.
 pub const ISSUE_TIME_BACKDATE_SECONDS: u64 = 5 * 60;
 
 // A revocation must be remembered for as long as the revoked token is valid.
@@ -27,10 +27,10 @@ pub const LEEWAY_SECONDS: u64 = 60;
 /// The maximum size of a file or an issuer's response, in bytes.
 pub const RESPONSE_BYTES_MAX: usize = 256 << 10;
 
-/// The maximum issuers in a `callers` file.
+/// The maximum number of token issuers that a `callers` file may list as trusted.
 pub const ISSUERS_MAX: usize = 32;
 
-/// The maximum keys that an issuer may publish.
+/// The maximum number of keys that a token issuer may publish.
 pub const KEYS_MAX: usize = 32;
 
 /// The maximum number of signing keys of cupo's built-in token issuer, including older keys that
@@ -40,23 +40,23 @@ pub const BUILT_IN_KEYS_MAX: usize = 8;
 /// The capacity of the cache of validated tokens.
 pub const CACHED_TOKENS_MAX: usize = 16_384;
 
-/// The maximum concurrent sign-ins through Llave MX, the Mexican government's citizen login. Any
-/// further citizens must retry.
+/// The maximum number of concurrent sign-ins through Llave MX, the Mexican government's citizen
+/// login. Sign-ins beyond the limit are rejected, and the citizen must retry.
 pub const CONCURRENT_SIGN_INS_MAX: usize = 64;
 
-/// The interval at which files are reloaded.
+/// The interval at which the `callers` file and token issuers' key files are checked for changes.
 pub const FILE_RELOAD_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The minimum interval between two reloads of a key file that are triggered by tokens with an
-/// unknown key ID.
+/// The minimum interval between reloads of a key file. A token with an unknown key ID triggers a
+/// reload, and this limits how often that can happen.
 pub const FILE_RELOAD_INTERVAL_MIN: Duration = Duration::from_millis(100);
 
 /// The regular refresh interval of a remote issuer's keys. It is therefore also the longest time
 /// for which a retired key is still accepted.
 pub const KEY_REFRESH_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
-/// The minimum interval between two fetches of an issuer's keys that are triggered by tokens with
-/// an unknown key ID.
+/// The minimum interval between fetches of an issuer's keys. A token with an unknown key ID
+/// triggers a fetch, and this limits how often that can happen.
 pub const KEY_REFRESH_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
 /// How long a call waits for the issuer's keys to be refreshed, when its token has an unknown key
@@ -78,25 +78,27 @@ const _: () = assert!(KEY_REFRESH_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs()
 /// bound to its token) that a node stores to detect replays. Each is kept until it expires.
 pub const DPOP_PROOFS_MAX: usize = 1 << 20;
 
-/// The maximum stored DPoP proofs per caller; enough for 1,000 calls per second.
+/// The maximum number of DPoP proofs (per-request signatures) that a node stores for one caller to
+/// detect replays; enough for 1,000 calls per second.
 pub const DPOP_PROOFS_PER_CALLER_MAX: usize = 1 << 16;
 
 /// The minimum length of an account's password. NIST SP 800-63B requires 8 characters when a second
 /// factor is also used.
 pub const PASSWORD_CHARS_MIN: usize = 12;
 
-/// The maximum length of a password. NIST SP 800-63B asks for at least 64.
+/// The maximum length of a password. NIST SP 800-63B asks that this limit be at least 64
+/// characters.
 pub const PASSWORD_CHARS_MAX: usize = 128;
 
 /// The default number of PBKDF2-HMAC-SHA-256 iterations, as OWASP recommends.
 pub const PASSWORD_ITERATIONS_DEFAULT: u32 = 600_000;
 
-/// The allowed range of PBKDF2 iterations for a password hash. Fewer make guessing cheap, and more
-/// make sign-ins time out.
+/// The allowed range of PBKDF2 iterations for a password hash. With fewer iterations, guessing
+/// passwords would be cheap; with more, sign-ins would time out.
 pub const PASSWORD_ITERATIONS: std::ops::RangeInclusive<u32> = 10_000..=5_000_000;
 
 /// The maximum number of passwords that a node hashes at once, so that a flood of sign-ins leaves
-/// cores for bookings.
+/// CPU cores free to serve bookings.
 pub const CONCURRENT_HASHES_MAX: usize = 2;
 
 /// The maximum number of sign-ins whose password is being hashed or is queued for hashing. A full

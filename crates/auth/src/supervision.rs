@@ -7,8 +7,8 @@ use std::sync::OnceLock;
 
 static PANIC_HANDLER: OnceLock<fn(&'static str)> = OnceLock::new();
 
-/// Registers the function that receives the name of a reload task that panicked. The first
-/// registration in a process applies.
+/// Registers the handler to call when a task that reloads certificates or keys panics. The handler
+/// receives the task's name. Only the first registration in a process takes effect.
 pub fn on_panic(handler: fn(&'static str)) {
     PANIC_HANDLER.get_or_init(|| handler);
 }
@@ -48,8 +48,8 @@ mod tests {
         });
         task.await.unwrap_err();
         let mut reported = REPORTED.lock().unwrap().clone();
-        // Ignore reports from real reload tasks. The handler is shared by the whole process, so
-        // another test that fails may trigger it by dropping such a task during its panic.
+        // Ignore reports from real reload tasks. The handler is shared by the whole process, so it
+        // also fires when another test panics and drops one of those tasks.
         reported.retain(|task| !task.ends_with("-reload"));
         assert_eq!(reported, ["thread", "task"]);
     }

@@ -1,6 +1,6 @@
 //! Measures schedule expansion on one core, from shifts to slots in the ledger. The cases are one
-//! year for 31,000 facilities with 10 services each, and 30 million slots whose horizon advances
-//! daily.
+//! year for 31,000 facilities with 10 services each, and 30 million open slots to which one more
+//! day of slots is added daily.
 //!
 //! Run `cargo bench -p calendar`. Add `-- 10` for a tenth of the size.
 
@@ -62,8 +62,8 @@ fn ledger_with(facilities: u32) -> Ledger {
     ledger
 }
 
-/// Returns the operation that publishes a service's schedule or, if it has one, releases the slots
-/// that are due.
+/// Returns the operation that publishes a service's schedule. If the service already has a
+/// schedule, returns the operation that opens its next slots for booking instead.
 fn next_operation(
     ledger: &Ledger,
     service: ServiceId,
@@ -102,8 +102,8 @@ fn next_operation(
     })
 }
 
-/// Publishes the schedules and advances their horizon for `days` days. Returns the ledger, so that
-/// the next measurement cannot reuse its memory.
+/// Publishes the schedules, then opens new slots daily for `days` days. Returns the ledger so that
+/// the caller keeps it allocated; otherwise the next measurement would reuse its memory.
 fn measure(label: &str, facilities: u32, schedule: &Schedule, days: u64) -> Ledger {
     let (mut ledger, mut times) = (ledger_with(facilities), Vec::new());
     let (before, mut now) = (resident_bytes(), NOW);

@@ -31,11 +31,11 @@ impl ShiftGroup {
         self == Self::All || self == Self::Practitioner(shift.practitioner.0)
     }
 
-    /// Returns whether the `extra` session replaces the regular slots that this lane (a group of
-    /// shifts) has at the same time. It does if the session belongs to this lane, or if the lane or
-    /// the session has no practitioner. A session of another practitioner counts as a substitution
-    /// and also replaces the slots, unless the day's `regular` shifts overlap each other, which
-    /// means that practitioners work in parallel.
+    /// Returns whether the `extra` (one-off) session replaces the regular slots that this group of
+    /// shifts has at the same time. It does if the session belongs to this group, or if the group
+    /// or the session has no practitioner. Another practitioner's session also replaces them, as a
+    /// substitution, except when the day's `regular` shifts overlap each other: then practitioners
+    /// work in parallel and the session adds slots.
     pub fn is_replaced_by<'a>(
         self,
         extra: &Shift,
@@ -55,7 +55,8 @@ impl ShiftGroup {
     }
 }
 
-/// Returns the end minute of a time range, plus 24 hours if the range crosses midnight.
+/// Returns the end of a time range in minutes after the midnight that precedes its start. The
+/// result is 24 hours later than `until_minute` if the range crosses midnight.
 pub(crate) const fn end_minute(from_minute: u16, until_minute: u16) -> u16 {
     if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
 }

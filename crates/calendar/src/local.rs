@@ -6,7 +6,7 @@ use chrono::{Datelike, Days, NaiveDate, NaiveDateTime, NaiveTime, Timelike};
 use ledger::model::Day;
 use std::fmt;
 
-/// The epoch of the ledger's day numbers.
+/// The date that the ledger numbers as day 0.
 const EPOCH_DATE: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("valid date");
 
 /// A calendar date without a time zone.

@@ -34,12 +34,13 @@ pub const MEXICAN_ZONES: [Zone; 12] = [
 /// The municipalities that observe US daylight saving time, by INEGI code.
 pub const BORDER_MUNICIPALITIES: [u16; 37] = [
     // Baja California, the whole state.
-    2_001, 2_002, 2_003, 2_004, 2_005, 2_006, 2_007, // Coahuila: eleven border municipalities.
+    2_001, 2_002, 2_003, 2_004, 2_005, 2_006, 2_007,
+    // Coahuila: eleven municipalities in the strip along the northern border.
     5_002, 5_003, 5_012, 5_013, 5_014, 5_019, 5_022, 5_023, 5_025, 5_037, 5_038,
     // Chihuahua: Juárez and its neighbours, then Ojinaga and its neighbours.
-    8_005, 8_028, 8_035, 8_037, 8_053, 8_015, 8_042, 8_052,  // Nuevo León: Anáhuac.
-    19_005, // Tamaulipas: ten border municipalities.
-    28_007, 28_014, 28_015, 28_022, 28_024, 28_025, 28_027, 28_032, 28_033, 28_040,
+    8_005, 8_028, 8_035, 8_037, 8_053, 8_015, 8_042, 8_052,
+    // Nuevo León: Anáhuac (19_005), then Tamaulipas: ten border municipalities.
+    19_005, 28_007, 28_014, 28_015, 28_022, 28_024, 28_025, 28_027, 28_032, 28_033, 28_040,
 ];
 
 /// Returns the zone of a municipality by its INEGI code (state × 1000 + municipality), or `None` if

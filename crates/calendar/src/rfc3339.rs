@@ -42,8 +42,8 @@ pub fn format_local(moment: Moment, zone: Zone) -> String {
     format!("{}T{}{decimals}{sign}{hours:02}:{minutes:02}", local.date, local.time)
 }
 
-/// Converts a UTC timestamp text to human-readable local time. Returns `None` for any other text,
-/// and for the timestamp that means "never".
+/// Reformats an RFC 3339 UTC timestamp as human-readable local time. Returns `None` if `text` is
+/// not such a timestamp, or is the far-future timestamp that stands for "never".
 #[must_use]
 pub fn display_local(text: &str, zone: Zone) -> Option<String> {
     let moment = text.ends_with('Z').then(|| parse(text).ok()).flatten()?;

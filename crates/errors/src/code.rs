@@ -2,7 +2,8 @@
 
 use crate::Exit;
 
-/// A gRPC status code, which lets a client handle an error without knowing its reason.
+/// A gRPC status code, which lets a client handle an error even if it does not recognise the
+/// specific error reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "documented by gRPC")]
 pub enum Code {

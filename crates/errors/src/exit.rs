@@ -14,7 +14,7 @@ pub enum Exit {
     Usage = 2,
     /// The named resource does not exist.
     NotFound = 3,
-    /// No place is available.
+    /// No bed or appointment is available.
     NoCapacity = 4,
     /// The resource's state or ownership does not allow the operation.
     Conflict = 5,

@@ -16,7 +16,7 @@ pub struct Explanation {
     pub description: Texts<String>,
     /// The cause; empty if unknown.
     pub cause: Texts<String>,
-    /// The hint on how to fix it.
+    /// A hint on how to fix the error.
     pub hint: Texts<String>,
     /// The request ID, for looking up or retrying the request.
     pub request: Option<Uuid>,

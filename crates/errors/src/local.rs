@@ -57,8 +57,8 @@ pub enum LocalError {
         /// The facility's resource name.
         facility: String,
     },
-    /// The booking belongs to a person other than the one that the envelope is about, so the
-    /// booking's facility could not decrypt the envelope.
+    /// The booking and the envelope (encrypted patient data) are for different people, so the
+    /// booking's facility would be unable to decrypt the envelope.
     #[error("bookings/{booking} is for another person")]
     PatientMismatch {
         /// The booking ID.

@@ -1,4 +1,4 @@
-//! The state of a postcode, which its first two digits determine.
+//! Maps a postcode to its state, using the postcode's first two digits.
 
 use crate::states::{STATES, State};
 

@@ -1,8 +1,8 @@
 //! The 32 states and their main towns, from INEGI's 2020 census.
 //!
-//! A state's INEGI number is its position in the table, starting at 1. The letters are those used
-//! in CLUES and CURP. Each town represents its municipality. Positions are town centres to a
-//! hundredth of a degree, about a kilometre.
+//! A state's INEGI number is its position in the table, starting at 1. Its two-letter code is the
+//! one used in facility codes (CLUES) and person IDs (CURP). Each town represents its municipality.
+//! Positions are town centres to a hundredth of a degree, about a kilometre.
 
 /// A state.
 #[derive(Clone, Copy, Debug)]

@@ -14,8 +14,8 @@ macro_rules! areas {
     };
 }
 
-/// The name of each Fluent file (an area) and its source in each language. The list is sorted, so
-/// the last area that is a prefix of a message id is also the longest one.
+/// The name of each Fluent file and its contents in each language. The list is sorted by name, so
+/// if several names are prefixes of a message id, the last of them is the longest.
 const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "api" "auth" "backup" "cli" "client" "column" "config" "debug" "demo" "details"
     "document" "fact" "field" "health" "help" "help-bench" "help-booking" "help-consent"

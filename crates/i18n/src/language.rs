@@ -49,7 +49,8 @@ impl<T> Texts<T> {
 }
 
 impl Texts<String> {
-    /// A text that is not translated, such as a file name or the error of a library.
+    /// Uses the same text for every language. For text that is not translated, such as a file name
+    /// or a library's error message.
     pub fn untranslated(text: impl std::fmt::Display) -> Self {
         let text = text.to_string();
         Self { es: text.clone(), en: text }

@@ -23,7 +23,7 @@ impl Message {
         embedded::bundle(id, Language::default())?.id(id).map(Self)
     }
 
-    /// The id.
+    /// Returns the id that identifies this message in the Fluent files.
     #[must_use]
     pub const fn id(self) -> &'static str {
         self.0

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use crate::Language;
 
 /// Returns the language of the first setting that names a supported language, or Spanish if none
-/// does. The locales `C` and `POSIX` name no language.
+/// does. The locales `C` and `POSIX` are skipped, because they do not specify a language.
 fn choose_language<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
     settings.into_iter().flatten().find_map(Language::from_tag).unwrap_or_default()
 }

@@ -23,8 +23,8 @@ const PADDING_BLOCK: usize = 16;
 /// The first byte of the padding; the others are zero (ISO/IEC 7816-4).
 const PADDING_START: u8 = 0x80;
 
-/// The person's field or case summary that a value is encrypted for. Decryption fails with any
-/// other binding.
+/// What an encrypted value belongs to: one field of a person's details, or the summary of one case.
+/// Decryption fails if it is given a different binding.
 #[derive(Clone, Copy, Debug)]
 pub enum Binding {
     /// A field of a person's details.
@@ -67,8 +67,8 @@ impl Keys {
         Encrypted::new(&[&[version][..], &nonce, &ciphertext].concat())
     }
 
-    /// Decrypts a value. Returns `None` if its key is missing, it has another binding, or it was
-    /// altered.
+    /// Decrypts a value. Returns `None` if the key that encrypted it is missing, if it was
+    /// encrypted for a different `binding`, or if it was altered.
     #[must_use]
     pub fn decrypt(&self, binding: Binding, value: &Encrypted) -> Option<Vec<u8>> {
         let cipher = binding.cipher(self.key(value.key_version())?);

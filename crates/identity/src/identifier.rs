@@ -1,4 +1,5 @@
-//! External identifiers of a person, the only input from which tokens are derived.
+//! A person's external identifiers (CURP, social security number or temporary ID). Pseudonymous
+//! tokens are derived only from these.
 
 use crate::curp::Curp;
 use crate::nss::Nss;

@@ -1,7 +1,7 @@
 //! The limits of this crate, each with its rationale.
 
-/// The number of characters in a CURP, as set in 2021 by the general instruction of RENAPO,
-/// Mexico's population registry.
+/// The number of characters in a CURP (national person ID), as specified in 2021 by RENAPO,
+/// Mexico's population registry, in its general instruction.
 pub const CURP_CHARACTERS: usize = 18;
 
 /// Digits of an NSS, the IMSS social security number.
@@ -11,8 +11,9 @@ pub const NSS_DIGITS: usize = 11;
 /// wristband number.
 pub const TEMPORARY_CHARACTERS_MAX: usize = 32;
 
-/// Bytes of a token: HMAC-SHA-256 truncated to 128 bits. Tokens cannot be computed without the key.
-/// With 2^27 people and a few identifiers each, the collision probability is below 2^-70.
+/// The size in bytes of a token (the pseudonym of a personal identifier): HMAC-SHA-256 truncated to
+/// 128 bits. Tokens cannot be computed without the key. With 2^27 people and a few identifiers
+/// each, the collision probability is below 2^-70.
 pub const TOKEN_BYTES: usize = 16;
 
 /// Bytes of every secret key in this crate; the same size suits SHA-256, Ed25519 and X25519.
@@ -23,8 +24,8 @@ pub const KEY_BYTES: usize = 32;
 /// identifier.
 pub const KEY_VERSIONS_MAX: usize = 8;
 
-/// Maximum bytes of a secret or published key file. Far above the largest valid file; lets a wrong
-/// file be rejected before parsing.
+/// Maximum bytes of a secret or published key file. The limit is far above the size of any valid
+/// key file, and only serves to reject an unrelated file before parsing it.
 pub const KEY_FILE_BYTES_MAX: usize = 64 * 1024;
 
 /// Maximum keys published at once. At one new key per year, this is enough for the cards issued
@@ -42,7 +43,8 @@ pub const CREDENTIAL_TEXT_CHARACTERS_MAX: usize = 6 + CREDENTIAL_BYTES_MAX.div_c
 /// Maximum validity of a credential in days: ten years, like a Mexican passport.
 pub const CREDENTIAL_DAYS_MAX: u32 = 3_653;
 
-/// Maximum credentials in one revocation list: 3 % of 126 million people, in less than 24 MiB.
+/// The maximum number of credentials in one revocation list. This covers 3 % of Mexico's 126
+/// million people, and such a list takes less than 24 MiB.
 pub const REVOCATIONS_MAX: usize = 4_000_000;
 
 /// Maximum bytes of a signed revocation list.

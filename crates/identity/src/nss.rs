@@ -26,7 +26,8 @@ impl Nss {
             return Err(NssError::NotADigit { position: position + 1 });
         }
         let nss = Self(text.as_bytes().try_into().expect("eleven ASCII digits are eleven bytes"));
-        // All zeros passes the Luhn check, but is a common placeholder in forms.
+        // Reject a number that is all zeros. It passes the Luhn check, but is a common placeholder
+        // in forms.
         if nss.0.iter().all(|b| *b == b'0') {
             return Err(NssError::AllZeros);
         }

@@ -1,4 +1,5 @@
-//! Temporary identifiers, which a facility assigns to patients who have or present no CURP.
+//! Temporary identifiers, which a facility assigns to patients who have no CURP (national person
+//! ID) or cannot show it.
 
 use crate::curp::Curp;
 use crate::error::TemporaryIdError;

@@ -5,7 +5,7 @@ use crate::limits::{DAY_SECONDS, HISTORY_RETENTION_DAYS, SAMPLE_INTERVAL_SECONDS
 use std::collections::BTreeMap;
 use std::ops::AddAssign;
 
-/// How far Mexico City is behind UTC.
+/// The number of seconds by which Mexico City time is behind UTC.
 const UTC_OFFSET_SECONDS: u64 = 6 * 3_600;
 
 /// The bed counts of a group of wards.
@@ -82,7 +82,8 @@ const fn sampling_interval_of(time: u64) -> u64 {
 /// The samples of one region and bed area, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Series {
-    /// One sample for each sampling interval of the last 24 hours. Empty for a hospital.
+    /// The samples of the last 24 hours, one per sampling interval. They are kept only for states
+    /// and the country, so this is empty in a hospital's series.
     pub recent: Vec<Sample>,
     /// The last sample of each day.
     pub daily: Vec<Sample>,

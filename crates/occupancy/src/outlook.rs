@@ -32,8 +32,8 @@ impl ForecastSpread {
             .then(|| Self([errors[tenth], errors[errors.len() - 1 - tenth]]))
     }
 
-    /// Given today's occupancy in `percent`, returns the range in which the occupancy will be in
-    /// three days, with a probability of about 80%.
+    /// Forecasts the occupancy three days from now, given today's occupancy `percent`. The actual
+    /// value falls within the returned range about 80% of the time.
     #[must_use]
     pub fn range(self, percent: f64) -> [f64; 2] {
         self.0.map(|error| (percent + error).clamp(0.0, 100.0))

@@ -25,10 +25,11 @@ use std::time::{Duration, Instant};
 const SERVICES_PER_FACILITY: u32 = 8;
 const OPERATIONS_PER_BATCH: usize = 64;
 const CANDIDATES_PER_SEARCH: usize = 8;
-/// A clinic's slots per day, its number of five-day weeks, and how many of the first weeks are
-/// full.
+/// The number of slots that each clinic has per day.
 const SLOTS_PER_DAY: u16 = 15;
+/// The number of five-day weeks for which each clinic publishes slots.
 const PUBLISHED_WEEKS: u16 = 15;
+/// How many of the first published weeks are fully booked.
 const FULLY_BOOKED_WEEKS: u16 = 2;
 
 fn main() {
@@ -111,8 +112,8 @@ fn search(
     )
 }
 
-/// Prints how often a normal search picks the same best place as a search for the maximum number of
-/// candidates.
+/// Prints how often a normal search picks the same best place as an exhaustive one, which asks for
+/// the maximum number of candidates.
 fn compare_with_widest_search(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
     let view = Arc::clone(&view.lock().expect("the lock is not poisoned"));
     let (mut random, mut same) = (Random(11), 0);

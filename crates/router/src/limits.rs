@@ -7,14 +7,16 @@ pub const CANDIDATES_MAX: usize = ledger::limits::CANDIDATES_MAX;
 /// Maximum institutions that a query may name. There are about twenty.
 pub const INSTITUTIONS_MAX: usize = 32;
 
-/// Maximum additional same-day visits per search.
+/// The maximum number of additional appointments that a search may look for on the same day as the
+/// main one.
 pub const SAME_DAY_VISITS_MAX: usize = 3;
 
 /// The minimum gap between two same-day visits, in seconds, so that the patient can get from one
 /// room to the next.
 pub const SAME_DAY_GAP_SECONDS: u64 = 15 * 60;
 
-/// Maximum free places counted per service. Beyond it the exact number does not matter.
+/// The maximum number of free places that a search counts at one service. Above this, the exact
+/// number does not matter.
 pub const FREE_PLACES_COUNTED_MAX: u32 = 1_000;
 
 /// Maximum slots scanned per service when looking for a free one. A service with ten rooms has
@@ -25,9 +27,9 @@ pub const SLOTS_SCANNED_MAX: u32 = 16_384;
 /// Maximum services that a search visits only to count why they were excluded.
 pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 
-/// The number of places that a search for a referral ranks: the place that gets the offer, and the
-/// runners-up. More are ranked if the policy invites more facilities at once. The decision record
-/// contains the cost of each.
+/// The number of candidate places that a search ranks for a referral: the one that is offered, plus
+/// the runners-up. The search ranks more if the policy invites more facilities at once. The
+/// recorded decision lists the cost of each candidate.
 pub const REFERRAL_CANDIDATES_MAX: usize = 5;
 
 /// Minimum seconds between two "no place found" journal records for the same referral. The journal
@@ -35,17 +37,18 @@ pub const REFERRAL_CANDIDATES_MAX: usize = 5;
 pub const EMPTY_RESULT_INTERVAL_SECONDS: u64 = 15 * 60;
 
 /// Maximum referrals scanned per planning pass. Each service class has its own queue and gets an
-/// equal share of this limit; what short queues do not use goes to the long ones. A referral beyond
-/// its queue's share can be skipped, because it is not next in line for any place.
+/// equal share of this limit; any share that a short queue leaves unused goes to the longer queues.
+/// A referral beyond its queue's share can be skipped, because it is not next in line for any
+/// place.
 pub const REFERRALS_SCANNED_MAX: usize = 16_384;
 
 /// Maximum referrals for which one planning pass searches for a place. At tens of microseconds per
 /// search, a pass then takes no longer than committing the offers that the previous pass proposed.
 pub const REFERRALS_PLANNED_MAX: usize = 256;
 
-/// Maximum referrals whose last planning attempt is remembered. It leaves room for all the
-/// referrals that one pass scans, and as many again that have recently stopped searching. Evicting
-/// an entry is harmless: that referral is just planned once more.
+/// The maximum number of referrals whose last planning attempt is remembered. It is twice the
+/// number that one planning pass scans, to leave room for referrals that have recently stopped
+/// searching. Evicting an entry is harmless: that referral is just planned once more.
 pub const SCANNED_REFERRALS_CACHED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
 
 const _: () = assert!(REFERRALS_PLANNED_MAX <= REFERRALS_SCANNED_MAX);

@@ -88,8 +88,8 @@ impl SyntheticCountry {
 }
 
 /// Returns the former CLUES (facility code) of a facility that was transferred from the state
-/// health services to IMSS-Bienestar, as an alias. 99 % of these facilities get an alias, as 10,503
-/// of the 10,573 real ones have.
+/// health services to IMSS-Bienestar, as an alias. 99 % of these facilities get an alias, to match
+/// the real catalogue, where 10,503 of 10,573 have one.
 fn former_clues(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng) -> Vec<Alias> {
     let day = u64::from(rng.below(HANDOVER_DAYS));
     if institution != "IMB" || !rng.percent_chance(99) {

@@ -18,8 +18,8 @@ pub enum FacilityKind {
     ThirdLevel,
 }
 
-/// Weights of the facility kinds, per thousand. Hospitals are slightly over-represented, so that a
-/// small country has enough beds.
+/// How many of every thousand generated facilities are of each kind. Hospitals are slightly
+/// over-represented, so that a small country has enough beds.
 const KIND_WEIGHTS: [(FacilityKind, u32); 5] = [
     (FacilityKind::FirstLevel, 860),
     (FacilityKind::Clinic, 25),
@@ -28,8 +28,8 @@ const KIND_WEIGHTS: [(FacilityKind, u32); 5] = [
     (FacilityKind::ThirdLevel, 15),
 ];
 
-/// Weights of the institutions, per thousand. The empty code stands for whichever institution runs
-/// the state's own health services (`IMB` or `SSA`).
+/// How many of every thousand generated facilities belong to each institution. The empty code
+/// stands for whichever institution runs the state's own health services (`IMB` or `SSA`).
 const INSTITUTION_WEIGHTS: [(&str, u32); 9] = [
     ("", 560),
     ("IMO", 120),

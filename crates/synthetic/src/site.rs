@@ -36,8 +36,9 @@ pub fn town_count() -> usize {
     STATES.iter().map(|state| state.towns.len()).sum()
 }
 
-/// Chooses a site. The first sites are the towns in table order, so that every town and every time
-/// zone has a facility. The rest are weighted by population.
+/// Chooses the location of the facility with this index. The first facilities are placed one per
+/// town, in table order, so that every town and every time zone has one. The rest are placed at
+/// random, weighted by population.
 #[must_use]
 pub fn choose_site(index: u32, rng: &mut SeededRng) -> Site {
     let (state, town) = match nth_town(index as usize) {

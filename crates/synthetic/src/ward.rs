@@ -20,7 +20,7 @@ pub struct SimulatedWard {
     beds: u32,
     /// Number of beds occupied by walk-ins.
     walk_ins: u32,
-    /// The number of walk-ins that the ward tends to return to.
+    /// The ward's typical number of walk-in patients. The simulated number drifts back towards it.
     usual_walk_ins: u32,
     /// Vacated beds that await cleaning. Each entry is the number of the commitment that had the
     /// bed, or 0 if a walk-in patient had it.
@@ -29,13 +29,14 @@ pub struct SimulatedWard {
     set_aside_beds: BTreeMap<u64, ReservedBed>,
     /// Received commitments for which no bed is set aside yet, by number.
     pending: BTreeMap<u64, ReceivedCommitment>,
-    /// The highest commitment number received.
+    /// The highest commitment number that the ward has received. Each hold or booking of a bed in
+    /// this ward has such a sequence number.
     received_through: u64,
     /// The last report.
     last_report: Census,
 }
 
-/// A commitment as a ward receives it.
+/// A commitment (a hold or booking of a bed), as cupo announces it to the ward.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReceivedCommitment {
     /// The commitment's ID, used to report arrivals and discharges.
@@ -88,7 +89,8 @@ pub struct Census {
     pub beds: BedCount,
     /// Number of free and usable beds.
     pub available: u32,
-    /// The watermark: the report accounts for all commitments up to this number.
+    /// The report's counts already reflect all commitments (holds and bookings) up to this number,
+    /// other than those in `exceptions`.
     pub accounted_through: u64,
     /// The numbers of the commitments, up to `accounted_through`, that the report does not account
     /// for, because no bed is set aside for them yet.
@@ -189,8 +191,8 @@ impl SimulatedWard {
         }
     }
 
-    /// Resynchronises with the full set of live commitments, by number, after events may have been
-    /// missed.
+    /// Catches up after the ward may have missed notifications. `live` holds all active commitments
+    /// (holds and bookings), keyed by number.
     pub fn resync(&mut self, live: &BTreeMap<u64, ReceivedCommitment>) {
         let known = self.set_aside_beds.keys().chain(self.pending.keys());
         let gone: Vec<u64> = known.filter(|number| !live.contains_key(number)).copied().collect();
@@ -279,9 +281,9 @@ impl SimulatedWard {
         }
     }
 
-    /// Cleans each dirty bed with probability `rates.cleaning_rate`. A cleaned bed produces a
-    /// `Returned` event if the last report accounted for its commitment and had no dirty beds. Any
-    /// other cleaned bed sets `count_changed`, so that the next report includes it.
+    /// Cleans each dirty bed with probability `rates.cleaning_rate`. If the last report accounted
+    /// for the bed's commitment and listed no dirty beds, the ward announces the free bed with a
+    /// `Returned` event. Otherwise it sets `count_changed`, so that a new report includes the bed.
     fn clean_beds(
         &mut self,
         rates: WardRates,
@@ -395,8 +397,9 @@ mod tests {
     }
 
     proptest! {
-        /// However late the ward learns of grants and endings, the live commitments never outnumber
-        /// the beds, and every bed becomes available again once activity stops.
+        /// No matter how late the ward learns that commitments started or ended, the live
+        /// commitments never outnumber the beds, and every bed becomes available again once
+        /// activity stops.
         #[test]
         fn no_bed_is_double_booked_or_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut rng = SeededRng::new(seed, 0);
@@ -435,7 +438,7 @@ mod tests {
             prop_assert_eq!(model.available(), capacity);
         }
 
-        /// The counts stay consistent with walk-ins.
+        /// The ward's bed counts stay consistent while walk-in patients arrive and leave.
         #[test]
         fn counts_stay_consistent_with_walk_ins(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut rng = SeededRng::new(seed, 1);

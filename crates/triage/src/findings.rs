@@ -213,8 +213,8 @@ impl Findings {
         }
     }
 
-    /// Returns whether the early warning score applies: the patient is recorded as 16 or older, and
-    /// not as pregnant.
+    /// Returns whether the early warning score applies: the patient's recorded age is 16 or more,
+    /// and no pregnancy is recorded.
     #[must_use]
     pub fn is_adult(&self) -> bool {
         let is_pregnant = self.pregnancy == Some(Pregnancy::Pregnant);

@@ -1,7 +1,8 @@
-//! Limits on findings. A value outside them is a typing error: the ranges are wider than what is
-//! compatible with life, so that no real value is rejected.
+//! Limits on clinical findings. The allowed ranges are wider than what is compatible with life, so
+//! a real value is never rejected, and a value outside them must be a typing error.
 
-/// The maximum number of signs per patient. A longer list is unlikely to have been reviewed.
+/// The maximum number of clinical signs recorded for one patient. A longer list was probably
+/// submitted without anyone checking it.
 pub const SIGNS_MAX: usize = 16;
 
 /// The maximum number of rules. A suggestion records which rules matched in a 64-bit mask, one bit

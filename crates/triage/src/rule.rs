@@ -15,9 +15,8 @@ pub struct Rule {
     pub condition: Condition,
     /// The guideline that the rule comes from.
     pub source: Source,
-    /// Whether `level` is only a reference value. It is if the source guideline names the finding
-    /// without giving this level, so that the choice among the five levels is this rule table's own
-    /// interpretation.
+    /// Whether `level` is this table's own interpretation (a "reference value"). True if the source
+    /// guideline names the finding but does not assign it this triage level.
     pub is_reference: bool,
     /// The rule's description.
     pub description: Message,
@@ -56,7 +55,7 @@ pub enum Condition {
         /// The maximum score, inclusive.
         to: u8,
     },
-    /// A single parameter of the early warning score has three points.
+    /// At least one parameter of the early warning score scores three points, the maximum.
     SingleParameterThree,
     /// A measure is within a range.
     Measured {

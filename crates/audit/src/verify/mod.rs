@@ -16,7 +16,7 @@ use std::io::Read;
 pub struct Report {
     /// The export's header.
     pub header: Header,
-    /// The signed head after the last batch.
+    /// The node's signed statement of the journal's state after the last batch.
     pub head: SignedHead,
     /// The number of batches in the export.
     pub batches: u64,
@@ -86,7 +86,8 @@ struct Progress {
     /// The last revision covered by a valid signature.
     signed_through: u64,
     newest_head: Option<SignedHead>,
-    /// Whether the current frame is a batch. If so, `batch_last_revision` is set once it is known.
+    /// Whether the current frame is a batch. If so, `batch_last_revision` holds the batch's last
+    /// revision as soon as that has been read.
     in_batch: bool,
     batch_last_revision: Option<u64>,
 }
@@ -117,8 +118,9 @@ fn verify_frames<R: Read>(
         batch_last_revision: None,
     });
     loop {
-        // Until the frame has been read, assume that it is a batch if more batches are expected, so
-        // that a corrupt frame is reported as the batch that it most likely is.
+        // If more batches are expected, assume that the next frame is a batch until it has been
+        // read. If the frame turns out to be unreadable, the error then names the batch that was
+        // most likely damaged.
         (progress.in_batch, progress.batch_last_revision) =
             (progress.state.revision < header.last_revision, None);
         let kind = frames.advance()?;

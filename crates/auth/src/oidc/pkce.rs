@@ -21,7 +21,7 @@ impl Pkce {
         Self { verifier: verifier.into(), challenge }
     }
 
-    /// The parameters of the authorization request.
+    /// Returns the PKCE challenge parameters to add to the authorization request.
     #[must_use]
     pub fn challenge(&self) -> [(&'static str, &str); 2] {
         [("code_challenge", &self.challenge), ("code_challenge_method", "S256")]

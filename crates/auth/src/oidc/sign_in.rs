@@ -145,7 +145,7 @@ impl Provider {
         self.unwrap_response(self.post_form(address, form)?)
     }
 
-    /// Polls until the code is confirmed, and returns the tokens.
+    /// Polls the provider until the user confirms the device code, and returns the tokens.
     ///
     /// # Errors
     /// If the request is rejected or not confirmed in time.
@@ -183,7 +183,7 @@ impl Provider {
     /// Returns the URL of the provider's sign-in page.
     ///
     /// # Errors
-    /// If the provider has none.
+    /// If the provider has no sign-in page.
     pub fn sign_in_url(&self) -> Result<&str, SignInError> {
         let page = self.endpoints.authorization_endpoint.as_deref();
         page.ok_or_else(|| SignInError::NoSignInPage { issuer: self.issuer.clone() })

@@ -36,7 +36,8 @@ const CERTIFICATE_BACKDATE: Duration = Duration::from_secs(3_600);
 /// The loopback names added to every node certificate.
 const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
-/// An open CA that can issue and revoke certificates.
+/// A cluster's certificate authority (CA), loaded from its directory. It issues and revokes
+/// certificates.
 #[derive(Debug)]
 pub struct Authority {
     directory: PathBuf,
@@ -49,7 +50,7 @@ pub struct Authority {
 pub struct IssuedCertificate {
     /// The certificate's identity and validity.
     pub certificate: Certificate,
-    /// Whether it was revoked.
+    /// Whether the certificate has been revoked.
     pub is_revoked: bool,
     /// The certificate's path. Its key is next to it, with the extension `.key`.
     pub file: PathBuf,
@@ -86,7 +87,7 @@ impl Authority {
     /// Opens the CA in a directory.
     ///
     /// # Errors
-    /// If there is none, or its key is readable by other users.
+    /// If the directory has no CA, or the CA's key is readable by other users.
     pub fn open(directory: &Path) -> Result<Self, FileError> {
         let (file, certificate) =
             (directory.join(CA_KEY_FILE), directory.join(CA_CERTIFICATE_FILE));
@@ -170,7 +171,7 @@ impl Authority {
     /// Revokes all certificates of a subject and deletes its key. Returns the number revoked.
     ///
     /// # Errors
-    /// If there is none to revoke, or a file cannot be written.
+    /// If the subject has no certificate to revoke, or a file cannot be written.
     pub fn revoke(&self, certified: &Subject) -> Result<usize, FileError> {
         let mut revoked = self.read_revocations()?;
         let before = revoked.len();
@@ -300,7 +301,8 @@ impl Authority {
     }
 }
 
-/// Returns a subject's file stem: `node-1`, `facility-OCIMB000011`, `operator-1`.
+/// Returns the file name, without extension, for a subject's certificate and key: for example
+/// `node-1`, `facility-OCIMB000011` or `operator-1`.
 fn subject_file_stem(certified: &Subject) -> String {
     let name = certified.to_string();
     let parts: Vec<&str> = name.rsplitn(3, '/').take(2).collect();
@@ -341,7 +343,7 @@ fn revocation_entry(serial: &[u8], revoked_at: UnixTime) -> RevokedCertParams {
     }
 }
 
-/// Generates a P-256 key, which all clients support and which is cheapest for nodes.
+/// Generates a P-256 key. All clients support this key type, and it costs nodes the least CPU time.
 fn new_key() -> Result<KeyPair, rcgen::Error> {
     KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
 }

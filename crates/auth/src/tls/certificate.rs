@@ -13,21 +13,22 @@ use webpki::{EndEntityCert, Error, KeyUsage};
 /// The reason why a certificate is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CertificateRejection {
-    /// It cannot be parsed, or its signature is invalid.
+    /// The certificate cannot be parsed, or its signature is invalid.
     Malformed,
-    /// It has expired.
+    /// The certificate has expired.
     Expired,
-    /// It is not yet valid.
+    /// The certificate is not yet valid.
     NotYetValid,
-    /// It was revoked.
+    /// The certificate was revoked.
     Revoked,
-    /// It was not issued by a trusted CA.
+    /// The certificate was not issued by a trusted CA.
     UnknownAuthority,
-    /// Its key usage does not allow this purpose.
+    /// The certificate's key usage does not allow what it was presented for (client or server
+    /// authentication).
     WrongUsage,
-    /// It is not valid for the address that was called.
+    /// The certificate is not valid for the host name or IP address that the client connected to.
     WrongAddress,
-    /// Its subject does not belong to this cluster.
+    /// The certificate's subject does not belong to this cluster.
     WrongCluster,
     /// A certificate is required, but none was presented.
     Missing,
@@ -66,7 +67,7 @@ impl CertificateRejection {
         }
     }
 
-    /// Converts the TLS alert with which the peer rejected a certificate.
+    /// Returns the rejection reason that corresponds to a TLS alert from the peer.
     pub(crate) const fn from_alert(alert: AlertDescription) -> Option<Self> {
         Some(match alert {
             AlertDescription::BadCertificate | AlertDescription::DecryptError => Self::Malformed,
@@ -80,7 +81,7 @@ impl CertificateRejection {
         })
     }
 
-    /// Converts the error with which this side rejected a certificate.
+    /// Returns the rejection reason that corresponds to a local certificate verification error.
     pub(crate) const fn from_error(error: &CertificateError) -> Self {
         match error {
             CertificateError::Expired | CertificateError::ExpiredContext { .. } => Self::Expired,
@@ -150,7 +151,7 @@ impl Certificate {
     /// Reads the first certificate in a file.
     ///
     /// # Errors
-    /// If there is none, or it has no cupo subject.
+    /// If the file has no certificate, or the certificate has no `cupo://` subject.
     pub fn read(file: &Path) -> Result<Self, FileError> {
         let chain: Vec<CertificateDer<'_>> = files::pem_items(file, &files::read(file)?)?;
         let first = chain.first().ok_or_else(|| FileProblem::InvalidPem.in_file(file))?;
@@ -161,7 +162,7 @@ impl Certificate {
     /// Parses a certificate without verifying it.
     ///
     /// # Errors
-    /// If it cannot be parsed, or has no cupo subject.
+    /// If the certificate cannot be parsed, or has no `cupo://` subject.
     pub fn from_der(der: &CertificateDer<'_>) -> Result<Self, CertificateRejection> {
         let leaf = EndEntityCert::try_from(der)?;
         let subject = leaf.valid_uri_names().find_map(|name| name.parse().ok());
@@ -170,8 +171,9 @@ impl Certificate {
     }
 }
 
-/// Returns the expiry in Unix seconds. webpki reveals it only in an expiry error, so this verifies
-/// the certificate at the maximum time.
+/// Returns a certificate's expiry in Unix seconds. webpki exposes the expiry only inside its
+/// "expired" error, so this function provokes that error by verifying the certificate at the latest
+/// possible time.
 pub(crate) fn expires_at(leaf: &EndEntityCert<'_>) -> Result<u64, CertificateRejection> {
     let end = UnixTime::since_unix_epoch(Duration::from_secs(u64::MAX));
     let usage = KeyUsage::client_auth();

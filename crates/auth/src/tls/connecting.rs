@@ -24,8 +24,8 @@ use tower::{Service, service_fn};
 /// The first byte of a TLS handshake, which no plaintext client sends.
 const TLS_HANDSHAKE_BYTE: u8 = 0x16;
 
-/// How long to wait for the server to accept or reject a client certificate: one round trip across
-/// the country.
+/// How long to wait for the server to accept or reject a client certificate. This allows for one
+/// network round trip across Mexico.
 const CERTIFICATE_CHECK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The TLS acceptor for one of a node's ports.
@@ -110,8 +110,9 @@ impl Acceptor {
         Self { public_certificate, ..self }
     }
 
-    /// Returns when each loaded certificate expires, in Unix seconds: `node`, `public`, and the
-    /// first `authority` to expire.
+    /// Returns the expiry times of the loaded certificates in Unix seconds, each with a label:
+    /// `node` for the node's own certificate, `public` for the publicly trusted one, and
+    /// `authority` for the trusted CA that expires first.
     #[must_use]
     pub fn expiries(&self) -> Vec<(&'static str, u64)> {
         let loaded = self.tls.current();
@@ -267,7 +268,8 @@ async fn await_certificate_check(stream: &mut TlsStream<TcpStream>) -> io::Resul
     tokio::time::timeout(CERTIFICATE_CHECK_TIMEOUT, checked).await.unwrap_or(Ok(()))
 }
 
-/// A non-blocking reader.
+/// Adapts a tokio `TcpStream` to `io::Read`. A read fails with `WouldBlock` instead of waiting for
+/// data.
 struct NonBlockingReader<'a>(&'a TcpStream);
 
 impl io::Read for NonBlockingReader<'_> {

@@ -7,7 +7,7 @@ use rustls::pki_types::CertificateDer;
 use std::path::Path;
 use webpki::EndEntityCert;
 
-/// Returns the expiry of every certificate in a PEM file; none if the path is empty.
+/// Returns the expiry of every certificate in a PEM file, or an empty list if the path is empty.
 ///
 /// # Errors
 /// If the file cannot be read, or a certificate cannot be parsed.

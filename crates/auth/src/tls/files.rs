@@ -31,7 +31,7 @@ pub struct FileError {
 pub enum FileProblem {
     /// Reading or writing the file failed.
     Io(io::Error),
-    /// Other users may access the secret in it, or its group may change it.
+    /// The file holds a secret, but other users can access it or its group can modify it.
     InsecurePermissions {
         /// The file's permissions.
         mode: u32,
@@ -138,7 +138,7 @@ pub(crate) fn write(file: &Path, bytes: &[u8], mode: u32) -> Result<(), FileErro
     replace().map_err(|error| FileProblem::Io(error).in_file(file))
 }
 
-/// The paths of a node's TLS files. An empty path means none.
+/// The paths of a node's TLS files. An empty path means that the file is not configured.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct TlsFiles {
     /// The node's certificate, followed by any intermediates.

@@ -25,10 +25,11 @@ use tokio::sync::watch;
 use webpki::EndEntityCert;
 use zeroize::Zeroizing;
 
-/// The polling interval of the files. A revocation takes effect within this time.
+/// How often a node checks its TLS files for changes. A certificate revocation takes effect within
+/// this time.
 pub(crate) const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
 
-/// How many days before its certificate expires a node starts to warn, once a day.
+/// A node logs a daily warning once its certificate is this many days from expiry.
 pub const EXPIRY_WARNING_DAYS: u64 = 14;
 pub(crate) const DAY_SECONDS: u64 = 86_400;
 
@@ -56,7 +57,7 @@ pub(crate) struct LoadedTls {
     pub peer_client_config: Arc<ClientConfig>,
 }
 
-/// The raw contents of the files.
+/// The raw contents of a node's TLS files.
 #[derive(PartialEq, Eq)]
 struct TlsFileContents {
     certificate: Vec<u8>,

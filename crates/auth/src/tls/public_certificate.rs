@@ -1,4 +1,4 @@
-//! A publicly trusted certificate for the callers' port, such as one from an ACME client.
+//! A publicly trusted certificate for the client port, such as one from an ACME client.
 //!
 //! It is presented only to clients that request one of its host names (SNI). All others, and all
 //! peers, still get the node's own certificate. It is reloaded independently of the node's files,

@@ -101,7 +101,8 @@ impl From<TlsError> for io::Error {
     }
 }
 
-/// Replaces a certificate error with a readable one, and returns other errors unchanged.
+/// Rewrites a TLS certificate error so that its message is readable, and returns other errors
+/// unchanged.
 pub(crate) fn clarify_tls_error(error: io::Error) -> io::Error {
     TlsError::from_io_error(&error).map_or(error, Into::into)
 }

@@ -61,7 +61,7 @@ pub(crate) struct TrustedIssuer {
     /// Whether this issuer's access tokens lack the header `typ: at+jwt` (RFC 9068).
     #[serde(default)]
     pub untyped: bool,
-    /// The institution of all of this issuer's users.
+    /// The institution that all users of this issuer belong to, if any.
     #[serde(default, deserialize_with = "deserialize_institution")]
     pub institution: Option<InstitutionCode>,
     /// The names of the claims in this issuer's tokens.
@@ -72,7 +72,8 @@ pub(crate) struct TrustedIssuer {
     pub roles: BTreeMap<String, RoleName>,
 }
 
-/// Claim names. Dots select nested fields.
+/// The names of the token claims from which the caller's attributes are read. A dotted name such as
+/// `a.b` selects a nested field.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct ClaimNames {
@@ -191,7 +192,8 @@ impl CallersConfig {
 }
 
 impl TrustedIssuer {
-    /// Returns the settings that accept the tokens that this node signs with `issuer`.
+    /// Returns a trusted-issuer entry for `issuer`, so that this node accepts the tokens that it
+    /// signs itself.
     fn for_own_tokens(issuer: &BuiltInIssuer) -> Self {
         Self {
             issuer: issuer.name(),

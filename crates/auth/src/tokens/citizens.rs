@@ -1,4 +1,5 @@
-//! Citizen sign-in, through Llave MX or at a counter. Both yield a token from the built-in issuer.
+//! Citizen sign-in, either online through Llave MX (the Mexican government's citizen login) or in
+//! person at a counter. In both cases, the built-in issuer signs the citizen's token.
 
 use crate::Binding;
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
@@ -42,7 +43,7 @@ const fn default_session_hours() -> u64 {
     12
 }
 
-/// Signs citizens in.
+/// The service that signs citizens in, online or at a counter, and issues their tokens.
 #[derive(Debug)]
 pub struct CitizenSignIn {
     issuer: BuiltInIssuer,
@@ -114,9 +115,10 @@ impl CitizenSignIn {
         task.await.map_err(|_| CitizenSignInError::Unavailable)?
     }
 
-    /// Issues a token for a person who signed in online, and returns it with its lifetime. An
-    /// unverified account gets its own author ID instead of the person's, because the CURP that it
-    /// claims may belong to another person.
+    /// Issues a token for a person who signed in online, and returns it with its lifetime. If the
+    /// account is unverified, the log records its actions under an ID of the account instead of the
+    /// person's ID, because the CURP (national person ID) that it claims may belong to someone
+    /// else.
     ///
     /// # Errors
     /// If the issuer fails.

@@ -92,8 +92,8 @@ impl TrustedIssuer {
     }
 }
 
-/// Returns whether the claims are an access token's. Some issuers state this in a claim; for others
-/// it is inferred from which claims are present.
+/// Returns whether the claims belong to an access token rather than an ID token. Some issuers state
+/// the token type in a claim; for others it is inferred from which claims are present.
 fn is_access_token(claims: &Claims) -> bool {
     match claims.get("typ").and_then(Value::as_str) {
         Some(kind) => kind.eq_ignore_ascii_case("bearer") || kind == "DPoP",
@@ -139,8 +139,8 @@ fn validity_period(claims: &Claims, now: u64) -> Result<(u64, u64), AuthError> {
     }
 }
 
-/// Returns the token's binding (`cnf`). An unsupported binding is rejected, because it could not be
-/// enforced.
+/// Returns the certificate or key that the token is bound to (its `cnf` claim), if any. Any other
+/// kind of binding is an error, because cupo could not enforce it.
 fn parse_binding(claims: &Claims) -> Result<Option<Binding>, AuthError> {
     let Some(confirmation) = claims.get("cnf") else { return Ok(None) };
     let binding = match ["x5t#S256", "jkt"].map(|name| confirmation.get(name)?.as_str()) {

@@ -106,7 +106,8 @@ impl DpopProof {
     }
 }
 
-/// The replay cache of accepted, unexpired proofs. No entry is evicted early to free capacity.
+/// The accepted DPoP proofs that have not expired yet, kept to detect replays. When the cache is
+/// full, new proofs are rejected; old ones are never evicted early.
 #[derive(Debug, Default)]
 pub(crate) struct ReplayCache {
     /// Each proof's creation time, caller and `jti` hash.

@@ -27,8 +27,8 @@ const KEY_BYTES: usize = 32;
 /// may be valid.
 pub struct BuiltInIssuer {
     cluster: String,
-    /// The suffix of the issuer's name. It tells nodes to accept only citizens' tokens, or only
-    /// staff accounts' tokens, from this issuer.
+    /// The suffix of the issuer's name, if any. `/citizens` restricts the issuer to citizens'
+    /// tokens, and `/accounts` to staff accounts' tokens.
     suffix: &'static str,
     /// The signing keys, newest first.
     keys: Vec<Key>,
@@ -42,7 +42,7 @@ struct Key {
 /// The claims of a token to issue.
 #[derive(Clone, Copy, Debug)]
 pub struct TokenClaims {
-    /// The holder's role and principal number, which must be below 2⁵².
+    /// The holder's role and principal number (numeric caller ID). The number must be below 2⁵².
     pub author: Author,
     /// The holder's facility.
     pub facility: Option<Clues>,
@@ -190,15 +190,16 @@ impl BuiltInIssuer {
         text
     }
 
-    /// Converts this issuer into the citizens' issuer, which has a different issuer name. Nodes
-    /// accept only citizens' tokens from that name, because its private keys are stored on the
-    /// servers.
+    /// Converts this issuer into the one that signs citizens' tokens, which has a different issuer
+    /// name. Its private keys are stored on the servers, so to limit the damage of a leak, nodes
+    /// accept it only for citizens' tokens.
     pub(crate) fn for_citizens(self) -> Self {
         Self { suffix: CITIZENS_SUFFIX, ..self }
     }
 
-    /// Converts this issuer into the staff accounts' issuer. Its private keys are on the servers
-    /// too, so nodes accept only accounts' tokens from it.
+    /// Converts this issuer into the one that signs staff accounts' tokens. Its private keys are
+    /// stored on the servers, so to limit the damage of a leak, nodes accept it only for staff
+    /// accounts' tokens.
     pub(crate) fn for_accounts(self) -> Self {
         Self { suffix: ACCOUNTS_SUFFIX, ..self }
     }
@@ -311,7 +312,7 @@ impl Key {
     fn read(text: &SerializedKey) -> Option<Self> {
         let bytes = Zeroizing::new(STANDARD.decode(&text.secret).ok()?);
         let secret: Zeroizing<[u8; KEY_BYTES]> = Zeroizing::new(bytes[..].try_into().ok()?);
-        // Reject a placeholder of one repeated byte, left over from a template.
+        // Reject a secret that is one repeated byte: it is a placeholder left over from a template.
         let looks_random = secret.iter().any(|byte| *byte != secret[0]);
         looks_random.then_some(Self { version: text.version, secret })
     }
@@ -344,7 +345,7 @@ pub(crate) fn random_bytes<const BYTES: usize>() -> Result<[u8; BYTES], IssuerEr
     Ok(bytes)
 }
 
-/// The prefix of the built-in issuer's name, followed by the cluster name.
+/// The prefix of the built-in issuer's name. The cluster name follows the prefix.
 pub(crate) const BUILT_IN_PREFIX: &str = "cupo://";
 
 /// The suffix in the name of the built-in issuer that signs only citizens' tokens.

@@ -22,9 +22,9 @@ use tokio::sync::watch;
 pub(crate) enum KeySource {
     /// A local file.
     File(PathBuf),
-    /// The key set itself, which never changes.
+    /// A fixed JWK set, given as text.
     Fixed(String),
-    /// A URL.
+    /// The URL of a JWK set.
     Address { address: String, authorities: Option<PathBuf> },
     /// The URL in the issuer's discovery document.
     Discovery { issuer: String, authorities: Option<PathBuf> },
@@ -53,7 +53,7 @@ struct DiscoveryDocument {
 }
 
 impl KeySource {
-    /// Rejects a URL that may not be fetched.
+    /// Checks that the keys can be fetched securely, if they come from a URL.
     ///
     /// # Errors
     /// If the URL is neither HTTPS nor on localhost, or the CA file is invalid.
@@ -96,8 +96,9 @@ impl KeySource {
 }
 
 impl Keyring {
-    /// Starts the refresh thread. A file must be valid immediately; a remote issuer may respond
-    /// later.
+    /// Creates the keyring and starts its refresh thread. A key file is read now and must be valid.
+    /// A remote issuer's keys are fetched in the background, so the issuer need not be reachable
+    /// yet.
     ///
     /// # Errors
     /// If the file is invalid or the thread cannot be started.
@@ -144,8 +145,8 @@ impl Keyring {
         self.cache.borrow().keys.clone()
     }
 
-    /// Returns the keys. If none matches the key id and algorithm, first triggers a refresh and
-    /// waits briefly for it, unless one was just attempted.
+    /// Returns the issuer's keys. If no cached key matches `id` and `algorithm`, first triggers a
+    /// refresh and waits briefly for it, unless a refresh was attempted very recently.
     pub async fn keys_for(&self, id: Option<&str>, algorithm: Algorithm) -> Arc<Keys> {
         let mut cache = self.cache.clone();
         let CachedKeys { keys, last_refresh } = cache.borrow_and_update().clone();

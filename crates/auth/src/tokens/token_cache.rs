@@ -7,7 +7,7 @@ use crate::{Binding, Caller};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A validated token's caller and binding.
+/// The result of validating a token: its holder, and the certificate or key that it is bound to.
 #[derive(Clone, Debug)]
 pub(crate) struct VerifiedToken {
     /// The token's holder.
@@ -16,8 +16,8 @@ pub(crate) struct VerifiedToken {
     pub bound_to: Option<Binding>,
 }
 
-/// Validated tokens by SHA-256. An entry is valid until the token expires or its issuer's keys
-/// change.
+/// A cache of validated tokens, keyed by the SHA-256 of the token. An entry is valid until the
+/// token expires or its issuer's keys change.
 #[derive(Debug, Default)]
 pub(crate) struct TokenCache(Mutex<HashMap<[u8; 32], Entry>>);
 

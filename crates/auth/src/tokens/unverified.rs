@@ -36,7 +36,8 @@ impl UnverifiedClaims {
     }
 }
 
-/// Returns a token binding for the first certificate in a PEM text, or for a JWK.
+/// Parses `file` as a PEM certificate (the first, if there are several) or as a JWK, and returns
+/// the binding that ties a token to that certificate or key.
 #[must_use]
 pub fn parse_binding(file: &[u8]) -> Option<Binding> {
     match CertificateDer::from_pem_slice(file) {

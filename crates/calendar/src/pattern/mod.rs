@@ -14,8 +14,8 @@ pub struct WeeklyPattern {
     pub days: Weekdays,
     /// The start of the day's first slot.
     pub opening: LocalTime,
-    /// The time by which the last slot must end. If it is at or before the opening, it is on the
-    /// next day (night shift: 20:00 to 08:00).
+    /// The time by which the last slot must end. A time at or before `opening` refers to the next
+    /// day, as in a night shift from 20:00 to 08:00.
     pub closing: LocalTime,
     /// The interval between slot starts, in seconds.
     pub step_seconds: u32,
@@ -33,9 +33,9 @@ struct SlotRun {
 }
 
 impl WeeklyPattern {
-    /// Generates the slots of `days` days from `first`. Consecutive days share an agenda (a grid of
-    /// slots), so a Monday-to-Friday pattern gives one agenda per week. A clock change starts a new
-    /// agenda.
+    /// Generates the slots for a period of `days` days that starts on `first`. Consecutive days
+    /// share an agenda (a grid of slots), so a Monday-to-Friday pattern gives one agenda per week.
+    /// A clock change starts a new agenda.
     ///
     /// Slots start at their local time. A slot that would overlap a skipped hour is omitted, and
     /// one that starts in a repeated hour is generated once, at the first occurrence. So slots

@@ -57,8 +57,9 @@ pub fn expand_schedule(
     Ok((layout.horizon, layout.shapes))
 }
 
-/// Generates the slots that should be open for booking by `now` but lie beyond the current horizon
-/// (the time until which slots are open). Returns them with the new horizon.
+/// Extends a schedule's booking window as time passes. Generates the slots between the current
+/// horizon (the time until which slots are open for booking) and the horizon that is due at `now`,
+/// and returns them with the new horizon.
 ///
 /// # Errors
 /// Same as [`expand_schedule`].
@@ -103,7 +104,8 @@ impl SlotLayout {
         extend(schedule, calendar, [now, now], horizon, by_practitioner)
     }
 
-    /// Like [`roll_horizon`], with `by_practitioner` as in [`SlotLayout::new`].
+    /// Generates the slots that are due to open beyond the current booking horizon, like
+    /// [`roll_horizon`]. With `by_practitioner`, each practitioner gets their own slots.
     ///
     /// # Errors
     /// Same as [`expand_schedule`].
@@ -120,9 +122,9 @@ impl SlotLayout {
         extend(schedule, calendar, [now, current.until.max(now)], current, by_practitioner)
     }
 
-    /// Returns the sessions that have quotas or allow overbooking, like [`sessions`], from `from`
-    /// to this layout's horizon. If the layout's slots were generated per practitioner, so are the
-    /// sessions.
+    /// Returns the sessions (occurrences of a shift) that have quotas or allow overbooking, from
+    /// `from` to the end of this layout. If the layout's slots were generated per practitioner, the
+    /// sessions are too.
     ///
     /// # Errors
     /// Same as [`sessions`].
@@ -354,7 +356,7 @@ fn subtract_spans(
         let mut rest = Some(row);
         for (from, until) in spans.iter().take_while(|(from, _)| *from < row.end()) {
             let Some(part) = rest else { break };
-            // A slot that starts at or after this second overlaps the span.
+            // `late` is the earliest start time at which a slot would run into the span.
             let late = (from.seconds() + 1).saturating_sub(part.length_seconds.into());
             left.extend(part.slice_between(Moment::ZERO, Moment::from_seconds(late)));
             rest = part.slice_between(*until, Moment::MAX);
@@ -365,9 +367,9 @@ fn subtract_spans(
     left
 }
 
-/// Returns the start of a day, or `None` if `offsets` has a clock change between one day before and
-/// two days after it. Without a clock change, the caller can compute that day's times by addition,
-/// which is much faster than a zone lookup.
+/// Returns the start of `day` if the UTC offset is constant from one day before it to two days
+/// after it, and `None` otherwise. With a constant offset, the caller can compute that day's times
+/// by addition, which is much faster than a zone lookup.
 fn midnight_if_offset_constant(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
     let utc_midnight = LocalDate::utc_midnight_seconds(day);
@@ -482,8 +484,8 @@ fn local_time(minute: u16) -> LocalTime {
     LocalTime::from_second_of_day(60 * u32::from(minute))
 }
 
-/// Returns the timestamp of a minute of a day. Minutes past the end of the day fall on the next
-/// day.
+/// Returns the timestamp at which the local clock shows `minute` minutes after the start of `day`.
+/// A value of 1,440 or more falls on a later day.
 ///
 /// # Errors
 /// Fails if it is outside the supported years.

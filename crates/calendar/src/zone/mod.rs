@@ -44,8 +44,8 @@ impl Zone {
     ///
     /// # Errors
     /// Fails if the time is skipped ([`LocalTimeError::Skipped`]) or repeated
-    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::to_moment_lenient`]
-    /// would choose, so that the caller can decide.
+    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that
+    /// [`Zone::to_moment_lenient`] would choose, so that the caller can decide whether to use it.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
         self.local_to_moment(date.at(time))
     }

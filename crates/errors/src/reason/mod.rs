@@ -14,20 +14,20 @@ pub type Metadata = BTreeMap<String, String>;
 /// The catalogue entry for one error reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// The public number.
+    /// The reason's number in the public API's `ErrorReason` enum.
     pub number: i32,
-    /// The public name, without the prefix `ERROR_REASON_`.
+    /// The reason's name in the public API, without the prefix `ERROR_REASON_`.
     pub name: &'static str,
     /// The gRPC status code.
     pub code: Code,
     /// The CLI's exit status.
     pub exit: Exit,
-    /// The delay after which the same request may be retried. Set only if the error is not a final
-    /// answer to the request and a retry can help.
+    /// The delay after which the same request may be retried. `None` unless the error is temporary,
+    /// so that a retry can succeed.
     pub retry_after: Option<Duration>,
     /// The template that describes the error.
     pub description: Message,
-    /// The template that explains how to fix it.
+    /// The message template that explains how to fix the error.
     pub hint: Message,
     /// The CLI command or options that apply the fix; empty if there are none.
     pub command: &'static str,

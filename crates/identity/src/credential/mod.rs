@@ -37,7 +37,7 @@ const DAY_SECONDS: i64 = 86_400;
 pub struct Credential {
     /// The holder.
     pub person: PersonId,
-    /// The credential's generation. Each renewal or replacement increments it.
+    /// The card's version number for this person. Each renewal or replacement increments it.
     pub generation: u16,
     /// The first day of validity.
     pub issued: Day,
@@ -45,9 +45,9 @@ pub struct Credential {
     pub expires: Day,
 }
 
-/// The time zone in which a credential's `exp` claim is midnight at the end of its last valid day.
-/// Only third-party verifiers use that exact time; cupo compares the last valid day with the local
-/// date where the credential is presented.
+/// Selects the time zone used to compute a credential's `exp` claim, which is the midnight that
+/// ends its last valid day. Only third-party verifiers use that exact time; cupo compares the last
+/// valid day with the local date where the credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExpiryTimeZone {
     /// Midnight UTC, which is afternoon or evening in Mexico. Every cupo release accepts this

@@ -43,8 +43,8 @@ struct KeyEntry {
 }
 
 impl PublishedKey {
-    /// Publishes an issuer's key. It may sign from `from` through `until`, and its signatures are
-    /// accepted through `honoured_until`.
+    /// Creates the published form of an issuer's key. The key may sign from `from` through `until`,
+    /// and its signatures are accepted through `honoured_until`.
     ///
     /// # Errors
     /// If the three dates are not in that order.

@@ -388,7 +388,7 @@ proptest! {
 }
 
 proptest! {
-    // Few cases, because a signature takes milliseconds in unoptimised builds.
+    // Run few cases, because a signature takes milliseconds in unoptimised builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

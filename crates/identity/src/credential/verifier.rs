@@ -21,7 +21,7 @@ pub struct PresentationTime {
 pub struct VerifiedCredential {
     /// The credential's claims.
     pub credential: Credential,
-    /// The key that signed it.
+    /// The ID of the key that signed the credential.
     pub key: KeyId,
     /// Whether a revocation list was checked and how old it was, so that the caller can decide how
     /// far to trust the result.

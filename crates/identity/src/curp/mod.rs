@@ -53,7 +53,8 @@ impl Curp {
     }
 
     /// Returns the date of birth. The year is in the 1900s if the 17th character (which
-    /// distinguishes homonyms) is a digit, and in the 2000s if it is a letter.
+    /// distinguishes people whose CURPs would otherwise be equal) is a digit, and in the 2000s if
+    /// it is a letter.
     #[must_use]
     pub fn birth_date(&self) -> Day {
         parse_birth_date(&self.0).expect("the date was validated by parsing")

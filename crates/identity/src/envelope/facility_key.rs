@@ -1,4 +1,5 @@
-//! A facility's envelope keys. Only the facility can open what is sealed to it.
+//! A facility's key pair for envelopes (encrypted patient data). Only the facility can decrypt what
+//! is encrypted with its public key.
 
 use super::suite;
 use crate::error::FacilityKeyError;
@@ -71,7 +72,7 @@ impl FacilityKey {
         Zeroizing::new(format!("facility = \"{facility}\"\nsecret = \"{}\"\n", *secret))
     }
 
-    /// Returns the public key, for distribution to desks.
+    /// Returns the public key, which booking desks use to encrypt patient data for this facility.
     #[must_use]
     pub fn public(&self) -> FacilityPublicKey {
         self.public

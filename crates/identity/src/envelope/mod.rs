@@ -19,16 +19,16 @@ use zeroize::Zeroizing;
 /// The format version, included in the encoding and in the authenticated data.
 const VERSION: u64 = 1;
 
-/// The size of a wrapped content key with its tag, in bytes.
+/// The size in bytes of an encrypted (wrapped) content key, including its authentication tag.
 const WRAPPED_KEY_BYTES: usize = 48;
 
 /// The booking, facility and person that an envelope is bound to. The envelope cannot be opened
 /// with any other destination.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// The commitment that the envelope belongs to.
+    /// The ID of the booking that the envelope belongs to.
     pub commitment: CommitmentId,
-    /// The accepting facility.
+    /// The facility that receives the patient.
     pub facility: Clues,
     /// The patient.
     pub person: PersonId,

@@ -59,7 +59,7 @@ pub(super) fn can_seal_to(public: &[u8; KEY_BYTES]) -> bool {
     wrap(public, &[], &[], &[], RandomBytes::new([1; KEY_BYTES])).is_some()
 }
 
-/// Opens the output of [`wrap`].
+/// Decrypts a ciphertext that [`wrap`] produced, using the recipient's private key.
 pub(super) fn unwrap(
     private: &[u8; KEY_BYTES],
     encapsulated: &[u8; 32],

@@ -191,7 +191,7 @@ proptest! {
 }
 
 proptest! {
-    // Few cases, because a key exchange takes milliseconds in unoptimised builds.
+    // Run few cases, because a key exchange takes milliseconds in unoptimised builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

@@ -9,7 +9,7 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum CredentialError {
-    /// The prefix is wrong.
+    /// The text does not start with `CUPO1:`.
     WrongPrefix,
     /// The text is too long.
     TooLong {
@@ -91,7 +91,7 @@ pub enum VerifyError {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum RevocationListError {
-    /// The issue and next-update times are not in order.
+    /// The time of the next update is not after the issue time, or is out of range.
     TimesOutOfOrder {
         /// The issue time in Unix seconds.
         issued_at_seconds: u64,
@@ -125,7 +125,7 @@ pub enum RevocationListError {
         /// The list's issue date in UTC.
         issued: Day,
     },
-    /// The list is older than the current one.
+    /// The revocation list is older than the one that the verifier already has.
     OlderThanCurrent {
         /// The list's issue time in Unix seconds.
         issued_at_seconds: u64,

@@ -20,7 +20,7 @@ pub enum SealError {
         /// The booking's facility.
         destination: Clues,
     },
-    /// The key is unusable for sealing.
+    /// The facility's public key cannot be used to encrypt an envelope.
     UnusableKey,
 }
 
@@ -40,6 +40,6 @@ pub enum OpenError {
         /// The fingerprint of the key that was tried.
         tried: Fingerprint,
     },
-    /// Decryption failed.
+    /// The envelope was modified, or was sealed for another booking, facility or person.
     DecryptionFailed,
 }

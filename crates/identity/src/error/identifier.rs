@@ -24,7 +24,7 @@ pub enum CurpError {
     InvalidState,
     /// Characters 14 to 16 (consonants) are invalid.
     InvalidConsonants,
-    /// Character 17 (homonym differentiator) is invalid.
+    /// Character 17, which distinguishes people whose CURPs would otherwise be equal, is invalid.
     InvalidHomonymCode,
     /// Character 18 (check digit) does not match.
     WrongCheckDigit,
@@ -45,7 +45,7 @@ impl Bilingual for CurpError {
     }
 }
 
-/// A validation error in an NSS.
+/// A validation error in an NSS (social security number).
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum NssError {
     /// The length is wrong.

@@ -24,14 +24,14 @@ pub enum KeysError {
         /// Actual number of keys.
         count: usize,
     },
-    /// A version is zero.
+    /// A key has version 0, which is not allowed.
     ZeroVersion,
-    /// A version appears twice.
+    /// Two keys have the same version.
     DuplicateVersion {
         /// The duplicated version.
         version: u8,
     },
-    /// Two versions share a secret.
+    /// Two key versions have the same secret.
     DuplicateSecret {
         /// The first version.
         one: u8,
@@ -43,7 +43,7 @@ pub enum KeysError {
         /// The version with the invalid secret.
         version: u8,
     },
-    /// The current version has no key.
+    /// The file has no key for the version that its `current` field names.
     NoCurrentKey {
         /// The version named by `current`.
         version: u8,

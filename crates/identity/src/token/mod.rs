@@ -56,9 +56,10 @@ impl Token {
     }
 }
 
-/// The secret token keys, newest first. The current key produces the tokens that are stored. During
-/// a key rotation, the other keys are used to look up tokens that were stored under an older key,
-/// or by a gateway that has already switched to a newer one. Zeroized on drop.
+/// The secret keys that turn personal identifiers into tokens, newest first. Only tokens made with
+/// the current key are stored. During a key rotation, the other keys serve for lookups: a stored
+/// token may have been made with an older key, or with a newer key that another gateway already
+/// uses. Zeroized on drop.
 #[derive(Clone)]
 pub struct Keys {
     /// Keyed HMAC instances, by descending version.
@@ -104,8 +105,9 @@ impl Keys {
         self.keys.iter().map(|(version, key)| derive_token(*version, key, identifier)).collect()
     }
 
-    /// Derives the secret of a calendar URL. It cannot be guessed without the keys, and a retried
-    /// request gives the same secret on any node.
+    /// Derives the secret part of a calendar feed's URL from the request that creates the feed. The
+    /// secret cannot be guessed without the keys, and a retried request gives the same secret on
+    /// any node.
     #[must_use]
     pub fn calendar_secret(&self, request: &[u8]) -> [u8; 32] {
         let mac = self.current_key().clone().chain_update(CALENDAR_DOMAIN);

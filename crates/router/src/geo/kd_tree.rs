@@ -2,8 +2,8 @@
 //!
 //! This is a k-d tree stored in an array: the items are repeatedly halved along their longest axis,
 //! down to small contiguous buckets. A node's position follows from its index, so there are no
-//! pointers. Tree libraries sort every item by distance; here a search filters a whole bucket at
-//! once and sorts only the few items that may be available.
+//! pointers. Existing k-d tree libraries sort every item by distance; here a search filters a whole
+//! bucket at once and sorts only the few items that may be available.
 
 use crate::geo::sphere::{Point, chord_squared};
 use std::cmp::Reverse;

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// An index of open services by class and position. It depends only on the catalogue, which rarely
-/// changes; availability is read from the view.
+/// changes; searches read the current availability from the ledger's view instead.
 #[derive(Debug, Default)]
 pub struct ServiceIndex {
     revision: Revision,
@@ -22,8 +22,8 @@ pub struct ServiceIndex {
     /// The number of services that were closed when the index was built, by class.
     closed_count: BTreeMap<ServiceClass, u32>,
     measured_times: Arc<MeasuredTravelTimes>,
-    /// The positions of facilities, to find the municipality where a journey begins; empty without
-    /// measured travel times.
+    /// The positions of facilities, used to find the municipality where a journey begins. The tree
+    /// is empty if the index has no measured travel times.
     towns: KdTree<FacilityLocation>,
 }
 
@@ -40,7 +40,7 @@ impl Positioned for FacilityLocation {
     }
 }
 
-/// An indexed service.
+/// An open service, with the catalogue data that a search needs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct IndexedService {
     at: Point,

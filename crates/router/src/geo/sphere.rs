@@ -26,9 +26,9 @@ fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
 
-/// The threshold for using `small_asin`, as half the chord length on the unit sphere (a distance of
-/// 127 km). Below it, the first terms of the Taylor series give the arcsine to within the last two
-/// bits.
+/// The largest argument for which `small_asin` replaces the exact arcsine. The argument is half a
+/// chord length on the unit sphere, and this value corresponds to 127 km. Below it, the first terms
+/// of the Taylor series give the arcsine to within the last two bits.
 const SMALL_ASIN_MAX: f64 = 0.01;
 
 /// Converts a squared chord length to the surface distance in metres.

@@ -1,14 +1,15 @@
-//! Estimates travel times in whole seconds: the straight-line distance times a regional detour
-//! factor, driven at three speeds, and slower at night.
+//! Estimates travel times in whole seconds. The road distance is the straight-line distance times a
+//! regional detour factor. A trip starts at town speed, continues at country-road speed and then at
+//! highway speed, and takes longer at night.
 
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, ARRIVAL_SECONDS_MAX};
 use ledger::model::{Moment, Position, Routing};
 use std::collections::BTreeMap;
 
-/// The first part of a trip, driven at town speed, in metres.
+/// The length in metres of the first part of a trip, which is driven at town speed.
 const TOWN_LEG_METRES: u64 = 10_000;
 
-/// The next part of a trip, driven at country-road speed, in metres.
+/// The length in metres of the second part of a trip, which is driven at country-road speed.
 const RURAL_LEG_METRES: u64 = 50_000;
 
 /// Returns how many seconds a bed stays reserved for a patient with this travel time. That is
@@ -84,8 +85,8 @@ impl<'a> TravelEstimator<'a> {
     }
 
     /// Returns a lower bound on the travel time for this distance, in any direction. The bound
-    /// never decreases as the distance grows, so an outward search can stop as soon as it is too
-    /// high.
+    /// never decreases as the distance grows, so an outward search can stop as soon as the bound is
+    /// too high.
     pub fn min_travel_seconds(&self, metres: u32) -> u32 {
         let by_day = if self.measured.is_some() {
             self.straight_line_seconds(metres)

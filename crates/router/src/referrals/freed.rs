@@ -1,4 +1,4 @@
-//! Finds the next referral for a place that has just become free.
+//! When a bed or appointment becomes free, finds the waiting referral that is next in line for it.
 //!
 //! The leader's background worker does this, so it does not slow down bookings. It scans the
 //! commitments that ended since its last pass, and considers only places that a referral is waiting
@@ -14,21 +14,23 @@ use std::collections::{BTreeMap, BTreeSet};
 /// only the newest are scanned; regular planning later finds the places that the older ones freed.
 const COMMITMENTS_SCANNED_MAX: u64 = 1_024;
 
-/// Maximum waiting referrals scanned per service and pass, in queue order.
+/// The maximum number of waiting referrals that one planning pass scans for each service with a
+/// freed place. They are scanned in queue order.
 const QUEUE_SCAN_MAX: usize = 256;
 
 /// Maximum waiting referrals checked for a freed place in one pass, across all services. Each check
 /// takes a few microseconds.
 const REFERRALS_CHECKED_MAX: usize = 1_024;
 
-/// Scans the queue of ended commitments for freed places, and remembers how far it has read. The
-/// position is `None` before the first planning pass, which considers all referrals anyway.
+/// Finds freed places by reading the ledger's queue of ended commitments (holds and bookings). The
+/// field is the position up to which that queue has been read. It is `None` before the first
+/// planning pass, which considers all referrals anyway.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct FreedPlaceScanner(Option<u64>);
 
 impl FreedPlaceScanner {
     /// For each place freed since the last call, returns the first queued referral that could use
-    /// it, skipping those already `served`.
+    /// it, skipping the referrals in `served`.
     pub fn next_referrals(
         &mut self,
         index: &ServiceIndex,

@@ -1,4 +1,4 @@
-//! Plans the offers of referrals that are searching for a place.
+//! Decides which places to offer to referrals that do not have one yet.
 
 pub(crate) mod competing;
 pub(crate) mod dispatch_queue;

@@ -11,9 +11,10 @@ use ledger::model::{
 };
 use ledger::operations::{InitialOffering, Offering, TriageReferral};
 
-/// If a new triage level makes a referral an emergency, returns an offering that immediately books
-/// a bed nearer than the one held for the patient. The offering is empty if there is no nearer bed.
-/// It is also empty if no bed is held, since the normal search then finds one.
+/// Plans a nearer bed when a new triage level turns a referral into an emergency. Returns an
+/// offering (a list of candidate places) that immediately books a bed nearer than the one on hold
+/// for the patient. The offering is empty if there is no nearer bed, or if no bed is on hold, in
+/// which case the normal search finds one.
 #[must_use]
 pub fn plan_nearer_bed(
     index: &ServiceIndex,
@@ -62,9 +63,9 @@ pub(crate) fn retain_nearer_candidates(
     else {
         return Some(offering);
     };
-    // A full ward replaces the patient's current bed only if it is nearer by more than the policy's
-    // `extra_travel_seconds`, the same margin by which a full ward must beat a free bed for any
-    // other patient.
+    // Send the patient to a full ward instead of their current bed only if that saves more travel
+    // time than the policy's `extra_travel_seconds`. The same margin applies whenever a full ward
+    // competes with a free bed.
     let policy = referral_times(view).and_then(|times| times.overcapacity.0.as_ref());
     let applicable_policy = policy.filter(|_| offering.overcapacity.is_some());
     let margin = applicable_policy.map_or(0, |policy| policy.extra_travel_seconds);

@@ -12,8 +12,9 @@ use ledger::model::{Author, Moment, Place, ServiceId};
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral};
 use std::sync::Arc;
 
-/// Returns an offering that books the staff's chosen `ward` for a new emergency referral. The free
-/// beds from [`plan_initial_offers`] follow as fallbacks, or replace `ward` if it is unsuitable.
+/// Plans a new emergency referral for which staff chose a `ward`. Returns an offering (a list of
+/// candidate places) with that ward first, followed by the free beds from [`plan_initial_offers`]
+/// as fallbacks. If `ward` is unsuitable, the offering has only those beds.
 ///
 /// Like a direct booking, the chosen ward is booked ahead of any queued referrals. The recorded
 /// decision still contains the normal ranking, so it shows any nearer ward that was not chosen.

@@ -129,7 +129,7 @@ const fn offer_mode(triage: Triage, emergency: bool) -> OfferMode {
 }
 
 /// Returns how many seconds a bed must stay reserved for the patient to reach any of these places,
-/// or 0 for the default.
+/// or 0 if the default reservation time applies.
 fn longest_arrival_seconds<'a>(candidates: impl Iterator<Item = &'a Candidate>) -> u32 {
     let beds = candidates.filter(|candidate| matches!(candidate.place, Place::Bed(_)));
     let travel_seconds =
@@ -156,9 +156,9 @@ fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool
             triage: Some(triage),
             request_consent: !emergency,
         },
-        // The priority keeps a search from taking capacity that is reserved for higher-priority
-        // invitations. Invitations need no priority, because they take no place: the ward itself
-        // chooses among the patients invited to it.
+        // Pass the referral's priority, so that the search skips capacity that is set aside for
+        // invited patients of higher priority. In `Invited` mode no priority is needed, because an
+        // invitation reserves no place: the ward itself chooses among the invited patients.
         priority: (offer_mode(triage, emergency) != OfferMode::Invited)
             .then(|| referral.queue_priority()),
         skipped_services,
@@ -168,8 +168,9 @@ fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool
     }
 }
 
-/// Returns whether facilities that declined or did not answer may get another offer: there is at
-/// least one, and the answer timeout has elapsed since the last decision.
+/// Returns whether to repeat an offer to facilities that declined or did not answer. True if there
+/// is at least one such facility and the time allowed for an answer has passed since the last
+/// decision.
 fn may_offer_again(
     referral: &Referral,
     ranking: &Ranking,

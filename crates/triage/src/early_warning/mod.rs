@@ -2,18 +2,18 @@
 
 use crate::findings::{Consciousness, Findings, Measure};
 
-/// A scoring band: its inclusive upper bound and its points. Each band starts just above the
-/// previous band's upper bound.
+/// A range of measured values in the early warning score, as (inclusive upper bound, points
+/// scored). Each range starts just above the previous range's upper bound.
 pub(crate) type Band = (i16, u8);
 
-/// Points for supplemental oxygen.
+/// The early warning points scored by a patient who is on supplemental oxygen.
 const OXYGEN_POINTS: u8 = 2;
 
 /// The early warning points scored by a patient whose level of consciousness is anything other than
 /// alert.
 const NOT_ALERT_POINTS: u8 = 3;
 
-/// The scoring bands of each measure.
+/// For each vital sign, the value ranges and the early warning points that each range scores.
 pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
     (Measure::RespiratoryRate, &[(8, 3), (11, 1), (20, 0), (24, 2), (i16::MAX, 3)]),
     (Measure::Systolic, &[(90, 3), (100, 2), (110, 1), (219, 0), (i16::MAX, 3)]),

@@ -11,7 +11,7 @@ use ledger::model::Triage::{Blue, Green, Orange, Red, Yellow};
 /// of the early warning score. Rule numbers are specific to a version.
 pub const VERSION: u32 = 4;
 
-/// The oldest version whose rule numbers have the same meaning as in this one.
+/// The oldest version of the rule table whose rule numbers mean the same as in the current version.
 pub(crate) const OLDEST_COMPATIBLE_VERSION: u32 = 3;
 
 const ALL_PATIENTS: PatientGroup = PatientGroup::All;

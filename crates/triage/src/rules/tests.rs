@@ -50,12 +50,13 @@ type Row = (&'static str, &'static str, Triage, Case);
 
 #[derive(Clone, Copy)]
 enum Case {
-    /// For these findings, the table suggests this level, which matches the cell's colour.
+    /// The rules agree with the chart. The fields are the findings and the level that the rules
+    /// suggest for them.
     Meets(&'static [Finding], Option<Triage>),
-    /// For these findings, the table suggests this level, which is less urgent than the cell's
-    /// colour.
+    /// The rules suggest a less urgent level than the chart. The fields are the findings and the
+    /// level that the rules suggest for them.
     Below(&'static [Finding], Option<Triage>),
-    /// The cell cannot be expressed as findings.
+    /// cupo has no finding that expresses this cell of the chart.
     NoFinding,
 }
 

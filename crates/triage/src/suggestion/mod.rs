@@ -20,8 +20,8 @@ pub fn suggest(findings: &Findings) -> Option<Suggestion> {
     })
 }
 
-/// Returns the rules behind a suggestion, with their numbers. Returns no rules if the suggestion
-/// comes from a version of the table whose rule numbers may have another meaning.
+/// Returns the rules that produced a suggestion, with their numbers. Returns no rules if the
+/// suggestion comes from a version of the table whose rule numbers may have another meaning.
 pub fn reasons(suggestion: Suggestion) -> impl Iterator<Item = (u32, &'static Rule)> {
     let is_compatible = (OLDEST_COMPATIBLE_VERSION..=VERSION).contains(&suggestion.rules);
     let bits = if is_compatible { suggestion.reasons } else { 0 };

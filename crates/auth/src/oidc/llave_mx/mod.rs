@@ -17,7 +17,7 @@ use zeroize::{Zeroize, Zeroizing};
 const RESPONSE_BYTES_MAX: u64 = 64 << 10;
 /// The maximum size of an authorization code in bytes.
 const CODE_BYTES_MAX: usize = 1_024;
-/// The position of the letter that gives the sex in a CURP.
+/// The index of the letter that encodes the person's sex in a CURP (Mexico's national person ID).
 const CURP_SEX_INDEX: usize = 10;
 
 /// The Llave MX settings file.
@@ -58,8 +58,9 @@ pub(crate) struct ResponseFieldNames {
     pub account: String,
     /// The name of the response field that holds the person's CURP (national person ID).
     pub curp: String,
-    /// The name of the response field that marks an account as verified, by being `true` or equal
-    /// to `verified_as`. If unset, no account is verified.
+    /// The name of the response field that tells whether an account is verified. The account is
+    /// verified if the field's value is `true` or equals `verified_as`. If no name is set, every
+    /// account counts as unverified.
     pub verified: String,
     /// The text in the field named by [`ResponseFieldNames::verified`] that marks an account as
     /// verified.
@@ -106,7 +107,7 @@ impl Default for ResponseFieldNames {
 pub struct Account {
     /// The Llave MX account number.
     pub number: String,
-    /// The CURP, as received.
+    /// The holder's CURP (national person ID), exactly as Llave MX sent it.
     pub curp: Zeroizing<String>,
     /// Whether the holder's identity was verified. Only then may they give consent.
     pub verified: bool,
@@ -121,8 +122,9 @@ pub struct Profile {
     pub full_name: Zeroizing<String>,
     /// The birth date, as YYYY-MM-DD.
     pub birth_date: Zeroizing<String>,
-    /// Whether the holder is a woman, according to the CURP. The profile's own field is not used,
-    /// because its `M` could stand for *mujer* or *masculino*.
+    /// Whether the holder is a woman, according to their CURP (national person ID). Llave MX's own
+    /// sex field is not used, because its value `M` could stand for *mujer* (woman) or *masculino*
+    /// (male).
     pub is_female: Option<bool>,
     /// The mobile number.
     pub phone: Zeroizing<String>,
@@ -135,7 +137,8 @@ pub struct Profile {
 pub enum CitizenSignInError {
     /// Llave MX is not configured on this node.
     NotConfigured,
-    /// The code is wrong, used or older than a minute; the user must start again.
+    /// The authorization code is wrong, already used or older than a minute; the user must sign in
+    /// again.
     InvalidCode,
     /// Llave MX is unavailable or sent an unexpected response.
     Unavailable,
@@ -163,7 +166,8 @@ impl fmt::Debug for Account {
 }
 
 impl LlaveMxSettings {
-    /// Returns the sign-in URL, which redirects back with a code and this `state`.
+    /// Returns the URL of the Llave MX sign-in page. After sign-in, that page redirects to the app
+    /// with an authorization code and this `state`.
     pub fn sign_in_url(&self, state: &str) -> String {
         let parts = [
             ("client_id", self.client.as_str()),
@@ -182,8 +186,8 @@ impl LlaveMxSettings {
         url
     }
 
-    /// Exchanges a code for its account. Blocks for two requests to Llave MX, or until the agent
-    /// times out.
+    /// Exchanges an authorization code for the account of the user who signed in. Blocks until two
+    /// requests to Llave MX complete or the HTTP agent times out.
     ///
     /// # Errors
     /// The reason why sign-in failed.

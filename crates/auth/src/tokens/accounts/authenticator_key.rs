@@ -10,7 +10,8 @@ use zeroize::Zeroizing;
 /// The size of a key: 160 bits, as RFC 4226 recommends.
 const KEY_BYTES: usize = 20;
 
-/// An authenticator app's key. Its codes have six digits and use SHA-1, which all apps support.
+/// The secret key that an account shares with an authenticator app (TOTP). The codes derived from
+/// it have six digits and use SHA-1, which all apps support.
 #[derive(Clone)]
 pub struct AuthenticatorKey(pub(super) Zeroizing<[u8; KEY_BYTES]>);
 

@@ -1,5 +1,6 @@
-//! The keys that sign invitation links and encrypt credentials. They are derived from the accounts'
-//! own key file, so rotating the identity keys does not affect them.
+//! The keys that sign invitation links and encrypt credentials. They are derived from a key file
+//! that only staff accounts use, so rotating the keys that protect patient identifiers does not
+//! affect them.
 
 use super::{AuthenticatorKey, Credentials, PasswordHash};
 use crate::tokens::issuer::{BuiltInIssuer, IssuerError, random_bytes};
@@ -74,7 +75,8 @@ impl AccountKeys {
         self.0.iter().any(|key| hmac::verify(&key.links, &message, &secret.tag).is_ok())
     }
 
-    /// Returns the key's version, a random nonce and the ciphertext, which is bound to the account.
+    /// Encrypts an account's credentials. The result holds the key's version, a random nonce and
+    /// the ciphertext, and can be decrypted only for the same account ID.
     pub fn encrypt(&self, id: AccountId, plain: &Credentials) -> Result<Encrypted, IssuerError> {
         let PasswordHash { iterations, salt, hash } = &plain.password;
         let iterations = iterations.get().to_be_bytes();

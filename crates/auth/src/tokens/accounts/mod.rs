@@ -115,8 +115,9 @@ impl StaffAccounts {
         &self.issuer
     }
 
-    /// Derives a new account's ID from the request that creates it. Unlike a counter, this never
-    /// repeats an ID after a restore.
+    /// Derives a new account's ID from its username and the ID of the request that creates it. A
+    /// counter is not used, because it could repeat an ID after the cluster is restored from a
+    /// backup.
     #[must_use]
     pub fn new_account_id(request: u128, username: &str) -> AccountId {
         let hash = derive_principal(&request.to_string(), username);
@@ -124,14 +125,15 @@ impl StaffAccounts {
     }
 
     /// Returns the link of an invitation: a URL, or only its path if no `url` is configured. The
-    /// link is derived, so the cluster stores nothing that reveals it.
+    /// link's secret is recomputed from a key whenever it is needed, so it is never stored.
     #[must_use]
     pub fn invitation_link(&self, account: AccountId, invitation: Revision) -> String {
         let secret = self.keys.sign_invitation(account, invitation);
         format!("{}{INVITATION_PATH}?secret={}", self.url, secret.to_text())
     }
 
-    /// Whether a link's secret belongs to this invitation of its account.
+    /// Returns whether `secret`, taken from an invitation link, is valid for the invitation that
+    /// was issued at revision `invitation`.
     #[must_use]
     pub fn verify_invitation(&self, secret: &InvitationSecret, invitation: Revision) -> bool {
         self.keys.verify_invitation(secret, invitation)
@@ -145,7 +147,7 @@ impl StaffAccounts {
         self.keys.encrypt(id, plain)
     }
 
-    /// Decrypts an account's credentials; `None` if this node lacks their key.
+    /// Decrypts an account's credentials; `None` if this node lacks the key that encrypted them.
     #[must_use]
     pub fn decrypt(&self, id: AccountId, secrets: &Encrypted) -> Option<Credentials> {
         self.keys.decrypt(id, secrets)
@@ -168,8 +170,8 @@ impl StaffAccounts {
         self.run_blocking(move || PasswordHash::derive(&password, salt, iterations)).await
     }
 
-    /// Checks a password. Without a hash it does the same work and returns `false`, so that the
-    /// response time does not reveal which accounts exist.
+    /// Checks a password against its stored hash. If there is no stored hash, does the same amount
+    /// of work and returns `false`, so that the response time does not reveal which accounts exist.
     ///
     /// # Errors
     /// If too many sign-ins are waiting.
@@ -188,7 +190,8 @@ impl StaffAccounts {
     ) -> Result<T, HashError> {
         let _pending = self.pending_hashes.try_acquire().map_err(|_| HashError::Overloaded)?;
         let running = self.running_hashes.clone().acquire_owned().await;
-        // The thread owns the permit, because it keeps running if the caller disconnects.
+        // Move the semaphore permit into the hashing thread, because that thread keeps running even
+        // if the caller disconnects.
         let task = tokio::task::spawn_blocking(move || {
             let _running = running;
             work()

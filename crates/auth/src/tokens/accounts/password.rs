@@ -15,13 +15,14 @@ const SALT_BYTES: usize = 16;
 /// The size of a hash in bytes.
 const HASH_BYTES: usize = 32;
 
-/// Words that an attacker of a Mexican hospital tries first. The strength check ignores them.
+/// Words that an attacker would try first at a Mexican hospital. They do not count towards a
+/// password's strength.
 const COMMON_WORDS: &str = "contraseña contrasena password hospital enfermeria enfermería \
     enfermera enfermero urgencias bienestar bienvenido mexico méxico doctora doctor medico médico \
     salud issste imss cupo admin teamo iloveyou";
 
-/// Predictable character sequences, such as keyboard rows. The strength check ignores any
-/// `SEQUENCE_CHARS_MIN` or more consecutive characters from one of them.
+/// Predictable character sequences, such as keyboard rows. A run of `SEQUENCE_CHARS_MIN` or more
+/// characters from one of them does not count towards a password's strength.
 const KEYBOARD_SEQUENCES: [&str; 6] = [
     "01234567890",
     "09876543210",
@@ -98,7 +99,7 @@ impl PasswordHash {
         Self { iterations, salt, hash }
     }
 
-    /// Returns a hash that costs as much to check as a real one, and that no password has.
+    /// Returns a dummy hash that matches no password but takes as long to check as a real one.
     pub(super) const fn unmatchable(iterations: NonZeroU32) -> Self {
         Self { iterations, salt: [0; SALT_BYTES], hash: [0; HASH_BYTES] }
     }

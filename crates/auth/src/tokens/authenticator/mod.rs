@@ -20,7 +20,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use tokio::sync::watch;
 
-/// The reason why a token is rejected. Errors report it by its `as_str` code.
+/// The reason why a token is rejected. API errors identify the reason by the code that `as_str`
+/// returns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AuthError {
     /// The token is unparsable, lacks a required claim, or exceeds the size or lifetime limit.
@@ -33,7 +34,7 @@ pub enum AuthError {
     DisallowedAlgorithm,
     /// The signature is invalid.
     BadSignature,
-    /// It is not an access token; for example, it is an ID token.
+    /// The token is not an access token; for example, it is an ID token.
     WrongTokenType,
     /// The audience is not this cluster.
     WrongAudience,
@@ -54,7 +55,7 @@ pub enum AuthError {
     StaleProof,
     /// The DPoP proof was already used.
     Replayed,
-    /// The replay cache has no capacity for the DPoP proof.
+    /// The cache that detects replayed DPoP proofs is full, so this proof cannot be recorded.
     TooManyProofs,
     /// The token grants no known role.
     NoRole,
@@ -137,7 +138,7 @@ impl Authenticator {
         Ok(Self { callers, updates, replay_cache: Mutex::default() })
     }
 
-    /// Loads the file now, instead of at the next poll.
+    /// Reloads the `callers` file now, instead of at the next poll.
     ///
     /// # Errors
     /// Same as [`Authenticator::open`].
@@ -203,7 +204,8 @@ impl Authenticator {
         }
     }
 
-    /// Checks that every issuer's tokens can be accepted, without contacting any issuer.
+    /// Checks that no issuer is configured in a way that would reject all of its tokens. Makes no
+    /// network requests.
     ///
     /// # Errors
     /// Fails for the first setting that would cause every token of an issuer to be rejected.
@@ -214,7 +216,7 @@ impl Authenticator {
     /// Fetches the keys of every remote issuer, and blocks until all have responded.
     ///
     /// # Errors
-    /// The first issuer whose keys cannot be fetched or used.
+    /// Reports the first issuer whose keys cannot be fetched or used.
     pub fn check_remote_keys(&self) -> Result<(), Texts<String>> {
         let callers = self.callers.borrow().clone();
         issuer_check::check_remote_keys(&callers)

@@ -1,4 +1,4 @@
-//! Errors of reloads, changes of the shared settings and key rotations.
+//! Errors in reloading configuration, changing cluster-wide settings and rotating keys.
 
 use super::{Code, Duration, Exit, Reason, first, rows};
 use i18n::t;

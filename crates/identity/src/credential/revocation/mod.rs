@@ -13,10 +13,11 @@ use ledger::model::PersonId;
 use sha2::{Digest, Sha256};
 use std::fmt;
 
-/// Claim label for the number of entries, from the private-use range (RFC 8392, 9.1).
+/// The CWT (CBOR Web Token) claim key that holds the number of revoked credentials. It is from the
+/// private-use range (RFC 8392, 9.1).
 const COUNT_CLAIM: i64 = -70_001;
 
-/// Claim label for the entries.
+/// The CWT (CBOR Web Token) claim key that holds the encoded hashes of the revoked credentials.
 const ENTRIES_CLAIM: i64 = -70_002;
 
 /// The credentials revoked as of a given time. Each entry is the first eight bytes of the SHA-256

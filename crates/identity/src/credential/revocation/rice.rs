@@ -31,7 +31,7 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     }
     let mut bits = BitReader { bytes, position: 0 };
     let mut numbers = Vec::with_capacity(count);
-    // Lower bound of the next number; `None` after `u64::MAX`.
+    // The smallest value that the next number can have, or `None` once `u64::MAX` has been decoded.
     let mut lower_bound = Some(0_u64);
     for _ in 0..count {
         let mut high = 0_u64;
@@ -59,13 +59,14 @@ fn low_bits_mask(width: u32) -> u64 {
 #[derive(Default)]
 struct BitWriter {
     bytes: Vec<u8>,
-    /// Pending bits that do not yet fill a byte; the latest is the least significant.
+    /// Bits that are not written yet because they do not fill a byte. The most recent bit is the
+    /// least significant.
     pending: u128,
     pending_bits: u32,
 }
 
 impl BitWriter {
-    /// Appends the lowest bits of a number, at most 64.
+    /// Appends the lowest `bits` bits of `number`. `bits` must be at most 64.
     fn push(&mut self, number: u64, bits: u32) {
         self.pending = self.pending << bits | u128::from(number);
         self.pending_bits += bits;

@@ -6,9 +6,9 @@ use crate::referrals::search::current_query;
 use ledger::View;
 use ledger::model::{Moment, Referral, ReferralId, ServiceId};
 
-/// The maximum number of referrals ahead in the nationwide queue that `has_competing_referral`
-/// checks. If there are more, it assumes that one competes, and the place is left to the background
-/// worker, which plans all referrals in queue order.
+/// The maximum number of referrals that `has_competing_referral` checks among those ahead in the
+/// nationwide queue. If more are ahead, it assumes that one of them needs the same place. The
+/// background worker then allocates the place, because it plans all referrals in queue order.
 const COMPETITORS_CHECKED_MAX: usize = 256;
 
 /// Returns whether a referral ahead of this one in the queue could use a place at this service.
@@ -27,7 +27,7 @@ pub(crate) fn has_competing_referral(
     ahead.by_ref().take(COMPETITORS_CHECKED_MAX).any(competes) || ahead.next().is_some()
 }
 
-/// Returns whether a searching referral could get a place at this service now.
+/// Returns whether a referral that is still looking for a place could get one at this service now.
 pub(crate) fn could_get_place(
     index: &ServiceIndex,
     view: &View,

@@ -23,8 +23,8 @@ fn referral_request_at(triage: Triage, kilometres: i32, sex: Sex) -> RequestRefe
     }
 }
 
-/// Checks whether a new green referral at the origin is initially offered the nearby free bed while
-/// the `waiting` referrals are queued.
+/// Queues the `waiting` referrals, then creates a green (non-urgent) referral near a free bed.
+/// Asserts that it is offered that bed immediately if and only if `expected` is true.
 #[track_caller]
 fn assert_initial_offer_made(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();

@@ -15,33 +15,37 @@ use ledger::operations::MakeOffers;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// A referral without a place is planned again after this interval. It is planned sooner if more
-/// services of its class have free capacity, or if it is next in line for a freed place.
+/// How long the dispatch queue waits before it searches again for a referral that has no place yet.
+/// It searches sooner if more services of the needed class have free capacity, or if the referral
+/// is next in line for a place that was just freed.
 const REPLAN_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The delay before planning a referral again after its proposal was rejected. It is long enough
-/// for the view to include the change that caused the rejection, and keeps a proposal that is
-/// always rejected from using much CPU.
+/// for the view to include the change that caused the rejection, and it limits the CPU time wasted
+/// on a proposal that is rejected every time.
 const RETRY_DELAY: Duration = Duration::from_millis(200);
 
-/// Tracks which referrals have been planned. Times come from a monotonic clock.
+/// Decides which referrals to search places for next, and remembers the last attempt for each. Its
+/// times come from a monotonic clock.
 #[derive(Clone, Debug, Default)]
 pub struct DispatchQueue {
     attempts: BTreeMap<ReferralId, Attempt>,
     freed: FreedPlaceScanner,
-    /// The referrals in the latest proposals. The newest view may not include those proposals yet,
-    /// so these referrals are skipped and newly freed places go to the referrals behind them.
+    /// The referrals for which the previous planning pass proposed offers. The newest view may not
+    /// include those offers yet, so these referrals are skipped when a freed place is assigned, and
+    /// the place goes to a referral behind them in the queue.
     last_proposed: BTreeSet<ReferralId>,
 }
 
 /// The last planning attempt for a referral.
 #[derive(Clone, Copy, Debug)]
 struct Attempt {
-    /// The number of services of the referral's class that had free capacity at the time.
+    /// The number of services of the needed class that had free capacity at the time of the
+    /// attempt.
     available_services: usize,
     /// The referral's round (its count of changes) at the time of the attempt.
     round: u32,
-    /// The latest time at which the referral is planned again.
+    /// The time at which the referral is planned again, unless a change triggers planning sooner.
     retry_at: Duration,
 }
 
@@ -56,8 +60,8 @@ pub struct PlannedOffers {
 }
 
 impl DispatchQueue {
-    /// Plans the referrals that are due. `now` is the log's time, and `clock` the local monotonic
-    /// time.
+    /// Searches places for the referrals that are due for an attempt, and returns the offers to
+    /// propose. `now` is the replicated log's time, and `clock` is the local monotonic time.
     pub fn plan(
         &mut self,
         index: &ServiceIndex,
@@ -83,7 +87,8 @@ impl DispatchQueue {
         }
         let due = queued_referrals(view).into_iter().filter(|id| self.is_due(view, *id, clock));
         let due: Vec<ReferralId> = due.take(REFERRALS_PLANNED_MAX).collect();
-        // Evict stale entries when idle, or when there are too many.
+        // Forget old attempts: the expired ones if no referral is due, or those of referrals that
+        // stopped searching if the map is too large.
         if due.is_empty() {
             self.attempts.retain(|_, last| last.retry_at > clock);
         } else if self.attempts.len() > SCANNED_REFERRALS_CACHED_MAX {
@@ -130,8 +135,9 @@ impl DispatchQueue {
     }
 }
 
-/// Returns the searching referrals in queue order. If there are too many, returns the head of each
-/// class's queue, so that a long queue for specialists does not starve referrals for beds.
+/// Returns the referrals that are looking for a place, in queue order. If there are too many,
+/// returns only the first ones of each service class, so that a long queue for specialists does not
+/// starve referrals for beds.
 pub(crate) fn queued_referrals(view: &View) -> Vec<ReferralId> {
     let mut queues: Vec<_> = view.queued_classes().map(|class| view.queue(class)).collect();
     let mut queued_referrals = Vec::new();

@@ -8,7 +8,8 @@ use ledger::View;
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{FacilityId, Moment, Overcapacity, Text};
 
-/// The policy's overcapacity rule, applied to one referral.
+/// The policy's rule for sending an emergency patient to a full ward (overcapacity), applied to one
+/// referral.
 pub(crate) struct OvercapacityRule<'a> {
     pub policy: &'a Overcapacity,
     /// The referring facility. Its full wards are not candidates, because it would not have
@@ -17,9 +18,10 @@ pub(crate) struct OvercapacityRule<'a> {
 }
 
 impl OvercapacityRule<'_> {
-    /// Restricts a ranking to the places that the patient may be sent to. If the nearest free bed
-    /// is farther than a full ward by more than the policy allows, replaces the candidates with
-    /// full wards and returns the overcapacity reason.
+    /// Restricts a ranking to the places that the patient may be sent to. If reaching the nearest
+    /// free bed instead of a full ward would add more travel time than the policy allows, replaces
+    /// the candidates with full wards and returns the policy's justification for exceeding
+    /// capacity.
     pub fn apply(
         &self,
         index: &ServiceIndex,

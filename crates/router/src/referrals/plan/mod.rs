@@ -1,4 +1,5 @@
-//! Plans the offers for a searching referral: which facilities get one, and in which mode.
+//! Plans the offers for a referral that needs a place: which facilities get an offer, and whether
+//! the place is booked at once, put on hold, or left to the first facility that accepts.
 
 use crate::geo::service_index::ServiceIndex;
 use crate::ranking::cost::{Cost, CostInputs};
@@ -32,9 +33,9 @@ pub fn plan(index: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> O
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
-/// Returns the offers to attach to a new referral request, which are those that the background
-/// worker would otherwise propose right after the request. The offering is empty if a patient who
-/// is ahead in the queue could use the place.
+/// Returns the offers to attach to a new referral request, so that it need not wait for the
+/// background worker to propose the same offers. Returns no offers if a patient who is ahead in the
+/// queue could use the place.
 #[must_use]
 pub fn plan_initial_offers(
     index: &ServiceIndex,

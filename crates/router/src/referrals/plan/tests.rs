@@ -124,7 +124,8 @@ fn offer_mode_depends_on_triage_level() {
     assert_plan_with_and_without_policy(Triage::Blue, OfferMode::Held, 5, Stage::Offered);
 }
 
-/// While an invitation is pending, lower-priority patients are sent elsewhere.
+/// While a ward has not yet answered the invitation to take one patient, its last bed is not
+/// offered to patients of lower priority.
 #[test]
 fn bed_with_higher_priority_invitation_is_not_offered() {
     let mut world = World::new();

@@ -38,8 +38,8 @@ impl SearchBoundary {
     }
 
     /// Ranks the places within the radius. If there are none, widens the radius and tries again,
-    /// unless the policy requires a wait before widening. The radius widens without that wait if it
-    /// contains services that had a free place but declined. On return, `query` holds the radius
+    /// unless the policy requires a wait before widening. That wait is skipped if services within
+    /// the radius had a free place but declined the patient. On return, `query` holds the radius
     /// that was searched last.
     pub fn rank(
         &self,

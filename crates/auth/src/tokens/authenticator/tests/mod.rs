@@ -299,7 +299,8 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
         host: "cupo.example".into(),
         path: "/a:b".into(),
     };
-    // Header and claims share no field names, so one object serves as both.
+    // A DPoP proof's header and claims have no field names in common, so this one JSON object is
+    // used as both.
     let valid = json!({
         "typ": "dpop+jwt", "alg": "ES256", "jwk": app.public_jwk(""), "jti": "1", "iat": now(),
         "htm": "GET", "htu": "https://Cupo.example:443/a%3Ab",
