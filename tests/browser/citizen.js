@@ -45,7 +45,7 @@ export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.expectText("Requiere tu respuesta", "citizen-home");
   await citizen.activate(/./, ".card");
   await citizen.expectText("Terminó el consentimiento", "citizen-undecided");
-  await citizen.activate("Liberarla");
+  await citizen.activate("Renunciar a esta reserva");
   await citizen.expectText("negado o revocado");
 }
 

@@ -32,4 +32,4 @@ pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::CitizenSignIn;
 pub use tokens::dpop::{Binding, RequestTarget};
 pub use tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
-pub use tokens::unverified::{UnverifiedClaims, parse_binding};
+pub use tokens::unverified::{UnverifiedClaims, binding_from_certificate_or_jwk};

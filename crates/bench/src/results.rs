@@ -53,12 +53,9 @@ pub fn report(result: &Value) {
         return println!("{result}");
     };
     rows.push(result_row(result));
-    let measurement = name_of(result);
-    progress.set_message(t!(
-        process::current(),
-        "bench-progress-measuring",
-        measurement = measurement
-    ));
+    let (language, measurement) = (process::current(), name_of(result));
+    let message = t!(language, "bench-progress-measuring", measurement = measurement);
+    progress.set_message(message);
 }
 
 /// Prints the table of the results reported so far, if there is one.

@@ -39,7 +39,7 @@ impl UnverifiedClaims {
 /// Parses `file` as a PEM certificate (the first, if there are several) or as a JWK, and returns
 /// the binding that ties a token to that certificate or key.
 #[must_use]
-pub fn parse_binding(file: &[u8]) -> Option<Binding> {
+pub fn binding_from_certificate_or_jwk(file: &[u8]) -> Option<Binding> {
     match CertificateDer::from_pem_slice(file) {
         Ok(first) => digest(&SHA256, &first).as_ref().try_into().ok().map(Binding::Certificate),
         Err(_) => Binding::from_key(&serde_json::from_slice(file).ok()?),

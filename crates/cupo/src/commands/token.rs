@@ -5,7 +5,9 @@ use super::context::GlobalOptions;
 use super::login::{self, time_cell};
 use crate::contexts::Contexts;
 use auth::limits::{RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use auth::{BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, parse_binding};
+use auth::{
+    BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, binding_from_certificate_or_jwk,
+};
 use clap::{Args, Subcommand};
 use errors::{Exit, LocalError};
 use i18n::{localize, process, t};
@@ -151,7 +153,7 @@ fn claims_from_args(args: &TokenIssueArgs) -> Result<TokenClaims, CommandError> 
         return Err(LocalError::impossible(problem).into());
     }
     let bound_to = |file: &PathBuf| {
-        parse_binding(&files::read_bytes(file, RESPONSE_BYTES_MAX)?)
+        binding_from_certificate_or_jwk(&files::read_bytes(file, RESPONSE_BYTES_MAX)?)
             .ok_or_else(|| files::invalid_file_error(file, t!("cli-contains-neither-pem").into()))
     };
     Ok(TokenClaims {

@@ -252,8 +252,9 @@ fn count_from_args(args: &WardReport) -> Result<ParsedWardCount, Texts<String>> 
     Ok(ParsedWardCount { line: 0, clues, message, counted_at, from_printed_list: false })
 }
 
-const ACCEPTED_LABEL: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
-const REJECTED_LABEL: Cell = Cell::Label { code: "refused", names: t!("cli-rejected-2") };
+const ACCEPTED_LABEL: Cell =
+    Cell::Label { code: "accepted", names: t!("cli-ward-report-accepted") };
+const REJECTED_LABEL: Cell = Cell::Label { code: "refused", names: t!("cli-ward-report-rejected") };
 
 sheet! {
     /// A table row for the outcome of reporting one ward's bed count, with the beds that can now be

@@ -195,9 +195,9 @@ cli-only-before-allowed = only `as-before` is allowed here; pass counts with --f
 cli-clues-service-missing = the CLUES or the service is missing
 cli-before-applies-whole = `as-before` reports the whole hospital as unchanged, so it takes no counts; omit them, or specify a service instead
 # Result of one row of a bed report.
-cli-accepted = accepted
+cli-ward-report-accepted = accepted
 # Result of one row of a bed report.
-cli-rejected-2 = rejected
+cli-ward-report-rejected = rejected
 cli-no-bed-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
 cli-beds-registered = only { $registered } beds are registered, and beds above that number are not offered; to register more: { $confirm }
 cli-incoming-patients-no-bed = { $by } incoming patients have no bed left; review their bookings: cupo booking list

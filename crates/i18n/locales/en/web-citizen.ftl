@@ -7,9 +7,9 @@ web-citizen-reschedule-appointment = Reschedule the appointment
 web-citizen-download-signed-receipt = Download the signed receipt
 web-citizen-consent-coverage-booking = The consent or coverage that this booking depended on has ended. Let us know by { $due } whether you want to keep it, or you may lose it.
 # Button for a booking whose consent or coverage has ended.
-web-citizen-keep = Keep it
+web-citizen-keep = Keep this booking
 # Button for a booking whose consent or coverage has ended.
-web-citizen-release = Release it
+web-citizen-release = Give up this booking
 web-citizen-back-my-appointments = Back to my appointments
 web-citizen-replaces-number = This appointment replaces booking { $number }. Add it to your calendar again.
 web-citizen-look-earlier-date = Look for an earlier date

@@ -118,9 +118,9 @@ fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, 
         &state.towns[rng.weighted_index(state.towns.iter().map(|town| town.population_thousands))];
     let position = Position {
         latitude_e6: town.north_centidegrees * CENTIDEGREE_E6
-            + rng.around_zero(TOWN_RADIUS_MICRODEGREES),
+            + rng.random_offset(TOWN_RADIUS_MICRODEGREES),
         longitude_e6: -town.west_centidegrees * CENTIDEGREE_E6
-            + rng.around_zero(TOWN_RADIUS_MICRODEGREES),
+            + rng.random_offset(TOWN_RADIUS_MICRODEGREES),
     };
     Some((position, u16::from(reported.state) * 1_000 + town.municipality))
 }

@@ -135,7 +135,7 @@ fn publish_operations(
     service: Option<ServiceId>,
     first: Option<LocalDate>,
     days: u16,
-    pattern: &synthetic::Pattern,
+    pattern: &synthetic::WeeklySchedule,
     zone: calendar::Zone,
 ) -> Vec<Operation> {
     let (Some(service), Some(first)) = (service, first) else { return Vec::new() };

@@ -229,7 +229,7 @@ numbered!(Acceptance: Manual, Automatic);
 pub struct Unreliability {
     /// The count at the time of the last incident.
     pub count: u16,
-    /// The time of the last incident.
+    /// When the service last declined or ignored an offer despite reporting free capacity.
     pub since: Moment,
 }
 

@@ -287,7 +287,8 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
     use AuthError::{BadProof, KeyMismatch, Replayed, RequestMismatch, StaleProof};
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
     let (authenticator, _folder) = authenticator(STAFF_CALLERS_TOML, &[rsa.public_jwk("1")]);
-    let Some(Binding::Key(key)) = crate::parse_binding(app.public_jwk("").to_string().as_bytes())
+    let Some(Binding::Key(key)) =
+        crate::binding_from_certificate_or_jwk(app.public_jwk("").to_string().as_bytes())
     else {
         panic!("the JWK yields a key binding")
     };
