@@ -32,8 +32,8 @@ pub(crate) struct CallerIdentity {
     pub person: Option<PersonId>,
     /// Whether the request carries a valid signed health card (credential) of `person`.
     pub credential_presented: bool,
-    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_credentials`]
-    /// checks that this is allowed.
+    /// The citizen's own person id, when acting for another person.
+    /// [`CallerIdentity::check_credentials`] checks that this is allowed.
     pub representative: Option<PersonId>,
     /// Whether a representative of the kind `Helper` may make this call on behalf of `person`.
     pub allows_helpers: bool,

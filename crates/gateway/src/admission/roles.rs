@@ -114,7 +114,9 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (READ_HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BackupService", &[
-        (cluster_admin_rule([N, N, N, N, A, A]), &["GetBackupStatus", "ListBackups", "VerifyBackup"]),
+        (cluster_admin_rule([N, N, N, N, A, A]), &[
+            "GetBackupStatus", "ListBackups", "VerifyBackup",
+        ]),
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),

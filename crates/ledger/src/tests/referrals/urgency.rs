@@ -16,6 +16,25 @@ fn commitment_status(script: &Script, id: u64) -> Option<Status> {
 }
 
 #[test]
+fn only_emergencies_and_bed_reports_are_proposed_first() {
+    let script =
+        run_table_with_referrals("2 d1 refer icu triage=red => referral 2 Searching round 0");
+    for (line, expected) in [
+        ("3 f1 report OCIMB000011/icu #2 total=4 free=2", true),
+        ("3 d1 book OCIMB000011/icu triage=red", true),
+        ("3 d1 book OCIMB000011/icu triage=yellow", false),
+        ("3 - book OCIMB000011/icu triage=red", false),
+        ("3 d1 book OCIMB000011/icu", false),
+        ("3 d1 refer icu triage=orange", true),
+        ("3 d1 triage 1 triage=red", true),
+        ("3 - notify 2 OCIMS000015/icu", true),
+        ("3 - offer 1 OCIMS000015/icu", false),
+    ] {
+        assert_eq!(script.ledger.is_urgent(&script.parse_line(line).1), expected, "{line}");
+    }
+}
+
+#[test]
 fn higher_urgency_shortens_open_offers() {
     let script = run_table_with_referrals(
         "

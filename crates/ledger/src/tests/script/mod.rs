@@ -83,6 +83,12 @@ impl Script {
     /// Applies one line of a test table (without the `=> outcome` part) and returns the outcome,
     /// formatted as the tables write it.
     pub fn line(&mut self, line: &str) -> String {
+        let (moment, command) = self.parse_line(line);
+        self.apply(moment, command)
+    }
+
+    /// Returns a line's time and command, without applying the command.
+    pub fn parse_line(&self, line: &str) -> (Moment, Command) {
         let mut words = line.split_whitespace();
         let seconds = words.next().expect("a line must start with seconds");
         let moment = Moment::from_seconds(START_SECONDS + number(seconds));
@@ -107,7 +113,7 @@ impl Script {
             policy: None,
             operation,
         };
-        self.apply(moment, command)
+        (moment, command)
     }
 
     fn apply(&mut self, moment: Moment, command: Command) -> String {
