@@ -1,6 +1,7 @@
 //! The command line against a running cluster.
 
 mod audit;
+mod bench;
 mod catalogue;
 mod commands;
 mod interruption;

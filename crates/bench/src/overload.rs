@@ -59,9 +59,10 @@ impl TestBed {
         });
         let (load, emergencies) = tokio::join!(load, book_emergencies(&desk, &places, duration));
         let [searches, bookings] = load?;
+        let sent = searches.sent_per_second() / capacity.rate();
         let parameters = json!({
             "requested_per_second": rate,
-            "sent_to_capacity": (searches.sent_per_second() / capacity.rate() * 100.0).round() / 100.0,
+            "sent_to_capacity": (sent * 100.0).round() / 100.0,
             "elections": fetch_status(&desk.channel(0)).await?.term - term,
         });
         report(&searches.to_json("overload-search", &parameters));

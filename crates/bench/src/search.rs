@@ -53,7 +53,8 @@ impl TestBed {
                 report(&measured.to_json(
                     "search",
                     &json!({
-                        "in_flight": in_flight, "need": name, "facilities": args.scale.size.facilities,
+                        "in_flight": in_flight, "need": name,
+                        "facilities": args.scale.size.facilities,
                         "operation": "one search for the eight best places",
                     }),
                 ));

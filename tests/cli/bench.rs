@@ -1,0 +1,37 @@
+//! The benchmarks run to their end and report every measurement. Their figures are not checked.
+
+use crate::support::cluster::acquire_cluster_lock;
+use crate::support::program::{cupo, run};
+use serde_json::Value;
+
+/// Runs a benchmark at the smallest size, and returns the names of its measurements.
+fn measurement_names(arguments: &[&str]) -> Vec<String> {
+    let mut command = cupo(&["bench"]);
+    command.args(arguments).args(["--facilities", "100", "--for", "1s"]);
+    let name = |line: &str| {
+        let result: Value = serde_json::from_str(line).expect("a pipe gets lines of JSON");
+        assert!(result["operations"].as_u64() > Some(0), "nothing succeeded: {result}");
+        result["measurement"].as_str().expect("a result has a name").to_owned()
+    };
+    run(command).expect_success().lines().map(name).collect()
+}
+
+#[tokio::test]
+async fn production_benchmark_books_for_registered_people_with_a_token() {
+    let _lock = acquire_cluster_lock().await;
+    let arguments = ["production", "--people", "200", "--in-flight", "4"];
+    assert_eq!(measurement_names(&arguments), ["echo", "production"]);
+}
+
+#[tokio::test]
+async fn emergencies_are_booked_during_the_overload_benchmark() {
+    let _lock = acquire_cluster_lock().await;
+    let names = measurement_names(&["overload"]);
+    assert_eq!(names[3..], ["emergency-search", "emergency-booking"]);
+}
+
+#[test]
+fn comparison_with_a_missing_program_is_a_usage_error() {
+    let output = run(cupo(&["bench", "compare", "no-such-program"]));
+    assert!(output.code == Some(2) && output.err.contains("no-such-program"), "{output:?}");
+}
