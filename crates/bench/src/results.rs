@@ -25,12 +25,12 @@ sheet! {
             number.as_f64().map_or(Cell::Empty, cell)
         };
         let latency = &result["latency_micros"];
-        "measurement" t!("bench-column-measurement") => Cell::text(name_of(result));
-        "per_second" t!("bench-column-per-second") => decimal(&result["per_second"], 1.0, 0);
-        "median" t!("bench-column-median") => decimal(&latency["p50"], 1_000.0, 2);
-        "p99" t!("bench-column-p99") => decimal(&latency["p99"], 1_000.0, 2);
-        "failed" t!("bench-column-failed") => decimal(&result["failed"], 1.0, 0);
-        "details" t!("bench-column-details") => Cell::text(details(result));
+        "measurement" t!("column-bench-measurement") => Cell::text(name_of(result));
+        "per_second" t!("column-bench-per-second") => decimal(&result["per_second"], 1.0, 0);
+        "median" t!("column-bench-median") => decimal(&latency["p50"], 1_000.0, 2);
+        "p99" t!("column-bench-p99") => decimal(&latency["p99"], 1_000.0, 2);
+        "failed" t!("column-bench-failed") => decimal(&result["failed"], 1.0, 0);
+        "details" t!("column-bench-details") => Cell::text(details(result));
     }
 }
 
@@ -40,7 +40,7 @@ pub fn begin(format: Format) {
         let style = ProgressStyle::with_template("{spinner} {elapsed_precise} {wide_msg}");
         let progress = ProgressBar::new_spinner()
             .with_style(style.unwrap_or_else(|_| ProgressStyle::default_spinner()))
-            .with_message(t!(process::current(), "bench-progress-starting"));
+            .with_message(t!(process::current(), "cli-bench-starting"));
         progress.enable_steady_tick(Duration::from_millis(500));
         *pending_table() = Some(PendingTable { rows: Vec::new(), progress });
     }
@@ -54,7 +54,7 @@ pub fn report(result: &Value) {
     };
     rows.push(result_row(result));
     let (language, measurement) = (process::current(), name_of(result));
-    let message = t!(language, "bench-progress-measuring", measurement = measurement);
+    let message = t!(language, "cli-bench-measuring", measurement = measurement);
     progress.set_message(message);
 }
 
@@ -107,6 +107,9 @@ mod tests {
         let text = String::from_utf8(text).unwrap();
         let words = |line: &str| line.split_whitespace().collect::<Vec<_>>().join(" ");
         let lines: Vec<_> = text.lines().skip(1).map(words).collect();
-        assert_eq!(lines, ["unary 450 1.50 1.50 0 in_flight=64", "verify_to_echo ratio=0.5"]);
+        assert_eq!(
+            lines,
+            ["unary 450 1.50 1.50 0 in_flight=64", "verify_to_echo – – – – ratio=0.5"]
+        );
     }
 }

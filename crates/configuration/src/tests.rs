@@ -82,7 +82,7 @@ fn invalid_configuration_error_names_the_problem() {
     assert_rejected(
         &members("127.0.0.1:1", "0.0.0.0:2"),
         NODE_TOML,
-        "members: 0.0.0.0:2 is not within the addr",
+        "members: 0.0.0.0:2 is not within an address",
     );
     assert_rejected(
         &members("127.0.0.1:1", "127.0.0.1:1"),

@@ -220,3 +220,5 @@ cli-warning-detail = warning: { $detail }
 
 # Why a JSON file is invalid; $error is the library's message, in English, with line and column.
 cli-json-invalid = { $error }
+cli-bench-starting = starting the servers and loading the sample data
+cli-bench-measuring = measuring; last result: { $measurement }

@@ -33,14 +33,3 @@ help-bench-compare = Compare this program with another cupo program, in alternat
 help-bench-other-program = The other cupo program, such as that of an earlier release
 help-bench-overload = Emergency bookings while the leader gets more searches than it can serve
 help-bench-overload-factor = The load, as a multiple of what the leader can serve
-
-## The table of results.
-
-bench-column-measurement = measurement
-bench-column-per-second = per second
-bench-column-median = median (ms)
-bench-column-p99 = p99 (ms)
-bench-column-failed = failed
-bench-column-details = details
-bench-progress-starting = starting the servers and loading the sample data
-bench-progress-measuring = measuring; last result: { $measurement }

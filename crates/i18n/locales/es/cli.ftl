@@ -186,3 +186,5 @@ cli-key-context-error = el contexto guardado tiene un valor no válido en { $key
 cli-warning-detail = aviso: { $detail }
 
 cli-json-invalid = JSON no válido en la línea { $line }, columna { $column }
+cli-bench-starting = iniciando los servidores y cargando los datos de ejemplo
+cli-bench-measuring = midiendo; último resultado: { $measurement }

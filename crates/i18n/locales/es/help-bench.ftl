@@ -33,14 +33,3 @@ help-bench-compare = Compara este programa con otro programa de cupo, por turnos
 help-bench-other-program = El otro programa de cupo, por ejemplo el de una versión anterior
 help-bench-overload = Reservas de urgencia mientras el líder recibe más búsquedas de las que puede atender
 help-bench-overload-factor = La carga, como múltiplo de lo que el líder puede atender
-
-## The table of results.
-
-bench-column-measurement = medición
-bench-column-per-second = por segundo
-bench-column-median = mediana (ms)
-bench-column-p99 = p99 (ms)
-bench-column-failed = fallidas
-bench-column-details = detalles
-bench-progress-starting = iniciando los servidores y cargando los datos de ejemplo
-bench-progress-measuring = midiendo; último resultado: { $measurement }

@@ -230,7 +230,7 @@ mod tests {
             open_date: day(20),
             ..Default::default()
         };
-        let rows = [(2, "closure"), (5, "closure"), (15, "holiday"), (21, "open until")];
+        let rows = [(2, "closure"), (5, "closure"), (15, "holiday"), (21, "only through")];
         for (number, expected) in rows {
             let reason =
                 empty_day_reason(&schedule, &day(number)).expect("the day has a reason").en;

@@ -109,9 +109,9 @@ const HEADING: [Value<'_>; 3] = [Value::Text("clave"), Value::Text("nombre"), Va
 fn reads_first_visible_sheet_and_warns_of_others() {
     let table = |name| rows_xml(&[&HEADING, &["1", name].map(Value::Text)]);
     for (state, expected, warning) in [
-        ("hidden", "2 1/Nueva/", r#""Unidades"; not ["Portada"]"#),
-        ("veryHidden", "2 1/Nueva/", r#""Unidades"; not ["Portada"]"#),
-        ("visible", "2 1/Vieja/", r#""Portada"; not ["Unidades"]"#),
+        ("hidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
+        ("veryHidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
+        ("visible", "2 1/Vieja/", r#""Portada"; skipped sheets: ["Unidades"]"#),
     ] {
         let book = two_sheets((state, &table("Vieja")), &table("Nueva"), "");
         check(&book, &[expected]);
