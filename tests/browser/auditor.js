@@ -82,7 +82,10 @@ export const auditorTasks = {
     assert.doesNotMatch(summary, /desk:|auditor:/);
 
     await auditor.activate("Accesos inusuales", "header");
-    await auditor.expectText(/Consultó los datos de \d+ personas.*El umbral es 50/, "auditor-findings");
+    await auditor.expectText(
+      /Consultó los datos de \d+ personas.*El umbral es 50/,
+      "auditor-findings",
+    );
     await auditor.page.locator("[name=note]").first().focus();
     await auditor.submit("Depuración autorizada del padrón");
     await auditor.expectText("Revisión guardada");

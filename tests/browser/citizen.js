@@ -40,7 +40,10 @@ export async function bookSlot(citizen, card, patient) {
 /** @param {Visitor} citizen */
 export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.open(`${home}permissions`);
-  await citizen.expectText("Reservas que dependen de este consentimiento: 1", "citizen-permissions");
+  await citizen.expectText(
+    "Reservas que dependen de este consentimiento: 1",
+    "citizen-permissions",
+  );
   await citizen.activate("Revocar este consentimiento");
   await citizen.expectText("Requiere tu respuesta", "citizen-home");
   await citizen.activate(/./, ".card");

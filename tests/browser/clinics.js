@@ -162,7 +162,10 @@ export const clinicTasks = {
     await ward.page.selectOption("[name=on_holidays]:visible", "yes");
     const advanced = { first_date: date, buffer: "10", every_weeks: "2" };
     await submitForm(ward, "shift", { ...SUNDAYS, ...advanced, capacity: "dos" });
-    await ward.expectText("Pacientes por horario (1 si se omite): debe ser un número", "ward-shift");
+    await ward.expectText(
+      "Pacientes por horario (1 si se omite): debe ser un número",
+      "ward-shift",
+    );
     await submitForm(ward, "shift", { capacity: "2", first_date: "" });
     await ward.expectText("«Primer día» es obligatorio");
     await submitForm(ward, "shift", { first_date: date });

@@ -53,7 +53,10 @@ export const consentTasks = {
     await citizen.open("/web/citizen/");
     await citizen.activate("revísalos");
     await citizen.expand("No fui yo");
-    await citizen.expectText(/El personal de .* registró este consentimiento.*una sola reserva/, "citizen-not-me");
+    await citizen.expectText(
+      /El personal de .* registró este consentimiento.*una sola reserva/,
+      "citizen-not-me",
+    );
     await citizen.activate("Sí, reportarlo");
     await citizen.expectText("avisamos a auditoría");
     await citizen.activate("Decide si conservas");

@@ -95,7 +95,10 @@ export const guards = {
 
     const tap = { ...hiddenFields((await request(demo, "ward", "")).html, "tap"), tap: "0" };
     assert.equal((await request(demo, "ward", "tap", tap)).status, 303);
-    assert.match((await request(demo, "ward", "tap", tap)).html, /El conteo de camas acaba de cambiar/);
+    assert.match(
+      (await request(demo, "ward", "tap", tap)).html,
+      /El conteo de camas acaba de cambiar/,
+    );
 
     const { grants } = await demo.call("desk", "bookings", {
       legs: [{ candidates: [{ name: days[2].place }] }],

@@ -47,7 +47,10 @@ export const operatorTasks = {
     await operator.expectText("Todo el país · Hospitalización", "operations-country");
     assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,general,\d+,/m);
     await operator.activate("Sonora", "#beds");
-    await operator.expectText(/Sonora · Hospitalización.*80\s% de probabilidad/, "operations-state");
+    await operator.expectText(
+      /Sonora · Hospitalización.*80\s% de probabilidad/,
+      "operations-state",
+    );
     await operator.activate("Hospital", "#beds");
     await operator.expectText(/Últimas ocho semanas.*Por área/, "operations-hospital");
     const [header, ...days] = (await operator.download("Descargar historial")).trim().split("\n");
