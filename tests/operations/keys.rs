@@ -221,7 +221,7 @@ async fn rotation_copes_with_stopped_read_only_and_outdated_nodes() {
     assert_rejected(
         &run_keys_command(&cluster, "retire", &["--key-version", "1"]).await,
         "KEY_IN_USE",
-        "(1)",
+        "(people: 1;",
     );
     let rows =
         run_keys_command(&cluster, "retire", &["--key-version", "1", "--force"]).await.json();
