@@ -86,13 +86,13 @@ pub(crate) const CALLER_SHARE_DIVISOR: usize = 4;
 /// screen.
 pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
-/// The number of low-priority calls (searches and list pages) that a worker thread may start before
-/// it polls its sockets again. That many take about a millisecond, and their responses can share
-/// one write.
+/// The number of low-priority calls (searches and web pages) that a worker thread may start before
+/// it polls its sockets again. A larger batch delays bookings more, and a smaller one needs more
+/// system calls. Chosen, not measured.
 pub(crate) const LOW_PRIORITY_BATCH: usize = 8;
 
-/// The maximum searches of one kind that wait for the CPU, per worker thread: about a tenth of a
-/// second of work. A caller is better off trying another node than waiting longer.
+/// The maximum searches of one kind that wait for the CPU, per worker thread. Beyond it, a caller
+/// is better off trying another node. Chosen, not measured.
 pub(crate) const SEARCHES_WAITING_MAX: usize = 512;
 
 /// The number of new commitments that the quota check scans per step. The ledger is locked during
