@@ -99,7 +99,8 @@ async fn destroy_disks_and_restore(scenario: &mut Scenario, desk: &Desk, load: L
     let restored = scenario.restore(2, "").await;
     let live = live_commitments(&client(&scenario.terminal), 0, &desk.country).await;
     let live: BTreeSet<u64> = live.iter().map(|commitment| commitment.id).collect();
-    assert_eq!(acknowledged.difference(&live).collect::<Vec<_>>(), [&0; 0], "lost bookings");
+    let lost: Vec<_> = acknowledged.difference(&live).collect();
+    assert!(lost.is_empty(), "lost bookings: {lost:?}");
     restored
 }
 
