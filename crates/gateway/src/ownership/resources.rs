@@ -37,8 +37,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel Transfer Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
-        // Only the facility that hosts a visit may record its progress, even if another caller
-        // booked the visit.
+        // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral ReturnReferral;
         consent consent: RevokeConsent CountersignConsent;
