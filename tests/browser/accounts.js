@@ -96,6 +96,9 @@ export const accountTasks = {
     await fill(nurse, { password: PASSWORD, code: appCode(key, 1) });
     assert.match(nurse.page.url(), /\/web\/ward\/$/);
 
+    // A live page whose session has ended goes to the sign-in page by itself, which would interrupt
+    // the next `open`.
+    await nurse.open("about:blank");
     await manager.activate("Volver a las cuentas");
     await manager.expand(`Administrar ${username}`);
     await manager.expectText("último acceso", "accounts-list");
@@ -104,6 +107,7 @@ export const accountTasks = {
     await nurse.expectText("Entrar con mi cuenta");
     assert.notEqual(await register(nurse, (await shownLinks(manager))[0]), key);
 
+    await nurse.open("about:blank");
     await manager.activate("Volver a las cuentas");
     await manager.expand(`Administrar ${username}`);
     await manager.activate("Revocar la cuenta");
