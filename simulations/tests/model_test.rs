@@ -2,7 +2,7 @@
 //! those scenarios must reach nearly all outcomes, and every deliberate error in the model must be
 //! detected.
 
-use simulations::generate::STRESS_KIND_COUNT;
+use simulations::generate::{FIRST_CARE_SEED, STRESS_KIND_COUNT};
 use simulations::model::ModelMutant;
 use simulations::model_test::{Coverage, Failure, non_tick_command_count, replay, run, shrink};
 
@@ -50,6 +50,51 @@ fn every_model_mutant_is_detected() {
             first_failure.is_some(),
             "{mutant:?} was not detected within {SEEDS_PER_MUTANT_MAX} seeds"
         );
+    }
+}
+
+/// The outcomes that the scenarios about studies, medicines and documents must reach.
+const CARE_OUTCOMES: [(&str, &str); 19] = [
+    ("BookStudy", "Recorded NotAStudy StudyTooLate UnknownStudy NeedsPermission Taken OtherPerson"),
+    ("CancelStudy", "Plain UnknownStudy StudyCompleted"),
+    ("PutMedicines", "Plain RoleMissing"),
+    ("ReportStock", "Plain Stale UnknownMedicine CountedOutside DispensingOutOfRange"),
+    ("EnterLine", "Recorded LineExists ControlledMedicine NeedsPermission FacilityClosed"),
+    ("ReserveLine", "Facility NoStock LineClosed NeedsPermission"),
+    ("ReleaseLine", "Plain NotReserved"),
+    ("CancelLine", "Plain LineClosed UnknownLine"),
+    ("Dispense", "Plain NotReserved TooManyPacks NotRepresented NeedsPermission"),
+    ("UndoDispense", "Plain NothingToUndo"),
+    ("RecordLineNotice", "Plain UnknownLine"),
+    ("PublishDocument", "Recorded NeedsPermission"),
+    ("RemoveDocument", "Plain UnknownDocument"),
+    ("ReadDocuments", "Plain NeedsPermission"),
+    ("RequestDocument", "Recorded ReaderKeyMissing NeedsPermission DocumentNeedsConsent"),
+    ("SendDocument", "Plain WrongEnvelopeKey NeedsPermission"),
+    ("FetchDocument", "Plain DocumentNotSent NeedsPermission"),
+    ("DeclineDocument", "Plain UnknownDocumentRequest"),
+    ("CloseDocumentRequest", "Plain UnknownDocumentRequest"),
+];
+
+#[test]
+fn ledger_matches_model_on_studies_medicines_and_documents() {
+    let mut coverage = Coverage::default();
+    for seed in FIRST_CARE_SEED..FIRST_CARE_SEED + 16 {
+        let report = run(seed, COMMANDS_PER_SCENARIO, None);
+        assert!(report.failure.is_none(), "seed {seed}: {}", describe(report.failure));
+        coverage.add(&report.coverage);
+    }
+    let all = CARE_OUTCOMES.iter().flat_map(|(op, list)| list.split(' ').map(move |it| (op, it)));
+    let missing: Vec<_> = all.filter(|(op, it)| coverage.times_reached(op, it) == 0).collect();
+    assert!(missing.is_empty(), "outcomes that were not reached: {missing:?}");
+}
+
+#[test]
+fn every_medicine_mutant_is_detected() {
+    for mutant in ModelMutant::CARE {
+        let mut seeds = FIRST_CARE_SEED..FIRST_CARE_SEED + SEEDS_PER_MUTANT_MAX;
+        let detects = |seed| run(seed, COMMANDS_PER_MUTANT_RUN, Some(mutant)).failure.is_some();
+        assert!(seeds.any(detects), "{mutant:?} was not detected");
     }
 }
 

@@ -48,7 +48,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 34] = [
     ),
     (
         "fhir",
-        "auth calendar client errors geography i18n identity input ledger output wire",
+        "audit auth calendar client errors geography i18n identity input ledger output wire",
         "openraft sled governor clap",
     ),
     (

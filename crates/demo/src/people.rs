@@ -146,8 +146,8 @@ pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> 
 /// Builds a consent, given at a counter, to be booked at any institution.
 #[must_use]
 pub fn consent_request(person: Bytes) -> v1::GrantConsentRequest {
-    let purposes =
-        [v1::Purpose::Booking, v1::Purpose::Teleconsultation, v1::Purpose::ReferralDocuments];
+    use v1::Purpose::{Booking, Prescription, ReferralDocuments, Teleconsultation};
+    let purposes = [Booking, Teleconsultation, ReferralDocuments, Prescription];
     v1::GrantConsentRequest {
         person: Some(v1::PersonReference {
             person: Some(v1::person_reference::Person::Number(person)),

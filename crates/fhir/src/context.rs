@@ -23,8 +23,11 @@ pub use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 pub use wire::v1::catalogue_service_client::CatalogueServiceClient as Catalogue;
 pub use wire::v1::consent_service_client::ConsentServiceClient as Consents;
 use wire::v1::consistency::Want;
+pub use wire::v1::document_service_client::DocumentServiceClient as Documents;
+pub use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
 pub use wire::v1::people_service_client::PeopleServiceClient as People;
 pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
+pub use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 /// Calls an RPC and awaits its response. Omitted request fields get their defaults.
 macro_rules! rpc {
@@ -168,6 +171,15 @@ impl Context {
                 name,
                 &geography::STATES.each_ref().map(|it| it.clues_prefix).join(" | "),
             )
+        })
+    }
+
+    /// Rejects a body in which one of these fields has another value, or that forbids its order.
+    pub fn require_values(&self, values: &[(&str, &str)]) -> Result<()> {
+        let wrong = values.iter().copied().find(|(key, expected)| self.body[key] != *expected);
+        let negated = (self.body["doNotPerform"] == true).then_some(("doNotPerform", "false"));
+        wrong.or(negated).map_or(Ok(()), |(key, expected)| {
+            Err(Error::invalid(&format!("{}.{key}", self.resource_type), expected))
         })
     }
 

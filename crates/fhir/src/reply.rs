@@ -85,19 +85,24 @@ fn entries(context: &Context, resources: Vec<Value>) -> Vec<Value> {
     resources.into_iter().map(entry).collect()
 }
 
-/// Returns the result of an operation: a bundle of resources, and an outcome with any warnings.
-pub fn operation_result(context: &Context, resources: Vec<Value>, warnings: &[String]) -> Reply {
-    let (total, mut entries) = (resources.len(), entries(context, resources));
-    if !warnings.is_empty() {
-        let details = |text| json!({ "text": text });
-        let issue = |it| json!({ "severity": "warning", "code": "value", "details": details(it) });
-        let issues: Vec<Value> = warnings.iter().map(issue).collect();
-        entries.push(json!({
+/// Returns a bundle's entry for warnings, if there are any.
+fn warning_entry(warnings: &[String]) -> Option<Value> {
+    let details = |text| json!({ "text": text });
+    let issue = |it| json!({ "severity": "warning", "code": "value", "details": details(it) });
+    let issues: Vec<Value> = warnings.iter().map(issue).collect();
+    (!issues.is_empty()).then(|| {
+        json!({
             "fullUrl": Uuid::now_v7().urn().to_string(),
             "resource": { "resourceType": "OperationOutcome", "issue": issues },
             "search": { "mode": "outcome" },
-        }));
-    }
+        })
+    })
+}
+
+/// Returns the result of an operation: a bundle of resources, and an outcome with any warnings.
+pub fn operation_result(context: &Context, resources: Vec<Value>, warnings: &[String]) -> Reply {
+    let (total, mut entries) = (resources.len(), entries(context, resources));
+    entries.extend(warning_entry(warnings));
     resource(
         json!({ "resourceType": "Bundle", "type": "searchset", "total": total, "entry": entries }),
     )
@@ -112,12 +117,14 @@ pub struct Page {
     pub next: String,
     /// The parameter that names the patient by ID in links, in place of a CURP.
     pub patient: Option<(&'static str, Uuid)>,
+    /// Why the matches may be incomplete.
+    pub warning: Option<String>,
 }
 
 impl Page {
     /// Creates a page.
     pub fn new(resources: impl IntoIterator<Item = Value>, next: String) -> Self {
-        Self { resources: resources.into_iter().collect(), next, patient: None }
+        Self { resources: resources.into_iter().collect(), next, ..Self::default() }
     }
 
     /// Names the patient whom the search is about.
@@ -137,7 +144,9 @@ impl Page {
         let total = (current.is_empty() && self.next.is_empty()).then_some(self.resources.len());
         let mut bundle =
             json!({ "resourceType": "Bundle", "type": "searchset", "total": total, "link": links });
-        bundle["entry"] = entries(context, self.resources).into();
+        let mut entries = entries(context, self.resources);
+        entries.extend(warning_entry(self.warning.as_slice()));
+        bundle["entry"] = entries.into();
         resource(bundle)
     }
 

@@ -6,8 +6,8 @@ use crate::error::Result;
 use crate::parameters::{PAGE, Parameter};
 use crate::reply::Reply;
 use crate::resources::{
-    appointment, audit_event, bed_capacity, booking, consent, facility, find, patient, referral,
-    service, slot, task,
+    appointment, audit_event, bed_capacity, booking, consent, document, facility, find, medication,
+    patient, service, service_request, slot, task,
 };
 use futures::future::BoxFuture;
 use http::Method;
@@ -110,13 +110,24 @@ pub static ROUTES: &[Route] = &[
     route!("Appointment", FIND, find::find, find::PARAMETERS),
     route!("Appointment", HOLD, booking::hold, booking::HOLD_PARAMETERS),
     route!("Appointment", BOOK, booking::book, booking::BOOK_PARAMETERS),
-    route!("ServiceRequest", Read, referral::read),
-    route!("ServiceRequest", Search, referral::search, referral::SEARCH),
-    route!("ServiceRequest", Create, referral::create),
-    route!("ServiceRequest", Update, referral::update),
+    route!("ServiceRequest", Read, service_request::read),
+    route!("ServiceRequest", Search, service_request::search, service_request::SEARCH),
+    route!("ServiceRequest", Create, service_request::create),
+    route!("ServiceRequest", Update, service_request::update),
     route!("Task", Read, task::read),
     route!("Task", Search, task::search, task::SEARCH),
     route!("Task", Update, task::update),
+    route!("MedicationRequest", Read, medication::read_request),
+    route!("MedicationRequest", Search, medication::search, medication::SEARCH),
+    route!("MedicationRequest", Create, medication::create_request),
+    route!("MedicationRequest", Update, medication::update_request),
+    route!("MedicationDispense", Read, medication::read_dispense),
+    route!("MedicationDispense", Search, medication::search, medication::SEARCH),
+    route!("MedicationDispense", Create, medication::create_dispense),
+    route!("DocumentReference", Read, document::read),
+    route!("DocumentReference", Search, document::search, document::SEARCH),
+    route!("DocumentReference", Create, document::create),
+    route!("DocumentReference", Update, document::update),
     route!("Consent", Read, consent::read),
     route!("Consent", Search, consent::search, consent::SEARCH),
     route!("AuditEvent", Search, audit_event::search, audit_event::SEARCH),

@@ -25,6 +25,17 @@ pub fn system(name: &str) -> String {
     format!("https://cupo.mx/fhir/CodeSystem/{name}")
 }
 
+/// Returns the URL of one of cupo's identifier systems.
+pub fn identifier_system(name: &str) -> String {
+    format!("https://cupo.mx/fhir/sid/{name}")
+}
+
+/// Returns the value of a resource's identifier in one of cupo's identifier systems.
+pub fn identifier_in<'a>(resource: &'a Value, name: &str) -> Option<&'a str> {
+    let system = identifier_system(name);
+    items(&resource["identifier"]).iter().find(|it| it["system"] == system)?["value"].as_str()
+}
+
 /// Returns a CodeableConcept with one code of one of HL7's code systems.
 pub fn hl7_concept(system: &str, code: &str) -> Value {
     let system = format!("http://terminology.hl7.org/CodeSystem/{system}");
@@ -66,6 +77,14 @@ pub const REFUSAL: CodeSystem = CodeSystem { name: "offer-refusal", label: label
 /// Statuses of a hold or booking.
 pub const BOOKING_STATUS: CodeSystem =
     CodeSystem { name: "booking-status", label: labels::commitment_status };
+/// Statuses of a study.
+pub const STUDY_STATUS: CodeSystem =
+    CodeSystem { name: "study-status", label: labels::study_status };
+/// Statuses of a prescription line.
+pub const LINE_STATUS: CodeSystem = CodeSystem { name: "line-status", label: labels::line_status };
+/// Kinds of document.
+pub const DOCUMENT_KIND: CodeSystem =
+    CodeSystem { name: "document-kind", label: labels::document_kind };
 
 impl CodeSystem {
     /// Returns the code system's URL.
@@ -175,6 +194,11 @@ pub fn reference(resource: &str, id: impl std::fmt::Display) -> Value {
         id if id.is_empty() => Value::Null,
         id => json!({ "reference": format!("{resource}/{id}") }),
     }
+}
+
+/// Returns a Reference to a facility's Organization; null for none.
+pub fn organization(facility: Option<&v1::FacilitySummary>) -> Value {
+    reference("Organization", facility.map_or("", |it| ids::clues_of(&it.name)))
 }
 
 /// Returns a Reference to a patient; null for an anonymous one.

@@ -424,3 +424,21 @@ pub const CALENDAR_PERSON_PAST_SECONDS: u64 = 90 * 24 * 60 * 60;
 
 /// The maximum pages that a calendar reads from the history index for one query.
 pub const CALENDAR_HISTORY_PAGES_MAX: usize = 40;
+
+/// The maximum pairs that a search for a study returns. Each pair costs one search.
+pub(crate) const STUDY_OPTIONS_MAX: usize = 10;
+
+/// The maximum pharmacies that a search returns, of the patient's institution and of the others.
+pub(crate) const PHARMACIES_MAX: usize = 32;
+
+/// The default radius of a search for pharmacies.
+pub(crate) const PHARMACY_RADIUS_METRES_DEFAULT: u32 = 100_000;
+
+/// The maximum bytes of a search of the catalogue of medicines.
+pub(crate) const MEDICINE_QUERY_BYTES_MAX: usize = 200;
+
+/// A shortage of fewer lines is not published, because it could identify a patient.
+pub(crate) const SHORTAGE_LINES_MIN: u32 = 5;
+
+/// The days for which a prescription is valid, unless its line says otherwise.
+pub(crate) const LINE_DAYS_DEFAULT: u16 = 30;

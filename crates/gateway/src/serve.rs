@@ -19,9 +19,9 @@ use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, CapacityHandler,
-    CatalogueHandler, ClusterHandler, ConsentHandler, DebugHandler, DetailsHandler, HealthHandler,
-    Messages, OccupancyHandler, PeopleHandler, PolicyHandler, ReferralHandler, SettingsHandler,
-    StaffHandler,
+    CareHandler, CatalogueHandler, ClusterHandler, ConsentHandler, DebugHandler, DetailsHandler,
+    HealthHandler, Messages, OccupancyHandler, PeopleHandler, PolicyHandler, ReferralHandler,
+    SettingsHandler, StaffHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -51,7 +51,9 @@ use wire::v1::cluster_service_server::ClusterServiceServer;
 use wire::v1::consent_service_server::ConsentServiceServer;
 use wire::v1::debug_service_server::DebugServiceServer;
 use wire::v1::details_service_server::DetailsServiceServer;
+use wire::v1::document_service_server::DocumentServiceServer;
 use wire::v1::health_service_server::HealthServiceServer;
+use wire::v1::medicine_service_server::MedicineServiceServer;
 use wire::v1::message_service_server::MessageServiceServer;
 use wire::v1::occupancy_service_server::OccupancyServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
@@ -59,6 +61,7 @@ use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
 use wire::v1::settings_service_server::SettingsServiceServer;
 use wire::v1::staff_service_server::StaffServiceServer;
+use wire::v1::study_service_server::StudyServiceServer;
 use workers::{Executor, ServiceIndexCache};
 
 /// An error that prevents or ends serving.
@@ -207,6 +210,9 @@ impl Gateway {
             .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(StudyServiceServer(CareHandler), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(MedicineServiceServer(CareHandler), CAPACITY_BYTES_MAX))
+            .add_service(admitted!(DocumentServiceServer(CareHandler), PERMISSION_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)
             // Also serve `v1alpha` reflection, because the Python gRPC client still requests that

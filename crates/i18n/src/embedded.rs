@@ -17,13 +17,13 @@ macro_rules! areas {
 /// The name of each Fluent file and its contents in each language. The list is sorted by name, so
 /// if several names are prefixes of a message id, the last of them is the longest.
 const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
-    "account" "agent" "api" "auth" "backup" "cli" "client" "column" "config" "debug" "demo"
-    "details" "document" "fact" "fhir" "field" "health" "help" "help-agent" "help-bench"
+    "account" "agent" "api" "auth" "backup" "care" "cli" "client" "column" "config" "debug"
+    "demo" "details" "document" "fact" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "input" "member" "message" "node" "notice"
     "occupancy" "output" "problem" "reason" "reminder" "settings" "setup" "staff" "system" "toml"
-    "triage" "usage" "web" "web-account" "web-auditor" "web-booking" "web-citizen" "web-clinic"
-    "web-desk" "web-front" "web-message" "web-operator" "web-patient" "web-ward" "word"
+    "triage" "usage" "web" "web-account" "web-auditor" "web-booking" "web-care" "web-citizen"
+    "web-clinic" "web-desk" "web-front" "web-message" "web-operator" "web-patient" "web-ward" "word"
 };
 
 static BUNDLES: [Texts<OnceLock<Bundle>>; FLUENT_SOURCES.len()] =

@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 type Variables = BTreeSet<String>;
 
 /// Prefixes of the messages whose arguments are only known at run time, not at the call site.
-const DYNAMIC_ARGUMENT_PREFIXES: [&str; 6] = [
+const DYNAMIC_ARGUMENT_PREFIXES: [&str; 7] = [
+    "care-reason-",
     "reason-",
     "account-reason-",
     "backup-reason-",

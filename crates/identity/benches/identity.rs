@@ -99,7 +99,11 @@ fn bench_revocation_lists(c: &mut Criterion) {
 fn bench_envelopes(c: &mut Criterion) {
     let facility = Clues::parse("OCIMB001234").expect("valid CLUES");
     let key = FacilityKey::generate(facility, &bytes(9));
-    let destination = Destination { commitment: CommitmentId(42), facility, person: person(7) };
+    let destination = Destination {
+        subject: identity::Subject::Booking(CommitmentId(42)),
+        facility,
+        person: person(7),
+    };
     let note = [7; 2_048];
     let seal = |fresh| {
         seal(&note, &key.public(), &destination, fresh).expect("the note fits in an envelope")

@@ -36,7 +36,7 @@ pub use curp::Curp;
 pub use day::Day;
 pub use details::Binding;
 pub use envelope::{
-    Destination, Envelope, FacilityKey, FacilityPublicKey, Fingerprint, open, seal,
+    Destination, Envelope, FacilityKey, FacilityPublicKey, Fingerprint, Subject, open, seal,
 };
 pub use error::{
     Bilingual, CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, NssError,

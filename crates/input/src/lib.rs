@@ -14,6 +14,7 @@ pub mod holidays;
 pub mod icalendar;
 pub mod import;
 pub mod location;
+pub mod medicines;
 pub mod normalize;
 pub mod policy;
 pub mod service;

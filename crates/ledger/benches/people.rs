@@ -90,7 +90,7 @@ impl PeopleBench {
         let rule = |basis, actions| Rule {
             basis,
             actions,
-            purposes: Purposes::ALL,
+            purposes: Purposes::BASE,
             from: Moment::ZERO,
             until: Moment::MAX,
         };
@@ -124,7 +124,7 @@ impl PeopleBench {
         let consents = CONSENT_COUNT.min(self.people);
         let grant = |n| {
             let scope = Scope {
-                purposes: Purposes::ALL,
+                purposes: Purposes::BASE,
                 institutions: Vec::new(),
                 from: Moment::ZERO,
                 until,

@@ -16,6 +16,8 @@ impl ApplyContext<'_> {
         let person =
             |id: &CommitmentId| self.state.find_commitment(*id).ok().and_then(|c| c.person);
         let patient = |id: &ReferralId| self.state.referrals.find(*id).ok().and_then(|r| r.person);
+        let owed_to = |id| self.state.care.lines.get(id).map(|line| line.person);
+        let about = |id| self.state.care.requests.get(id).map(|request| request.person);
         let (person, action) = match operation {
             Operation::MakeOffers(operation) => (patient(&operation.referral), operation.action()),
             Operation::AnswerOffer(operation) => (patient(&operation.referral), Action::Book),
@@ -41,6 +43,15 @@ impl ApplyContext<'_> {
             Operation::ReleaseEnvelope(operation) => {
                 (person(&operation.commitment), Action::Disclose)
             }
+            Operation::BookStudy(operation) => (Some(operation.person), Action::Book),
+            Operation::EnterLine(operation) => (Some(operation.person), Action::Book),
+            Operation::ReserveLine(operation) => (owed_to(operation.line), Action::Book),
+            Operation::Dispense(operation) => (owed_to(operation.line), Action::Receive),
+            Operation::PublishDocument(operation) => (Some(operation.person), Action::Disclose),
+            Operation::ReadDocuments(operation) => (Some(operation.person), Action::Disclose),
+            Operation::RequestDocument(operation) => (Some(operation.person), Action::Disclose),
+            Operation::SendDocument(operation) => (about(operation.request), Action::Disclose),
+            Operation::FetchDocument(operation) => (about(operation.request), Action::Disclose),
             _ => return,
         };
         self.record_denial(person, action, rejection);
@@ -56,6 +67,7 @@ impl ApplyContext<'_> {
         let Some(denial) = rejection.denial() else { return };
         let institution = match rejection {
             Rejection::NeedsPermission { institution, .. }
+            | Rejection::DocumentNeedsConsent { institution, .. }
             | Rejection::AwaitingDecision { institution, .. } => Some(*institution),
             _ => None,
         };

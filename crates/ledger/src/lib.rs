@@ -41,6 +41,7 @@ pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
 pub use digest::{Digest, Digester, Digestible, record_hash};
+pub use events::care::{CareChange, CareEvent};
 pub use events::details::DetailsEvent;
 pub use events::read::ReadEvent;
 pub use events::referral::ReferralEvent;
@@ -55,7 +56,8 @@ pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
 pub use recovery::withdrawals::Withdrawal;
 pub use rejection::{Denial, Rejection};
 pub use state::{
-    AgendaOpening, CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Stream,
+    AgendaOpening, CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Row, Shortage,
+    Stream, Table,
 };
 
 #[cfg(test)]

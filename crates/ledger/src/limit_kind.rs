@@ -139,6 +139,18 @@ pub enum Limit {
     Details = 140,
     /// The number of days for which patient details are retained.
     DetailsDays = 141,
+    /// The number of studies, in total or of one person, or the time that a result takes.
+    Studies = 170,
+    /// The number of medicines in the catalogue or in one command, or a medicine's group.
+    Medicines = 171,
+    /// The number of prescription lines, in total or of one person.
+    Lines = 172,
+    /// The packs or the validity of a prescription line.
+    LineTerms = 173,
+    /// The number of pointers in the document index.
+    Documents = 174,
+    /// The number of document requests, in total or about one person, or their envelopes' size.
+    DocumentRequests = 175,
 }
 
 numbered!(Limit:
@@ -149,4 +161,5 @@ numbered!(Limit:
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
-    LoginsEnded, Schedule, Waiters, WaitingTime, Visits, Details, DetailsDays);
+    LoginsEnded, Schedule, Waiters, WaitingTime, Visits, Details, DetailsDays,
+    Studies, Medicines, Lines, LineTerms, Documents, DocumentRequests);

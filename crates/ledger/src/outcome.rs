@@ -98,6 +98,11 @@ pub enum Done {
         /// A bit mask of the visits that were booked, with the first visit as the lowest bit.
         booked: u64,
     },
+    /// The ID of a study, prescription line, document or document request.
+    Recorded {
+        /// The ID.
+        id: u64,
+    },
 }
 
 /// The commitments granted by one command.

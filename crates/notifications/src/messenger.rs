@@ -31,13 +31,18 @@ pub struct OutgoingMessage {
     pub id: String,
     /// The phone number in E.164 form, or the e-mail address.
     pub to: String,
-    /// `confirmation`, `reminder`, `offer`, `change`, `cancellation` or `code`.
+    /// `confirmation`, `reminder`, `offer`, `change`, `cancellation`, `code` or `pickup`.
     pub kind: &'static str,
     /// The language of the text.
     #[serde(serialize_with = "language_tag")]
     pub language: Language,
     /// The text.
     pub text: String,
+}
+
+impl OutgoingMessage {
+    /// The kind of a message about a reserved medicine.
+    pub const PICKUP: &str = "pickup";
 }
 
 fn language_tag<S: serde::Serializer>(language: &Language, out: S) -> Result<S::Ok, S::Error> {
@@ -86,7 +91,10 @@ impl Messenger {
     pub fn send(&self, medium: Medium, message: &OutgoingMessage) -> Result<(), DeliveryError> {
         match (medium, &self.mail, &self.gateway) {
             (Medium::Mail, Some(mail), _) => {
-                let subject = t!(message.language, "cli-appointment");
+                let subject = match message.kind {
+                    OutgoingMessage::PICKUP => t!(message.language, "care-message-subject"),
+                    _ => t!(message.language, "cli-appointment"),
+                };
                 mail.send(&message.id, &message.to, subject, &message.text)
             }
             (Medium::Phone, _, Some(gateway)) => {

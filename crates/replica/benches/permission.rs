@@ -224,7 +224,7 @@ async fn bootstrap(node: &Replica) {
     let until = now().plus_seconds(365 * 86_400);
     let grant = |number| {
         let institutions = Vec::new();
-        let scope = Scope { purposes: Purposes::ALL, institutions, from: Moment::ZERO, until };
+        let scope = Scope { purposes: Purposes::BASE, institutions, from: Moment::ZERO, until };
         let (channel, witness) = (Channel::Counter, Some(1));
         Operation::GrantConsent(GrantConsent {
             person: person(number),
@@ -241,7 +241,7 @@ fn policy() -> Policy {
     let rule = |basis| Rule {
         basis,
         actions: Actions::ALL,
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         from: Moment::ZERO,
         until: Moment::MAX,
     };

@@ -6,7 +6,8 @@
 //! changes to the query that would find a better place. In `referrals/`, [`plan()`] decides what to
 //! propose, `search_radius/` how far to search, `overcapacity/` when to use a full ward,
 //! `plan_nearer_bed` whether a patient who got worse should go somewhere nearer, and
-//! [`DispatchQueue`] and `competing/` which referral is served next.
+//! [`DispatchQueue`] and `competing/` which referral is served next. [`find_pharmacies`] finds
+//! the stock of a medicine.
 //!
 //! Invariants: the same index, view, query and time give the same ranking on every machine; the
 //! first candidate has the lowest cost in the country; ranking only reads, so it can be stale but
@@ -16,12 +17,14 @@
 
 mod geo;
 pub mod limits;
+mod pharmacies;
 mod ranking;
 mod referrals;
 
 pub use geo::service_index::ServiceIndex;
 pub use geo::sphere::distance_metres;
 pub use geo::travel_time::MeasuredTravelTimes;
+pub use pharmacies::{PharmacyCandidate, PharmacyQuery, find_pharmacies};
 pub use ranking::candidate::Candidate;
 pub use ranking::cost::{Cost, CostInputs};
 pub use ranking::exclusion::{Exclusion, ExclusionCounts};

@@ -3,8 +3,8 @@
 //!
 //! The entry point is [`WebUi`]. A request gets a context (`request`), is authenticated (`login`),
 //! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. They
-//! share `components`. Their texts are the `web-*` messages of the `i18n` crate, and `translation`
-//! loads additional languages.
+//! share `components`, and the pages of `care`. Their texts are the `web-*` messages of the `i18n`
+//! crate, and `translation` loads additional languages.
 //!
 //! Invariants: a page can read and do only what the user's session may, because it calls the
 //! services with that session; every page works without JavaScript; no URL identifies a person; a
@@ -19,6 +19,7 @@ mod request;
 
 mod accounts;
 mod auditor;
+mod care;
 mod citizen;
 mod components;
 mod desk;

@@ -101,6 +101,7 @@ impl WebUi {
         }
         match portal {
             _ if accounts::handles(context) => accounts::route(context),
+            _ if crate::care::handles(context) => crate::care::route(context),
             Portal::Citizen => citizen::route(context),
             Portal::Desk => desk::route(context),
             Portal::Ward => ward::route(context),

@@ -39,6 +39,7 @@ pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
                     (outcome.released, outcome.undecided) = (Some(*released), Some(*undecided));
                 }
                 Done::Order(id) => outcome.number = Some(id.0),
+                Done::Recorded { id } => outcome.number = Some(*id),
                 Done::Policy(version) => outcome.number = Some(version.0.into()),
                 Done::Referral { referral, commitment, .. } => {
                     outcome.number = Some(referral.0);

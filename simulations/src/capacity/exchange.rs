@@ -59,7 +59,7 @@ impl ExchangeMode {
         let rule = |basis, actions| Rule {
             basis,
             actions,
-            purposes: Purposes::ALL,
+            purposes: Purposes::BASE,
             from: Moment::ZERO,
             until: Moment::MAX,
         };

@@ -4,7 +4,7 @@
 
 use super::clients::people::PEOPLE_COUNT;
 use super::country::clues;
-use identity::{Curp, Destination, FacilityKey, Identifier, Keys, RandomBytes, seal};
+use identity::{Curp, Destination, FacilityKey, Identifier, Keys, RandomBytes, Subject, seal};
 use ledger::model::{CommitmentId, Link, PersonId, Sealed};
 use std::num::{NonZeroU8, NonZeroU128};
 use std::sync::OnceLock;
@@ -54,7 +54,8 @@ pub fn sealed_envelope() -> (Sealed, [u8; 32]) {
         let facility = clues(0);
         let key = FacilityKey::generate(facility, &RandomBytes::new([11; 32]));
         let person = PersonId(NonZeroU128::MIN);
-        let destination = Destination { commitment: CommitmentId(0), facility, person };
+        let destination =
+            Destination { subject: Subject::Booking(CommitmentId(0)), facility, person };
         let patient = format!("{{\"nombre\":\"Josefa {NAME_CANARY}\",\"curp\":\"{}\"}}", curp(0));
         let sealed =
             seal(patient.as_bytes(), &key.public(), &destination, RandomBytes::new([12; 64]));

@@ -4,6 +4,7 @@ use super::checkers::{Checker, RunEvidence, Violation, check};
 use super::clients::citizens::CITIZENS;
 use super::clients::clinic::CLINIC_STAFF;
 use super::clients::desk::{ClientContext, Desk};
+use super::clients::pharmacies::PHARMACIES;
 use super::clients::referrals::REFERRERS;
 use super::clients::registry::{add_capacity, vary_capacity};
 use super::clients::visitor::run_visitors;
@@ -195,6 +196,7 @@ fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks,
     tokio::spawn(vary_capacity(context.clone(), seed.stream("registry"), until));
     tokio::spawn(CLINIC_STAFF.run(context.clone(), seed.stream("clinic"), until));
     tokio::spawn(REFERRERS.run(context.clone(), seed.stream("referrals"), until));
+    tokio::spawn(PHARMACIES.run(context.clone(), seed.stream("pharmacies"), until));
     let mut wards = Tasks::new();
     for facility in 0..FACILITY_COUNT {
         let rng = seed.stream(&format!("ward {facility}"));

@@ -19,8 +19,8 @@ impl CommandDraft<'_> {
             0 => Purposes(0),
             1 => Purposes(Purposes::ALL.0 + 1),
             2..10 => Purposes(Purpose::Booking as u8 | Purpose::Teleconsultation as u8),
-            10..14 => self.rng.one_of(Purpose::ALL).into(),
-            _ => Purposes::ALL,
+            10..14 => self.base_purpose().into(),
+            _ => Purposes::BASE,
         };
         let institutions = match self.rng.below(30) {
             0 => vec![self.institution(); SCOPE_INSTITUTIONS_MAX + 1],

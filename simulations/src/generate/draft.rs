@@ -5,7 +5,7 @@ use crate::model::{Commitment, Model};
 use ledger::Operation;
 use ledger::model::{
     AddedField, Author, CallerContext, CommitmentId, Ending, FacilityId, Feature, Moment, Place,
-    Role, ServiceId, SlotId, Status, Text,
+    Purpose, Purposes, Role, ServiceId, SlotId, Status, Text,
 };
 
 /// The context for generating one command.
@@ -163,6 +163,11 @@ impl CommandDraft<'_> {
             3 => Moment::from_micros(now + 1),
             _ => Moment::ZERO,
         }
+    }
+
+    /// Picks one of the purposes that every feature level has.
+    pub fn base_purpose(&mut self) -> Purpose {
+        Purpose::ALL[self.rng.below(Purposes::BASE.0.count_ones()) as usize]
     }
 
     /// Picks a reason, sometimes an empty one.

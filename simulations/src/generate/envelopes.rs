@@ -3,7 +3,7 @@
 use super::catalogue::clues;
 use super::draft::{CommandDraft, is_booked};
 use ledger::Operation;
-use ledger::model::{AddedField, CommitmentId, Fingerprint, Purpose, Sealed};
+use ledger::model::{AddedField, CommitmentId, Fingerprint, Sealed};
 use ledger::operations::{
     AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
 };
@@ -72,7 +72,7 @@ impl CommandDraft<'_> {
 
     pub fn disclose(&mut self) -> Operation {
         let institution = (!self.rng.once_in(6)).then(|| self.institution());
-        let purpose = self.rng.one_of(Purpose::ALL);
+        let purpose = self.base_purpose();
         Operation::Disclose(Disclose { person: self.random_person(), institution, purpose })
     }
 }

@@ -7,6 +7,7 @@
 mod accounts;
 mod agendas;
 mod bookings;
+mod care;
 mod catalogue;
 mod consents;
 mod details;
@@ -44,6 +45,8 @@ pub const START_SECONDS: u64 = 1_800_000_000;
 /// The cluster's incarnation in every scenario: the number that distinguishes a cluster from one
 /// restored from its backup.
 pub const INCARNATION: u64 = 7;
+/// From this seed on, most of a scenario's commands concern studies, medicines and documents.
+pub const FIRST_CARE_SEED: u64 = 1 << 32;
 /// Mean number of entries between two scenes. A scene is a short scripted sequence that random
 /// commands would rarely produce.
 const MEAN_ENTRIES_PER_SCENE: u32 = 16;
@@ -206,6 +209,13 @@ impl Generator {
         let mut draft = CommandDraft { rng: &mut self.rng, model, now: moment };
         if self.entries <= 2 {
             return Entry { moment, commands: draft.bootstrap_commands(self.entries == 1) };
+        }
+        if self.seed >= FIRST_CARE_SEED {
+            // These scenarios have no stress sequence.
+            self.stress_done = true;
+            if let Some(entry) = draft.care_entry() {
+                return entry;
+            }
         }
         if self.entries >= stress::stress_start_entry(self.seed) && !self.stress_done {
             self.stress_done = true;

@@ -106,7 +106,7 @@ impl CommandDraft<'_> {
             self.model.level.supports(Feature::ConsentEvidence) && self.rng.once_in(3);
         let stores_details =
             self.model.level.supports(Feature::PatientDetails) && !self.rng.once_in(5);
-        let purposes = [Purposes(0), Purpose::Booking.into(), Purposes::ALL];
+        let purposes = [Purposes(0), Purpose::Booking.into(), Purposes::BASE];
         let evidence = sets_evidence.then(|| EvidenceRules {
             staff_statement: self.rng.one_of(purposes),
             countersigned: self.rng.one_of(purposes),
@@ -221,7 +221,7 @@ pub(super) const fn permissive_rule(basis: BasisKind) -> Rule {
     Rule {
         basis,
         actions: Actions::ALL,
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         from: Moment::ZERO,
         until: Moment::MAX,
     }

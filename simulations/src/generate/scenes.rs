@@ -242,7 +242,7 @@ impl CommandDraft<'_> {
 /// Returns a long-lasting scope for all purposes, starting now.
 fn full_scope(now: Moment) -> Scope {
     Scope {
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         institutions: Vec::new(),
         from: now,
         until: now.plus_seconds(90 * 86_400),

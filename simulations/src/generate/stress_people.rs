@@ -147,7 +147,7 @@ impl CommandDraft<'_> {
     fn many_commitments_on_one_consent(&self, bed: ServiceId) -> Vec<Command> {
         let person = person_number(FIRST_PERSON + 1);
         let mut commands = vec![register(1, PersonStatus::Registered)];
-        commands.push(self.consent_command(person, Purposes::ALL));
+        commands.push(self.consent_command(person, Purposes::BASE));
         commands.extend(vec![request_bed(person, bed, Terms::Book); COMMITMENTS_PER_BASIS_MAX + 1]);
         commands.push(merge(1, 0));
         // This consent's ID follows those of the consents granted in `many_consents`.
@@ -188,7 +188,7 @@ impl CommandDraft<'_> {
     fn many_orders(&self) -> Vec<Command> {
         let order = EnterOrder {
             person: person_number(FIRST_PERSON + 3),
-            scope: self.default_scope(Purposes::ALL),
+            scope: self.default_scope(Purposes::BASE),
             issuer: Text::new("Juzgado 3").unwrap_or_default(),
             case: Text::new("118/2027").unwrap_or_default(),
         };

@@ -5,6 +5,7 @@
 
 mod accounts;
 mod bookings;
+mod care;
 mod catalogue;
 pub(crate) mod consent;
 mod messages;
@@ -19,6 +20,7 @@ mod staff;
 mod time;
 mod wards;
 
+pub use care::Care;
 pub use ledger::Applied;
 pub use mutant::ModelMutant;
 pub use people::Person;
@@ -33,7 +35,7 @@ use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Case, CaseSummary, Clues,
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
     FacilityId, FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment,
-    Order, OrderId, PersonDetails, PersonId, Policy, Referral, ReferralId, Representation,
+    Order, OrderId, PersonDetails, PersonId, Policy, Purpose, Referral, ReferralId, Representation,
     Revision, Role, ServiceId,
 };
 use ledger::{Command, Done, Operation, Outcome, Rejection};
@@ -116,6 +118,8 @@ pub struct Model {
     pub envelopes: BTreeMap<CommitmentId, Envelope>,
     /// Open and recently closed referrals, by ID.
     pub referrals: BTreeMap<ReferralId, Referral>,
+    /// Studies, medicines and documents.
+    pub care: Care,
     /// The next referral ID.
     pub next_referral: u64,
     /// For each author whose access tokens were revoked, the time of the revocation.
@@ -140,6 +144,31 @@ macro_rules! operations {
             $(Operation::$name(execute) => $model.$how(execute),)*
             $($others)*
         }
+    };
+}
+
+/// The pattern of every operation on a study, a medicine or a document.
+macro_rules! care_operation {
+    () => {
+        Operation::BookStudy(_)
+            | Operation::CancelStudy(_)
+            | Operation::PutMedicines(_)
+            | Operation::ReportStock(_)
+            | Operation::EnterLine(_)
+            | Operation::ReserveLine(_)
+            | Operation::ReleaseLine(_)
+            | Operation::CancelLine(_)
+            | Operation::Dispense(_)
+            | Operation::UndoDispense(_)
+            | Operation::RecordLineNotice(_)
+            | Operation::PublishDocument(_)
+            | Operation::RemoveDocument(_)
+            | Operation::ReadDocuments(_)
+            | Operation::RequestDocument(_)
+            | Operation::SendDocument(_)
+            | Operation::FetchDocument(_)
+            | Operation::DeclineDocument(_)
+            | Operation::CloseDocumentRequest(_)
     };
 }
 
@@ -199,7 +228,9 @@ impl Model {
             return Err(Rejection::UpgradeUnfinished { level });
         }
         self.check_representative(operation)?;
-        self.execute(operation)
+        let done = self.execute(operation);
+        self.offer_freed_stock();
+        done
     }
 
     fn execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
@@ -254,6 +285,7 @@ impl Model {
             }
             Operation::RecordExport(operation) => self.record_export(operation.kind),
             Operation::ReadList(_) => Ok(Done::Plain),
+            care_operation!() => self.execute_care(operation),
         )
     }
 
@@ -312,6 +344,16 @@ impl Model {
 /// Returns the lowest feature level that supports an operation.
 fn required_level(operation: &Operation) -> u16 {
     match operation {
+        care_operation!() => 9,
+        Operation::GrantConsent(it) if it.scope.purposes.has(Purpose::Records) => 9,
+        Operation::EnterOrder(it) if it.scope.purposes.has(Purpose::Records) => 9,
+        Operation::Disclose(it) if it.purpose == Purpose::Records => 9,
+        Operation::RecordRead(it) if it.purpose == Purpose::Records => 9,
+        Operation::PutPolicy(it)
+            if it.policy.rules.iter().any(|rule| rule.purposes.has(Purpose::Records)) =>
+        {
+            9
+        }
         Operation::CancelSeries(_) | Operation::TransferSeries(_) => 9,
         Operation::Correct(operation)
             if matches!(operation.ended, Some(ledger::model::Ending::Cancelled)) =>

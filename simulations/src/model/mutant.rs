@@ -142,6 +142,14 @@ pub enum ModelMutant {
     /// A patient's waiting-list entry keeps its full time range after the patient books a visit,
     /// instead of being narrowed.
     EntryNotNarrowed,
+    /// A pharmacy may hand over more packs than a line has reserved.
+    SuppliedBeyondReservation,
+    /// Reserved packs count as available.
+    ReservedPacksAvailable,
+    /// A reservation outlives its deadline.
+    ReservationNeverLapses,
+    /// Another institution's pharmacy reserves packs without a legal basis.
+    PharmacyNeedsNoBasis,
 }
 
 impl ModelMutant {
@@ -207,5 +215,13 @@ impl ModelMutant {
         Self::AllWeeksEvicted,
         Self::PractitionerIgnored,
         Self::EntryNotNarrowed,
+    ];
+
+    /// The mutants that only the scenarios from [`crate::generate::FIRST_CARE_SEED`] can detect.
+    pub const CARE: [Self; 4] = [
+        Self::SuppliedBeyondReservation,
+        Self::ReservedPacksAvailable,
+        Self::ReservationNeverLapses,
+        Self::PharmacyNeedsNoBasis,
     ];
 }

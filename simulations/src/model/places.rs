@@ -295,6 +295,9 @@ impl Model {
         self.ended_commitments.push(id);
         self.ended_count += 1;
         self.mark_statement_used(was.extras.basis, ending);
+        if ending == Ending::Fulfilled {
+            self.owe_result(id);
+        }
         self.on_commitment_ended(id, &was, ending);
     }
 }

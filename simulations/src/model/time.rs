@@ -45,6 +45,7 @@ impl Model {
             }
         }
         self.expire_details();
+        self.fire_care_timers();
         for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands {
             let Some(oldest) = self.ended_commitments.first().copied() else { break };
             let seconds =
@@ -99,7 +100,8 @@ impl Model {
         let eviction = oldest.map(|at| at.plus_seconds(self.retention_seconds()));
         let first = self.earliest_timer().map(|(moment, _)| moment);
         let unlimited = self.overdue_without_deadline().map(|_| self.moment);
-        first.into_iter().chain(unlimited).chain(eviction).chain(self.next_details_expiry()).min()
+        let others = [unlimited, eviction, self.next_details_expiry(), self.care.next_deadline()];
+        first.into_iter().chain(others.into_iter().flatten()).min()
     }
 
     /// Finds the newest overdue booking that has no deadline, and returns it with the deadline that

@@ -36,6 +36,12 @@ impl Coverage {
         (possible.len(), possible.iter().filter(|pair| self.reached.contains_key(pair)).count())
     }
 
+    /// Returns how often an operation had an outcome.
+    #[must_use]
+    pub fn times_reached(&self, operation: &str, outcome: &str) -> u64 {
+        self.reached.get(&(operation.to_owned(), outcome.to_owned())).copied().unwrap_or_default()
+    }
+
     /// Returns the required pairs that were not reached.
     #[must_use]
     pub fn missing(&self) -> BTreeSet<OutcomePair> {

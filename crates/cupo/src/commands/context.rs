@@ -260,6 +260,22 @@ impl Context {
         }
     }
 
+    /// Prints a page of a list, and its footer.
+    ///
+    /// # Errors
+    /// Fails if writing to stdout fails.
+    pub fn print_page<M, T>(
+        &self,
+        sheet: &TableSchema<T>,
+        messages: &[M],
+        row: fn(&M) -> Row<T>,
+        next_page_token: String,
+    ) -> Result<Exit, CommandError> {
+        self.print_table(sheet, &messages.iter().map(row).collect::<Vec<_>>())?;
+        self.print_list_footer(messages.len(), next_page_token);
+        Ok(Exit::Success)
+    }
+
     /// Prints the name of a changed resource, and the revision.
     ///
     /// # Errors

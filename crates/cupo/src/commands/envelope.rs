@@ -9,7 +9,7 @@ use i18n::{localize, t};
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
-use identity::{Bilingual, Destination, FacilityKey, FacilityPublicKey, OpenError};
+use identity::{Bilingual, Destination, FacilityKey, FacilityPublicKey, OpenError, Subject};
 use input::{files, values};
 use ledger::model::{Clues, CommitmentId, PersonId};
 use output::documents::note;
@@ -274,7 +274,7 @@ async fn release(context: &Context, booking: u64, to: &Path) -> Result<Exit, Com
     Ok(Exit::Success)
 }
 
-fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
+pub(super) fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
     let text = Zeroizing::new(files::read_text(file, KEY_FILE_BYTES_MAX)?);
     FacilityKey::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
@@ -282,6 +282,6 @@ fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
 fn destination(binding: &EnvelopeBinding, facility: Clues) -> Result<Destination, LocalError> {
     let zero_id_error = || LocalError::impossible(t!("cli-person-id-cannot-zero"));
     let person = NonZeroU128::new(binding.person.as_u128()).ok_or_else(zero_id_error)?;
-    let (commitment, person) = (CommitmentId(binding.booking), PersonId(person));
-    Ok(Destination { commitment, facility, person })
+    let subject = Subject::Booking(CommitmentId(binding.booking));
+    Ok(Destination { subject, facility, person: PersonId(person) })
 }

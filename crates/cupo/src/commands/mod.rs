@@ -17,6 +17,7 @@ mod affiliation;
 mod agent;
 mod audit;
 mod booking;
+mod care;
 mod certificate;
 mod cluster;
 mod completions;
@@ -177,6 +178,12 @@ pub enum OnlineCommand {
     #[command(subcommand,
         about = localize(t!("help-referral-about")))]
     Referral(ReferralCommand),
+    #[command(subcommand, about = localize(t!("care-help-study")))]
+    Study(care::study::StudyCommand),
+    #[command(subcommand, about = localize(t!("care-help-medicine")))]
+    Medicine(care::stock::MedicineCommand),
+    #[command(subcommand, about = localize(t!("care-help-document")))]
+    Document(care::document::DocumentCommand),
     #[command(about = localize(t!("help-explain-about")))]
     Explain {
         #[arg(value_parser = explain::parse_target, value_name = "REFERRAL|bookings/N",
@@ -287,6 +294,9 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
             schedule::subscription::run(context, &subcommand).await
         }
         OnlineCommand::Referral(subcommand) => referral::run(context, &subcommand).await,
+        OnlineCommand::Study(subcommand) => care::study::run(context, subcommand).await,
+        OnlineCommand::Medicine(subcommand) => care::stock::run(context, subcommand).await,
+        OnlineCommand::Document(subcommand) => care::document::run(context, subcommand).await,
         OnlineCommand::Explain { of } => explain::run(context, of).await,
         OnlineCommand::Person(subcommand) => person::run(context, &subcommand).await,
         OnlineCommand::Affiliation(subcommand) => affiliation::run(context, &subcommand).await,

@@ -1,6 +1,7 @@
-//! The family medicine clinic of the demo's hospital: named doctors, and their patients.
+//! The family medicine clinic of the demo's hospital: named doctors, their patients, and the
+//! studies that they order.
 
-use super::patients::{new_patient, put_display_name};
+use super::patients::{new_patient, put_display_name, reference};
 use super::{facility_name, request_id};
 use crate::bootstrap::{AGENDA_DAYS, check_outcomes};
 use crate::error::DemoError;
@@ -13,6 +14,8 @@ use synthetic::{Establishment, SeededRng};
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::person_reference::Person as Identifier;
+use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 const SERVICE_CODE: &str = "family-medicine";
 
@@ -22,6 +25,13 @@ const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
     (102, "Dr. Luis Muestra", [9, 13]),
     (103, "Dra. Sofía Prueba", [14, 18]),
     (104, "Dr. Pablo Ejemplo", [16, 20]),
+];
+
+/// The code and the kind of each study service. Each is open on weekdays from 7:00 to 13:00.
+const STUDIES: [(&str, v1::Specialty); 3] = [
+    ("laboratory", v1::Specialty::Laboratory),
+    ("x-ray", v1::Specialty::XRay),
+    ("ct", v1::Specialty::Ct),
 ];
 
 /// The percentage of slots to book in each successive group of 32 slots (about one day), starting
@@ -34,8 +44,11 @@ pub(crate) async fn open_clinic(
     hospital: &Establishment,
 ) -> Result<(), DemoError> {
     let (mut record, facility) = (hospital.record.clone(), facility_name(hospital));
-    let specialty = Specialty(v1::Specialty::FamilyMedicine as u16);
-    record.services.push(PutService::new(SERVICE_CODE, ServiceKind::Outpatient(specialty)));
+    for (code, specialty) in [(SERVICE_CODE, v1::Specialty::FamilyMedicine)].iter().chain(&STUDIES)
+    {
+        let kind = ServiceKind::Outpatient(Specialty(*specialty as u16));
+        record.services.push(PutService::new(code, kind));
+    }
     check_outcomes(&import_batch(session, &[&record], false).await?, &[])?;
     let request = v1::GetSchedulesRequest { parent: facility.clone(), consistency: None };
     let existing = session.read(call!(CapacityServiceClient::get_schedules, request)).await?;
@@ -45,7 +58,24 @@ pub(crate) async fn open_clinic(
     if existing.schedules.iter().any(|schedule| schedule.service == service) {
         return Ok(());
     }
-    let shifts = DOCTORS.map(|(practitioner, _, [from, until])| v1::Shift {
+    publish_hours(session, service, &DOCTORS.map(|(number, _, hours)| (number, hours))).await?;
+    for (code, _) in STUDIES {
+        publish_hours(session, format!("{facility}/services/{code}"), &[(0, [7, 13])]).await?;
+    }
+    for ((number, name, _), room) in DOCTORS.into_iter().zip(1..) {
+        let practitioner = format!("{facility}/practitioners/{number}");
+        put_display_name(session, practitioner, name, format!("Consultorio {room}")).await?;
+    }
+    Ok(())
+}
+
+/// Publishes a weekday shift for each practitioner; number 0 is none in particular.
+async fn publish_hours(
+    session: &Session,
+    service: String,
+    hours: &[(u32, [u32; 2])],
+) -> Result<(), ClientError> {
+    let shifts = hours.iter().map(|&(practitioner, [from, until])| v1::Shift {
         weekdays: (v1::Weekday::Monday as i32..=v1::Weekday::Friday as i32).collect(),
         from_minute: from * 60,
         until_minute: until * 60,
@@ -55,15 +85,47 @@ pub(crate) async fn open_clinic(
     });
     let request = v1::PublishScheduleRequest {
         service,
-        shifts: shifts.to_vec(),
+        shifts: shifts.collect(),
         horizon_days: Some(AGENDA_DAYS.into()),
         request_id: request_id(),
         ..Default::default()
     };
-    session.send(call!(CapacityServiceClient::publish_schedule, request)).await?;
-    for ((number, name, _), room) in DOCTORS.into_iter().zip(1..) {
-        let practitioner = format!("{facility}/practitioners/{number}");
-        put_display_name(session, practitioner, name, format!("Consultorio {room}")).await?;
+    session.send(call!(CapacityServiceClient::publish_schedule, request)).await.map(drop)
+}
+
+/// Books a study of each kind for a sample patient, with a consultation after its result.
+pub(super) async fn book_studies(
+    session: &Session,
+    hospital: &Establishment,
+) -> Result<(), ClientError> {
+    let visit =
+        v1::SlotNeed { specialty: v1::Specialty::FamilyMedicine.into(), ..Default::default() };
+    let need = v1::Need {
+        kind: Some(v1::need::Kind::Outpatient(visit)),
+        near: Some(wire::convert::place::position_message(hospital.record.profile.position)),
+        ..Default::default()
+    };
+    for (_, specialty) in STUDIES {
+        let person = reference(Identifier::Number(new_patient(session).await?));
+        let request = v1::SearchStudySlotsRequest {
+            specialty: specialty.into(),
+            visit_need: Some(need.clone()),
+            person: person.clone(),
+            author: Some(DESK_AUTHOR),
+            ..Default::default()
+        };
+        let found = session.read(call!(Studies::search_study_slots, request)).await?;
+        let Some(pair) = found.options.into_iter().next() else { continue };
+        let request = v1::BookStudyRequest {
+            person,
+            study_place: pair.study.unwrap_or_default().place,
+            visit_place: pair.visit.unwrap_or_default().place,
+            author: Some(DESK_AUTHOR),
+            request_id: request_id(),
+            ..Default::default()
+        };
+        // A simulated desk may have taken a slot since it was found.
+        drop(session.send(call!(Studies::book_study, request)).await);
     }
     Ok(())
 }

@@ -2,34 +2,59 @@
 //! the demo's staff tokens belong to.
 
 mod clinic;
+mod documents;
+mod medicines;
 mod patients;
 mod referrals;
 
 pub(crate) use clinic::open_clinic;
+pub(crate) use documents::publish_envelope_key;
 pub(crate) use patients::{put_sample_details, set_login_names};
 
-use client::Session;
+use client::{ClientError, Session};
 use std::sync::Arc;
 use synthetic::Establishment;
 
-/// Affiliates the demo's citizen with the hospital's institution, books appointments at the
-/// hospital's clinic, and keeps referring patients between hospitals.
+/// The number of nearby hospitals whose pharmacies report stock.
+const NEIGHBOURS: usize = 4;
+
+/// Affiliates the demo's citizen with the hospital's institution, adds appointments, studies,
+/// prescriptions and documents, and keeps referring patients between hospitals.
 pub(crate) async fn run_sample_cases(
     session: Arc<Session>,
     hospital: Establishment,
     others: Vec<Establishment>,
     seed: u64,
 ) {
-    let appointments = async {
-        let facility = facility_name(&hospital);
-        if let Err(error) = patients::affiliate_family(&session, &hospital).await {
-            output::print_stderr(&format!("cupo affiliation feed: {error}"));
-        }
-        if let Err(error) = clinic::book_appointments(&session, &facility, seed).await {
-            output::print_stderr(&format!("cupo booking create: {error}"));
+    let mut neighbours: Vec<&Establishment> = others.iter().collect();
+    neighbours.sort_by_key(|other| {
+        let (a, b) = (other.record.profile.position, hospital.record.profile.position);
+        a.latitude_e6.abs_diff(b.latitude_e6) + a.longitude_e6.abs_diff(b.longitude_e6)
+    });
+    // Another institution could not publish the citizen's documents without their consent.
+    let institution = hospital.record.profile.institution;
+    let custodian =
+        neighbours.iter().copied().find(|it| it.record.profile.institution == institution);
+    neighbours.truncate(NEIGHBOURS);
+    let report = |command: &str, result: Result<(), ClientError>| {
+        result.unwrap_or_else(|error| output::print_stderr(&format!("cupo {command}: {error}")));
+    };
+    let (session, facility) = (&*session, facility_name(&hospital));
+    let care = async {
+        report("affiliation feed", patients::affiliate_family(session, &hospital).await);
+        report("booking create", clinic::book_appointments(session, &facility, seed).await);
+        report("study book", clinic::book_studies(session, &hospital).await);
+        report("medicine", medicines::open_pharmacies(session, &hospital, &neighbours).await);
+        if let Some(custodian) = custodian {
+            report("document publish", documents::keep_documents(session, custodian).await);
         }
     };
-    tokio::join!(appointments, referrals::refer_patients(&session, &hospital, &others, seed));
+    let referrals = async {
+        if let Some(neighbour) = neighbours.first() {
+            referrals::refer_patients(session, &hospital, neighbour, &others, seed).await;
+        }
+    };
+    tokio::join!(care, referrals);
 }
 
 /// Returns a facility's resource name.

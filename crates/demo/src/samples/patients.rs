@@ -22,7 +22,7 @@ const STAFF_DISPLAY_NAMES: [(&str, &str); 4] = [
     ("staff/auditor:5", "Lic. Andrés Muestra"),
 ];
 
-fn today() -> LocalDate {
+pub(super) fn today() -> LocalDate {
     Zone::MEXICO_CITY.to_local(output::tables::now()).date
 }
 
@@ -86,7 +86,12 @@ pub(super) async fn affiliate_family(
     session.send(call!(PeopleServiceClient::feed_affiliations, request)).await.map(drop)
 }
 
-fn reference(person: Identifier) -> Option<v1::PersonReference> {
+/// Returns the demo's signed-in citizen.
+pub(super) fn citizen() -> Option<v1::PersonReference> {
+    reference(Identifier::Curp(CITIZEN_CURP.to_owned()))
+}
+
+pub(super) fn reference(person: Identifier) -> Option<v1::PersonReference> {
     Some(v1::PersonReference { person: Some(person), ..Default::default() })
 }
 

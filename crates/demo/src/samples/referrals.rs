@@ -51,18 +51,14 @@ struct Case<'a> {
 }
 
 /// Creates referrals to and from the demo's `hospital` and in the shortage region, and then a
-/// steady flow between the `others`. Returns only if `others` is empty.
+/// steady flow between the `others`. It never returns.
 pub(super) async fn refer_patients(
     session: &Session,
     hospital: &Establishment,
+    neighbour: &Establishment,
     others: &[Establishment],
     seed: u64,
 ) {
-    let distance = |other: &&Establishment| {
-        let (a, b) = (other.record.profile.position, hospital.record.profile.position);
-        a.latitude_e6.abs_diff(b.latitude_e6) + a.longitude_e6.abs_diff(b.longitude_e6)
-    };
-    let Some(neighbour) = others.iter().min_by_key(distance) else { return };
     let case = |origin, near, condition, stage| Case {
         author: if origin == hospital { DESK_AUTHOR } else { OTHER_HOSPITALS_DESK },
         origin,

@@ -67,13 +67,14 @@ fn describe(event: &v1::Event) -> (String, &[u8]) {
         Some(Happening::Person(it)) => ("person", it.kind().as_str_name(), &it.person),
         Some(Happening::Commitment(it)) => ("booking", it.kind().as_str_name(), &it.person),
         Some(Happening::Referral(it)) => ("referral", it.kind().as_str_name(), &it.person),
+        Some(Happening::Care(it)) => ("care", it.kind().as_str_name(), &it.person),
         Some(Happening::Agenda(it)) => ("agenda", it.kind().as_str_name(), &it.person),
         Some(Happening::Capacity(it)) => ("capacity", it.kind().as_str_name(), &[]),
         Some(Happening::Catalogue(it)) => ("catalogue", it.kind().as_str_name(), &[]),
         Some(Happening::Cluster(it)) => ("cluster", it.kind().as_str_name(), &[]),
         None => ("cluster", "UNSPECIFIED", &[]),
     };
-    let kind = kind.trim_start_matches("KIND_").to_ascii_lowercase().replace('_', "-");
+    let kind = kind.rsplit("KIND_").next().unwrap_or(kind).to_ascii_lowercase().replace('_', "-");
     (format!("{subject}-{}", kind.trim_start_matches("person-")), person)
 }
 
@@ -83,6 +84,7 @@ fn resource(event: &v1::Event, language: Language) -> Value {
         Some(Happening::Person(change)) => (Some(change), change.basis),
         Some(Happening::Commitment(change)) => (None, change.basis),
         Some(Happening::Referral(change)) => (None, change.basis),
+        Some(Happening::Care(change)) => (None, change.basis),
         _ => (None, None),
     };
     let kind = change.map(v1::PersonChange::kind);

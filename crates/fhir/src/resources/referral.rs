@@ -4,7 +4,6 @@ use super::patient::Patient;
 use crate::context::{Context, linearizable};
 use crate::error::{Error, Result};
 use crate::ids;
-use crate::parameters::Parameter;
 use crate::reply::{self, Page, Reply};
 use crate::terminology::{
     BED_AREA, BED_ATTRIBUTE, CARE_LEVEL, SERVICE_KIND, SEX, SPECIALTY, STAGE, TRIAGE,
@@ -15,10 +14,6 @@ use crate::time::{self, Window};
 use i18n::{Language, t};
 use serde_json::{Value, json};
 use wire::v1::{self, CloseReason, need, service_kind::Kind};
-
-/// The search parameters.
-pub const SEARCH: &[Parameter] =
-    &[Parameter::new("requester", "reference"), Parameter::new("performer", "reference")];
 
 /// The extension that gives a referral's stage.
 const STAGE_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-stage";
@@ -54,14 +49,6 @@ pub async fn search(context: &Context) -> Result<Reply> {
 /// Requests a referral.
 pub async fn create(context: &Context) -> Result<Reply> {
     let body = &context.body;
-    for (key, expected) in [("status", "active"), ("intent", "order")] {
-        if body[key] != expected {
-            return Err(Error::invalid(&format!("ServiceRequest.{key}"), expected));
-        }
-    }
-    if body["doNotPerform"] == true {
-        return Err(Error::invalid("ServiceRequest.doNotPerform", "false"));
-    }
     let requester = reference_text(&body["requester"]).unwrap_or_default();
     let origin =
         context.referenced_facility("ServiceRequest.requester", "Organization", &requester)?;
@@ -87,12 +74,9 @@ pub async fn create(context: &Context) -> Result<Reply> {
     Ok(reply::created(context, read_back(context, response.id).await?))
 }
 
-/// Withdraws a referral, which is the only update that is supported.
-pub async fn update(context: &Context) -> Result<Reply> {
+/// Withdraws a referral.
+pub async fn withdraw(context: &Context) -> Result<Reply> {
     let name = format!("referrals/{}", context.parse_id(ids::number)?);
-    if context.body["status"] != "revoked" {
-        return Err(Error::invalid("ServiceRequest.status", "revoked"));
-    }
     let (reason, request_id) = (CloseReason::Withdrawn.into(), context.request_id().await?);
     let response =
         rpc!(context, Referrals.close_referral(CloseReferralRequest { name, reason, request_id }))?;

@@ -81,6 +81,12 @@ impl CallContext {
         })
     }
 
+    /// Returns a copy whose deadline is `timeout` from `now`, for the next message of a stream.
+    pub fn renewed(self, timeout: Duration, now: Moment) -> Self {
+        let not_after = now.plus_seconds(timeout.as_secs().max(1));
+        Self { deadline: Instant::now() + timeout, not_after, ..self }
+    }
+
     /// Returns a copy with the given caller.
     pub const fn with_caller(self, caller: CallerIdentity) -> Self {
         Self { caller, ..self }

@@ -68,6 +68,10 @@ impl Quotas {
                 Some(hold.items.len())
             }
             Operation::BookSeries(series) if is_citizen => Some(series.starts.len()),
+            // Moving a study's bookings adds none, unless one of them has ended.
+            Operation::BookStudy(op) if is_citizen => {
+                Some(if op.replaces.is_some() { 0 } else { 2 })
+            }
             Operation::JoinWaiting(_) if is_citizen => Some(1),
             // Confirming adds no place, but must still be checked, because a waiting list may have
             // created the hold beyond the citizen's quota.

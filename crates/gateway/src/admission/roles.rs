@@ -88,6 +88,11 @@ const STAFF_ACTIONS: AccessRule = row([N, O, O, N, A, N]);
 /// Reads of the work assigned to staff.
 const STAFF_READS: AccessRule = row([N, O, O, N, A, A]);
 
+/// Patients' details, prescription lines and documents. Operators and auditors see none.
+const CLINICAL_STAFF: AccessRule = row([N, O, O, N, N, N]);
+/// The same, for the patient too.
+const CLINICAL: AccessRule = AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) };
+
 #[rustfmt::skip]
 const ACCESS_TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
@@ -184,10 +189,25 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (VERIFIED_ACTIONS, &["PutPersonDetails"]),
         (STAFF_ACTIONS, &["PutCaseSummary"]),
         // Operators and auditors do not treat patients, so they see no details.
-        (AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) }, &["GetPersonDetails"]),
-        (row([N, O, O, N, N, N]), &["GetPatients", "SearchPatients"]),
+        (CLINICAL, &["GetPersonDetails"]),
+        (CLINICAL_STAFF, &["GetPatients", "SearchPatients"]),
+    ]),
+    ("DocumentService", &[
+        (AccessRule { allows_helpers: false, ..CLINICAL }, &["GetDocuments", "RemoveDocument"]),
+        (CLINICAL_STAFF, &["PublishDocument", "RequestDocument", "CloseDocumentRequest"]),
+        (CLINICAL_STAFF, &["GetDocumentRequest", "ListDocumentRequests"]),
+        (CLINICAL_STAFF, &["SendDocument", "DeclineDocument", "FetchDocument"]),
     ]),
     ("HealthService", &[(cluster_admin_rule([N, N, N, N, A, A]), &["GetHealth", "GetMetrics"])]),
+    ("MedicineService", &[
+        (PUBLIC, &["ListMedicines", "GetShortages"]),
+        (OPERATORS, &["ImportMedicines"]),
+        (FACILITY_REPORTS, &["ReportStock", "StreamStock"]),
+        (STAFF_READS, &["ListStock"]),
+        (CLINICAL, &["GetLine", "ListLines", "SearchPharmacies", "ReserveLine", "ReleaseLine"]),
+        (CLINICAL_STAFF, &["EnterLine", "CancelLine"]),
+        (row([N, N, O, N, N, N]), &["DispenseLine", "UndoDispense"]),
+    ]),
     ("MessageService", &[
         (STAFF_READS, &["ListDeliveries"]),
         (STAFF_ACTIONS, &["RecordCall"]),
@@ -241,6 +261,10 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("StaffService", &[
         (row([N, O, O, N, A, O]), &["PutDisplayName"]),
         (AUTHENTICATED, &["GetDisplayNames"]),
+    ]),
+    ("StudyService", &[
+        (PATIENT_ACTIONS, &["SearchStudySlots", "BookStudy", "CancelStudy"]),
+        (READ_RECORDS, &["GetStudy", "ListStudies"]),
     ]),
 ];
 

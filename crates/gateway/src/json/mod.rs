@@ -283,5 +283,6 @@ pub(crate) fn message_to_json(name: &str, message: &impl prost::Message) -> Stri
 /// Returns whether a bytes field holds a person id, which JSON represents as a UUID.
 fn is_person_id(field: &FieldDescriptor) -> bool {
     field.kind() == Kind::Bytes
-        && ["person", "number", "into", "merged_from", "representative"].contains(&field.name())
+        && ["person", "number", "into", "merged_from", "representative", "collector"]
+            .contains(&field.name())
 }

@@ -25,6 +25,32 @@ macro_rules! match_operation {
     };
 }
 
+/// Matches the operations that no facility or patient owns.
+#[rustfmt::skip]
+macro_rules! unowned_operation {
+    () => {
+        Operation::AcceptInvitation(_) | Operation::SignIn(_) | Operation::RecordSignInFailure(_)
+        | Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
+        | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
+        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
+        | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
+        | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
+        | Operation::RewrapDetail(_) | Operation::ReviewFinding(_) | Operation::PutMedicines(_)
+        | Operation::RecordLineNotice(_) | Operation::Tick
+    };
+}
+
+/// Matches the operations whose resources depend on a study, a line or a document.
+#[rustfmt::skip]
+macro_rules! care_operation {
+    () => {
+        Operation::BookStudy(_) | Operation::CancelStudy(_) | Operation::ReserveLine(_)
+        | Operation::ReleaseLine(_) | Operation::CancelLine(_) | Operation::RemoveDocument(_)
+        | Operation::SendDocument(_) | Operation::FetchDocument(_) | Operation::DeclineDocument(_)
+        | Operation::CloseDocumentRequest(_)
+    };
+}
+
 /// Returns the resources that an operation accesses in a view.
 ///
 /// # Errors
@@ -49,6 +75,10 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;
         present_patient person: GrantConsent RegisterPerson IssueCode EnterCode;
+        facility pharmacy: ReportStock Dispense UndoDispense;
+        facility issuer: EnterLine;
+        facility custodian: PublishDocument;
+        facility reader: ReadDocuments RequestDocument;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
         Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
@@ -84,19 +114,13 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_resource(op.member)],
+        care_operation!() => super::care::accessed_resources(view, op)?,
 
         // The ledger itself checks who may sign a judicial order, and who manages an account.
         Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_)
         | Operation::InviteAccount(_) | Operation::ReinviteAccount(_)
         | Operation::RevokeAccount(_) => Vec::new(),
-        Operation::AcceptInvitation(_) | Operation::SignIn(_) | Operation::RecordSignInFailure(_)
-        | Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
-        | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
-        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
-        | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
-        | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
-        | Operation::RewrapDetail(_) | Operation::ReviewFinding(_)
-        | Operation::Tick => vec![Resource::AllPeople],
+        unowned_operation!() => vec![Resource::AllPeople],
     ))
 }
 

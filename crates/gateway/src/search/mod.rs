@@ -270,34 +270,41 @@ fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
 }
 
 fn detailed_candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
-    let profile = view.facility(matched.facility).map(|facility| &facility.profile);
-    let service_record = view.service(matched.service);
-    let ward = service_record.and_then(|service_record| service_record.ward.as_ref());
-    let slot = match matched.place {
+    let ward = view.service(matched.service).and_then(|service| service.ward.as_ref());
+    v1::Candidate {
+        distance_metres: matched.distance_metres,
+        free: matched.free_places,
+        heard_time: matched.last_report.and_then(time::timestamp),
+        freshness: ward.map_or(0, |ward| capacity::freshness(ward, now).into()),
+        cost: Some(cost_message(&matched.cost)),
+        basis: matched.basis.map_or(0, |basis| basis as i32),
+        ..place_candidate(view, matched.place)
+    }
+}
+
+/// Describes a place, without the fields that depend on a search.
+pub(crate) fn place_candidate(view: &View, place: Place) -> v1::Candidate {
+    let Some((id, record)) = view.service_of(place) else { return v1::Candidate::default() };
+    let profile = view.facility(record.facility).map(|facility| &facility.profile);
+    let slot = match place {
         Place::Bed(_) => None,
         Place::Slot(slot) => view.agenda(slot.agenda).map(|agenda| (agenda.shape, slot.index)),
     };
     let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
     v1::Candidate {
-        place: names::place_name(view, matched.place),
-        place_number: place::number(matched.place),
-        facility: names::facility_name(view, matched.facility),
+        place: names::place_name(view, place),
+        place_number: place::number(place),
+        facility: names::facility_name(view, record.facility),
         facility_display_name: text(profile.map(|profile| &*profile.name)),
         institution: profile
             .map_or_else(String::new, |profile| names::institution_name(profile.institution)),
-        service: names::service_name(view, matched.service),
-        kind: service_record.map(|matched| service::kind_message(matched.profile.kind)),
-        distance_metres: matched.distance_metres,
-        free: matched.free_places,
-        heard_time: matched.last_report.and_then(time::timestamp),
-        freshness: ward.map_or(0, |ward| capacity::freshness(ward, now).into()),
+        service: names::service_name(view, id),
+        kind: Some(service::kind_message(record.profile.kind)),
         start_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_start(index))),
         end_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_end(index))),
         time_zone: text(profile.map(|profile| &*profile.zone)),
         position: profile.map(|profile| place::position_message(profile.position)),
-        cost: Some(cost_message(&matched.cost)),
-        quota: wire::convert::agenda::quota(view, matched.place),
-        basis: matched.basis.map_or(0, |basis| basis as i32),
+        quota: wire::convert::agenda::quota(view, place),
         ..v1::Candidate::default()
     }
 }

@@ -50,7 +50,7 @@ pub(super) async fn attach(
     gateway.change_without_result(call, input, operation).await
 }
 
-fn parse_envelope(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
+pub(super) fn parse_envelope(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     let invalid = |problem| FieldError::new("sealed", problem);
     let actual = bytes.len();
     if actual == 0 {

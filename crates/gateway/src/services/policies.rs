@@ -9,7 +9,8 @@ use crate::pagination;
 use crate::state::GatewayState;
 use ledger::limits::DETAILS_RETENTION_DAYS_DEFAULT;
 use ledger::model::{
-    Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Role,
+    Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Purposes,
+    Role,
 };
 use ledger::operations::{CountersignOrder, EndOrder, EnterOrder, Justify, PutPolicy};
 use ledger::{Done, Operation, Rejection, View};
@@ -31,14 +32,17 @@ impl PolicyService for PolicyHandler {
         let put = async {
             let operation = |view: &View, input: &v1::PutPolicyRequest| {
                 let mut policy = policy::read(input.policy.as_ref())?;
-                // The policy file shipped with cupo states the default evidence rules and retention
-                // of details. Drop them if the feature level does not support them, so that the
-                // file loads at every level.
+                // The policy file shipped with cupo states the default evidence rules, retention of
+                // details and purposes. Drop them if the feature level does not support them, so
+                // that the file loads at every level.
                 if !view.level().supports(Feature::ConsentEvidence) {
                     policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
                 }
                 if !view.level().supports(Feature::PatientDetails) {
                     policy.details_days.0.take_if(|days| *days == DETAILS_RETENTION_DAYS_DEFAULT);
+                }
+                if !view.level().supports(Feature::Care) {
+                    policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
                 }
                 let replaces = input.policy_version.map(PolicyVersion);
                 Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))

@@ -163,7 +163,9 @@ impl EligibilityCheck {
         let action = match self.purpose {
             Purpose::Availability => Action::Disclose,
             Purpose::Booking | Purpose::Teleconsultation => Action::Book,
-            Purpose::ReferralDocuments | Purpose::Prescription => Action::Disclose,
+            Purpose::ReferralDocuments | Purpose::Prescription | Purpose::Records => {
+                Action::Disclose
+            }
         };
         let (id, person) = match view.person(id) {
             Ok(registered) => registered,

@@ -8,6 +8,7 @@ mod batch;
 pub(crate) mod bookings;
 mod events;
 pub(crate) mod facility;
+pub(crate) mod stock;
 pub(crate) mod watch;
 
 use crate::admission::{CallContext, RateLimitKey};

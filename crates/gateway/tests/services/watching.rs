@@ -24,6 +24,7 @@ fn event_kinds(events: &v1::Events) -> Vec<String> {
         v1::event::Happening::Agenda(change) => change.kind().as_str_name(),
         v1::event::Happening::Commitment(change) => change.kind().as_str_name(),
         v1::event::Happening::Person(change) => change.kind().as_str_name(),
+        v1::event::Happening::Care(change) => change.kind().as_str_name(),
         v1::event::Happening::Referral(change) => change.kind().as_str_name(),
         v1::event::Happening::Cluster(change) => change.kind().as_str_name(),
     };

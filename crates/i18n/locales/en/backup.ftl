@@ -97,3 +97,4 @@ backup-column-matches-cluster = matches the cluster
 backup-column-undone-until = changes undone until
 # Column header: the later erasures and withdrawals that a restore kept in force.
 backup-column-reapplied = applied again
+backup-reapplied-prescriptions = handovers and cancellations of prescription lines

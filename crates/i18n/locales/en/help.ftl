@@ -297,7 +297,7 @@ help-token-issue-hours = Validity in hours, up to 24 [default: 12]
 help-token-issue-bound-to = The certificate (PEM) or public key (JWK, for DPoP) that the token is bound to
 
 help-verify-person-institution = The requesting institution
-help-verify-person-purpose = Purpose: availability, booking, teleconsultation, referral-documents or prescription
+help-verify-person-purpose = Purpose: availability, booking, teleconsultation, referral-documents, prescription or records
 help-verify-person-generation = Number of the credential presented
 help-verify-person-max-staleness = Maximum staleness of the response; lets any node respond, even without a quorum
 

@@ -133,7 +133,7 @@ web-child = Your child
 web-person-under-guardianship = The person under your guardianship
 # Names a person whom the user represents.
 web-person-help = The person you help
-web-care-until = { $who }, in your care until { $date }
+web-in-your-care-until = { $who }, in your care until { $date }
 # $who is a represented person, and $mark is a short identifier that tells such people apart.
 web-code-mark = { $who } (code { $mark })
 web-valid-until = Valid until { $until }.

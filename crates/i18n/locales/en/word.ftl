@@ -415,3 +415,12 @@ word-schedule-extra = extra
 word-schedule-holiday = holiday
 # In "weeks of the month": the shift runs on the last such weekday of the month.
 word-schedule-last = last
+word-specialty-laboratory = laboratory samples
+word-specialty-x-ray = X-ray
+word-specialty-ultrasound = ultrasound
+word-specialty-mammography = mammography
+word-specialty-ct = CT scan
+word-specialty-mri = MRI scan
+word-specialty-endoscopy = endoscopy
+word-specialty-electrocardiogram = electrocardiogram
+word-purpose-records = records

@@ -74,3 +74,4 @@ backup-column-journal-first = bitácora desde la revisión
 backup-column-matches-cluster = coincide con el clúster
 backup-column-undone-until = cambios deshechos hasta
 backup-column-reapplied = se vuelven a aplicar
+backup-reapplied-prescriptions = entregas y cancelaciones de medicamentos pendientes

@@ -297,7 +297,7 @@ help-token-issue-hours = Vigencia en horas, hasta 24 [predeterminado: 12]
 help-token-issue-bound-to = Certificado (PEM) o llave pública (JWK, para DPoP) al que queda vinculado el token
 
 help-verify-person-institution = La institución que consulta
-help-verify-person-purpose = Finalidad: availability, booking, teleconsultation, referral-documents o prescription
+help-verify-person-purpose = Finalidad: availability, booking, teleconsultation, referral-documents, prescription o records
 help-verify-person-generation = Número de la credencial presentada
 help-verify-person-max-staleness = Antigüedad máxima de la respuesta; permite que responda cualquier nodo, aun sin quórum
 

@@ -1,4 +1,4 @@
-//! The envelope: a patient's identifying data, encrypted for one facility and one booking.
+//! The envelope: a patient's data, encrypted for one facility and one booking or document request.
 
 mod facility_key;
 mod suite;
@@ -11,7 +11,7 @@ use crate::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
 use crate::random_bytes::RandomBytes;
 use coset::CborSerializable;
 use coset::cbor::value::Value;
-use ledger::model::{Clues, CommitmentId, PersonId};
+use ledger::model::{Clues, CommitmentId, DocumentRequestId, PersonId};
 use sha2::{Digest, Sha256};
 use std::fmt;
 use zeroize::Zeroizing;
@@ -22,16 +22,25 @@ const VERSION: u64 = 1;
 /// The size in bytes of an encrypted (wrapped) content key, including its authentication tag.
 const WRAPPED_KEY_BYTES: usize = 48;
 
-/// The booking, facility and person that an envelope is bound to. The envelope cannot be opened
+/// The subject, facility and person that an envelope is bound to. The envelope cannot be opened
 /// with any other destination.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// The ID of the booking that the envelope belongs to.
-    pub commitment: CommitmentId,
-    /// The facility that receives the patient.
+    /// What the envelope belongs to.
+    pub subject: Subject,
+    /// The facility that can open it.
     pub facility: Clues,
     /// The patient.
     pub person: PersonId,
+}
+
+/// What an envelope belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// A booking.
+    Booking(CommitmentId),
+    /// A request for a document or for a study's result.
+    Document(DocumentRequestId),
 }
 
 /// A sealed envelope: content encrypted under a single-use key, and that key wrapped for the
@@ -85,7 +94,7 @@ pub fn seal(
 ///
 /// # Errors
 /// [`OpenError::WrongKey`] if the envelope was sealed to another key. A decryption error if it was
-/// modified, or was sealed for another commitment, facility or person; these causes cannot be told
+/// modified, or was sealed for another subject, facility or person; these causes cannot be told
 /// apart.
 pub fn open(
     envelope: &Envelope,
@@ -108,8 +117,11 @@ impl Destination {
     /// Returns the associated data that binds an envelope's encryption to this destination. Every
     /// part has a fixed length, so the concatenation is unambiguous.
     fn associated_data(&self) -> Vec<u8> {
-        let mut context = b"cupo envelope 1\0".to_vec();
-        context.extend(self.commitment.0.to_be_bytes());
+        let (mut context, number) = match self.subject {
+            Subject::Booking(id) => (b"cupo envelope 1\0".to_vec(), id.0),
+            Subject::Document(id) => (b"cupo document 1\0".to_vec(), id.0),
+        };
+        context.extend(number.to_be_bytes());
         context.extend(self.facility.as_str().as_bytes());
         context.extend(self.person.0.get().to_be_bytes());
         context

@@ -19,7 +19,7 @@ fn clues(text: &str) -> Clues {
 
 fn destination() -> Destination {
     Destination {
-        commitment: CommitmentId(42),
+        subject: Subject::Booking(CommitmentId(42)),
         facility: clues("OCIMB001234"),
         person: PersonId(NonZeroU128::new(7).expect("the person id is not zero")),
     }
@@ -66,8 +66,10 @@ fn envelope_does_not_open_for_another_destination_or_key() {
         assert_eq!(open(&sealed_envelope(), key, destination).map(drop), Err(expected));
     }
     let correct = destination();
-    let commitment = CommitmentId(43);
-    assert_open_fails(&Destination { commitment, ..correct }, &key(1), OpenError::DecryptionFailed);
+    for subject in [Subject::Booking(CommitmentId(43)), Subject::Document(DocumentRequestId(42))] {
+        let other = Destination { subject, ..correct };
+        assert_open_fails(&other, &key(1), OpenError::DecryptionFailed);
+    }
     let facility = clues("OCIMB001235");
     assert_open_fails(&Destination { facility, ..correct }, &key(1), OpenError::DecryptionFailed);
     let person = PersonId(NonZeroU128::new(8).expect("the person id is not zero"));

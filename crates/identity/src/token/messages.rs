@@ -1,8 +1,8 @@
-//! Signatures of the links in messages to patients, and one-time codes.
+//! Signatures of the links in messages to patients, one-time codes and pickup codes.
 
 use super::Keys;
 use hmac::{Hmac, Mac};
-use ledger::model::{CommitmentId, PersonId};
+use ledger::model::{CommitmentId, LineId, PersonId};
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
 
@@ -14,6 +14,9 @@ const CODE_DOMAIN: &[u8] = b"cupo one-time code\0";
 
 /// Domain separator for the stored hash of a one-time code.
 const CODE_HASH_DOMAIN: &[u8] = b"cupo one-time code hash\0";
+
+/// Domain separator for the digits of a pickup code.
+const PICKUP_DOMAIN: &[u8] = b"cupo pickup code\0";
 
 /// The signature of a link in a patient message. 96 bits are too many to guess through requests to
 /// the server, yet few enough to keep an SMS short.
@@ -40,8 +43,21 @@ impl Keys {
     #[must_use]
     pub fn one_time_code(&self, person: PersonId, request: u128) -> String {
         let parts: [&[u8]; 2] = [&person.key().to_be_bytes(), &request.to_be_bytes()];
-        let number = u64::from_be_bytes(keyed_hash(self.current_key(), CODE_DOMAIN, &parts));
-        format!("{:06}", number % 1_000_000)
+        six_digits(keyed_hash(self.current_key(), CODE_DOMAIN, &parts))
+    }
+
+    /// Derives the six digits with which a line's packs are collected.
+    #[must_use]
+    pub fn pickup_code(&self, line: LineId, person: PersonId) -> String {
+        pickup_code(self.current_key(), line, person)
+    }
+
+    /// Whether `code` is this line's pickup code. Every key is tried, so that codes survive a key
+    /// rotation.
+    #[must_use]
+    pub fn verify_pickup_code(&self, line: LineId, person: PersonId, code: &str) -> bool {
+        let mut codes = self.keys.iter().map(|(_, key)| pickup_code(key, line, person));
+        codes.any(|expected| expected.as_bytes().ct_eq(code.as_bytes()).into())
     }
 
     /// Hashes a one-time code together with the context in which it is valid (`bound_to`). Without
@@ -54,6 +70,15 @@ impl Keys {
 
 fn link_signature(key: &Hmac<Sha256>, booking: CommitmentId, person: PersonId) -> LinkSignature {
     keyed_hash(key, LINK_DOMAIN, &[&booking.0.to_be_bytes(), &person.key().to_be_bytes()])
+}
+
+fn pickup_code(key: &Hmac<Sha256>, line: LineId, person: PersonId) -> String {
+    let parts: [&[u8]; 2] = [&line.0.to_be_bytes(), &person.key().to_be_bytes()];
+    six_digits(keyed_hash(key, PICKUP_DOMAIN, &parts))
+}
+
+fn six_digits(hash: [u8; 8]) -> String {
+    format!("{:06}", u64::from_be_bytes(hash) % 1_000_000)
 }
 
 /// Returns the first `N` bytes of the HMAC of length-prefixed parts.

@@ -78,7 +78,9 @@ impl TableError {
         Self::UnreadableWorkbook { problem: problem.to_string() }
     }
 
-    fn texts(&self) -> Texts<String> {
+    /// Returns the message in both languages.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Unreadable(error) => {
                 let error = i18n::io_error(error);

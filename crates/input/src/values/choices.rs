@@ -32,7 +32,11 @@ macro_rules! enum_parsers {
 pub(crate) const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
-const SYNONYMS: [(&str, &str); 22] = [
+const SYNONYMS: [(&str, &str); 26] = [
+    ("radiografía", "x-ray"),
+    ("TAC", "ct"),
+    ("mamografía", "mammography"),
+    ("ECG", "electrocardiogram"),
     ("dentista", "dentistry"),
     ("odontología", "dentistry"),
     ("pediatra", "paediatrics"),
@@ -116,6 +120,17 @@ pub(super) fn stem(word: &str) -> &str {
 }
 
 enum_parsers! {
+    /// Parses a study's status.
+    study_status(v1::StudyStatus, "STUDY_STATUS_", labels::study_status;
+        t!("care-input-study-status"));
+    /// Parses a prescription line's status.
+    line_status(v1::LineStatus, "LINE_STATUS_", labels::line_status; t!("care-input-line-status"));
+    /// Parses a kind of document.
+    document_kind(v1::DocumentKind, "DOCUMENT_KIND_", labels::document_kind;
+        t!("care-input-document-kind"));
+    /// Parses a document request's status.
+    request_status(v1::DocumentRequestStatus, "DOCUMENT_REQUEST_STATUS_",
+        labels::document_request_status; t!("care-input-request-status"));
     /// Parses the way in which one person legally represents another.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         output::tables::representation_kind;

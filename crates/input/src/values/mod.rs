@@ -100,6 +100,14 @@ pub fn parse_referral_id(text: &str) -> Result<u64, ValueError> {
         .map_err(|_| invalid(t!("input-specify-referral-1234")))
 }
 
+/// Parses the number of a study, line, document or document request, with or without its prefix,
+/// and returns its resource name.
+pub fn parse_numbered<Id: wire::names::Numbered>(text: &str) -> Result<String, ValueError> {
+    let number = text.strip_prefix(Id::prefix()).unwrap_or(text).parse::<u64>();
+    let number = number.map_err(|_| invalid(t!("care-input-number")))?;
+    Ok(wire::names::numbered_name(Id::from(number)))
+}
+
 /// Parses a date. The error for an ambiguous date lists both interpretations.
 pub fn parse_day(text: &str) -> Result<LocalDate, ValueError> {
     date::DateOrder::default().parse_date(text)

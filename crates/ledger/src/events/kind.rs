@@ -421,10 +421,8 @@ pub enum EventKind {
         person: PersonId,
     } = 72,
     /// A version of the policy came into force.
-    PolicyPut {
-        /// The new version.
-        version: PolicyVersion,
-    } = 73,
+    #[allow(missing_docs, reason = "the only field names the subject")]
+    PolicyPut { version: PolicyVersion } = 73,
     /// A cross-institution action was rejected for lack of a legal basis.
     Denied {
         /// The person concerned.
@@ -487,6 +485,8 @@ pub enum EventKind {
     Read(ReadEvent) = 85,
     /// A person's details, or the summary of a referral, hold or booking, changed.
     Details(DetailsEvent) = 140,
+    /// A study, a pharmacy's stock, a prescription line or a document changed.
+    Care(crate::CareEvent) = 170,
     /// A referral changed.
     Referral {
         /// The referral.

@@ -1,5 +1,6 @@
 //! Events: what happened, when, and who caused it.
 
+pub(crate) mod care;
 pub(crate) mod details;
 pub(crate) mod kind;
 pub(crate) mod read;

@@ -49,6 +49,7 @@ impl EventKind {
             | Self::PersonUnlinked { .. }
             | Self::PersonDied { .. }
             | Self::Details(_)
+            | Self::Care(_)
             | Self::Represented(_)
             | Self::RepresentationEnded(_)
             | Self::PersonErased { .. }
@@ -88,6 +89,7 @@ impl EventKind {
             | Self::Referral { person, .. } => *person,
             Self::Schedule(event) => event.person(),
             Self::Details(event) => event.person(),
+            Self::Care(event) => event.person,
             Self::Represented(entry) | Self::RepresentationEnded(entry) => Some(entry.person),
             Self::Read(event) => event.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }

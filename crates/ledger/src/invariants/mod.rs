@@ -1,6 +1,7 @@
 //! The invariants of the state, one per file. Tests and simulations check all records after every
 //! step; production checks them in a slow background scan.
 
+mod care;
 mod conservation;
 mod deadlines;
 mod directory;
@@ -8,7 +9,7 @@ mod permissions;
 mod referrals;
 
 use crate::digest::Digest;
-use crate::model::{AgendaId, Clues, CommitmentId, ReferralId, ServiceId};
+use crate::model::{AgendaId, Clues, CommitmentId, FacilityId, LineId, ReferralId, ServiceId};
 use crate::state::State;
 use core::fmt;
 
@@ -54,6 +55,12 @@ pub enum Violation {
     RevocationIndexMismatch,
     /// The indexes of accounts by username and by facility do not match the accounts.
     AccountIndexMismatch,
+    /// A line is supplied or reserved beyond its packs, or its reservation would not end.
+    InconsistentLine(LineId),
+    /// A pharmacy has more packs reserved than on its shelf.
+    StockOvercommitted(FacilityId),
+    /// A study, line or document is indexed incorrectly, or outlives what it belongs to.
+    CareIndexMismatch,
     /// The incrementally maintained digest differs from the recomputed one.
     DigestMismatch {
         /// The incrementally maintained digest.
@@ -110,6 +117,9 @@ impl fmt::Display for Violation {
                 f.write_str("the index of token revocations is inconsistent")
             }
             Self::AccountIndexMismatch => f.write_str("the index of accounts is inconsistent"),
+            Self::InconsistentLine(id) => write!(f, "line {id} is inconsistent"),
+            Self::StockOvercommitted(id) => write!(f, "facility {id} promised a pack twice"),
+            Self::CareIndexMismatch => f.write_str("the tables of care are inconsistent"),
             Self::DigestMismatch { incremental, recomputed } => {
                 write!(
                     f,
@@ -130,6 +140,7 @@ pub(crate) fn first_violation(state: &State) -> Option<Violation> {
         .or_else(|| directory::check(state))
         .or_else(|| permissions::check(state))
         .or_else(|| referrals::check(state))
+        .or_else(|| care::check(state))
         .or_else(|| (!state.are_details_consistent()).then_some(Violation::DetailsMismatch))
         .or_else(|| {
             (!state.revocations.is_consistent()).then_some(Violation::RevocationIndexMismatch)

@@ -1,10 +1,10 @@
-//! All limits of the ledger, with their rationale. Reaching a limit causes a clear rejection, never
-//! a crash.
+//! All limits of the ledger, with their rationale. Reaching one causes a rejection, never a crash.
 
+mod care;
 mod exchange;
 mod staff;
 
-pub use {exchange::*, staff::*};
+pub use {care::*, exchange::*, staff::*};
 
 /// Maximum bytes of a name. The longest name in the published catalogue has 164.
 pub const NAME_BYTES_MAX: usize = 200;

@@ -9,6 +9,18 @@ macro_rules! id {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
         pub struct $name(pub $number);
 
+        impl From<$number> for $name {
+            fn from(number: $number) -> Self {
+                Self(number)
+            }
+        }
+
+        impl From<$name> for $number {
+            fn from(id: $name) -> Self {
+                id.0
+            }
+        }
+
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 self.0.fmt(f)
@@ -52,6 +64,26 @@ id! {
 id! {
     /// A referral's ID, assigned sequentially.
     ReferralId(u64)
+}
+id! {
+    /// The ID of a study that was booked with its consultation, assigned sequentially.
+    StudyId(u64)
+}
+id! {
+    /// A medicine's position in the catalogue.
+    MedicineId(u16)
+}
+id! {
+    /// A prescription line's ID, assigned sequentially.
+    LineId(u64)
+}
+id! {
+    /// The ID of a pointer in the document index, assigned sequentially.
+    DocumentId(u64)
+}
+id! {
+    /// A document request's ID, assigned sequentially.
+    DocumentRequestId(u64)
 }
 id! {
     /// A version number of the replicated policy.

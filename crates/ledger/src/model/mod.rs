@@ -3,6 +3,7 @@
 mod account;
 mod added_field;
 pub(crate) mod beds;
+mod care;
 pub(crate) mod catalogue;
 pub(crate) mod cluster;
 mod commitment;
@@ -25,6 +26,11 @@ pub use beds::availability::AvailabilitySummary;
 pub use beds::board::{Bed, BedState, Board};
 pub use beds::need::{Need, NeedKind};
 pub use beds::ward::{BedCount, ExcessClaim, Registered, Ward, WardReport};
+pub use care::CareRecord;
+pub use care::document::{Document, DocumentKind, DocumentReader, DocumentRequest, DocumentSource};
+pub use care::line::{Line, LineStatus, Notice, Reservation, Supply};
+pub use care::medicine::{Clave, Dispensing, Medicine, Pharmacy};
+pub use care::study::{Study, StudyStatus};
 pub use catalogue::clues::{Clues, CluesError};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
@@ -48,8 +54,9 @@ pub use consent::records::{
 };
 pub use day::Day;
 pub use ids::{
-    AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
-    PolicyVersion, ReferralId, ServiceId, SlotId,
+    AgendaId, CommitmentId, ConsentId, ConsentRequestId, DocumentId, DocumentRequestId, FacilityId,
+    JustificationId, LineId, MedicineId, OrderId, PolicyVersion, ReferralId, ServiceId, SlotId,
+    StudyId,
 };
 pub use messages::{Delivery, Medium, OneTimeCode, PatientMessage, Topic};
 pub use moment::{Moment, Revision};

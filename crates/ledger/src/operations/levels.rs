@@ -3,7 +3,7 @@
 //! a different state than the other nodes.
 
 use super::PutSchedule;
-use crate::model::{Ending, ExportKind, Feature, FeatureLevel};
+use crate::model::{Ending, ExportKind, Feature, FeatureLevel, Purpose};
 use crate::operations::command::Operation;
 
 impl Operation {
@@ -18,6 +18,7 @@ impl Operation {
     pub fn level(&self) -> FeatureLevel {
         match self {
             Self::RaiseLevel(operation) => operation.to,
+            _ if self.names_records_purpose() => Feature::Care.level(),
             Self::GrantConsent(operation) if operation.evidence.0.is_some() => {
                 Feature::ConsentEvidence.level()
             }
@@ -75,6 +76,19 @@ impl Operation {
                 Feature::Quotas.level()
             }
             _ => self.table_row().1,
+        }
+    }
+
+    fn names_records_purpose(&self) -> bool {
+        match self {
+            Self::GrantConsent(operation) => operation.scope.purposes.has(Purpose::Records),
+            Self::EnterOrder(operation) => operation.scope.purposes.has(Purpose::Records),
+            Self::PutPolicy(operation) => {
+                operation.policy.rules.iter().any(|rule| rule.purposes.has(Purpose::Records))
+            }
+            Self::Disclose(operation) => operation.purpose == Purpose::Records,
+            Self::RecordRead(operation) => operation.purpose == Purpose::Records,
+            _ => false,
         }
     }
 }

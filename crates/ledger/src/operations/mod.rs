@@ -3,6 +3,7 @@
 
 pub(crate) mod beds;
 pub(crate) mod bookings;
+mod care;
 pub(crate) mod catalogue;
 pub(crate) mod command;
 pub(crate) mod consent;
@@ -41,6 +42,14 @@ pub use bookings::release::Release;
 pub use bookings::set_modality::SetModality;
 pub use bookings::transfer::Transfer;
 pub use bookings::transfer_series::TransferSeries;
+pub use care::dispense::{Dispense, UndoDispense};
+pub use care::document_requests::{
+    CloseDocumentRequest, DeclineDocument, FetchDocument, RequestDocument, SendDocument,
+};
+pub use care::documents::{PublishDocument, ReadDocuments, RemoveDocument};
+pub use care::lines::{CancelLine, EnterLine, RecordLineNotice, ReleaseLine, ReserveLine};
+pub use care::stock::{Counted, PutMedicines, ReportStock, StockRow};
+pub use care::studies::{BookStudy, CancelStudy};
 pub use catalogue::add_service::AddService;
 pub use catalogue::close_facility::CloseFacility;
 pub use catalogue::close_service::CloseService;

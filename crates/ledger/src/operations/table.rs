@@ -212,6 +212,44 @@ macro_rules! each_operation {
     118 CancelSeries: ANY, LinkedSeries;
     /// Move a visit and the following visits of its series.
     119 TransferSeries: ANY, LinkedSeries;
+    /// Book a study together with the consultation that needs its result, or book both anew.
+    170 BookStudy: STAFF_AND_PATIENTS, Care;
+    /// Cancel a study.
+    171 CancelStudy: STAFF_AND_PATIENTS, Care;
+    /// Add medicines to the catalogue, or change them.
+    172 PutMedicines: OPERATORS, Care;
+    /// Report a pharmacy's stock.
+    173 ReportStock: FACILITIES_AND_OPERATORS, Care;
+    /// Enter a prescription line that could not be supplied.
+    174 EnterLine: STAFF, Care;
+    /// Reserve packs for a line.
+    175 ReserveLine: STAFF_AND_PATIENTS, Care;
+    /// Give up a line's reservation.
+    176 ReleaseLine: STAFF_AND_PATIENTS, Care;
+    /// Cancel a line.
+    177 CancelLine: STAFF, Care;
+    /// Hand over reserved packs.
+    178 Dispense: FACILITIES_AND_OPERATORS, Care;
+    /// Undo a line's last handover.
+    179 UndoDispense: FACILITIES_AND_OPERATORS, Care;
+    /// Record the result of sending a message about a line.
+    180 RecordLineNotice: ANY, Care;
+    /// Publish a pointer to a document.
+    181 PublishDocument: STAFF, Care;
+    /// Remove a pointer.
+    182 RemoveDocument: STAFF_AND_PATIENTS, Care;
+    /// Authorise and record a facility's read of a person's pointers.
+    183 ReadDocuments: STAFF, Care;
+    /// Request a document from its custodian.
+    184 RequestDocument: STAFF, Care;
+    /// Send a requested document, sealed to its reader.
+    185 SendDocument: STAFF, Care;
+    /// Authorise and record the release of a sealed document to its reader.
+    186 FetchDocument: STAFF, Care;
+    /// Decline a document request, or take back what was sent.
+    187 DeclineDocument: STAFF, Care;
+    /// Close a document request.
+    188 CloseDocumentRequest: STAFF, Care;
     } };
 }
 

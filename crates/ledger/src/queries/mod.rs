@@ -1,6 +1,7 @@
 //! Read-only queries on a view of the ledger.
 
 mod accounts;
+mod care;
 pub(crate) mod codes;
 pub(crate) mod details;
 pub(crate) mod people;

@@ -82,6 +82,7 @@ impl Ledger {
         state.next_commitment = first;
         state.next_agenda = state.next_agenda.saturating_add(AGENDA_ID_RESTORE_GAP);
         state.referrals.next = first;
+        state.care_mut().begin_incarnation(first - 1);
         let permissions = &mut state.legal_bases;
         (permissions.next_consent, permissions.next_order) = (first, first);
         (permissions.next_request, permissions.next_justification) = (first, first);

@@ -3,5 +3,6 @@
 
 pub(crate) mod incarnation;
 pub(crate) mod replay;
+mod replay_care;
 mod replay_staff;
 pub(crate) mod withdrawals;

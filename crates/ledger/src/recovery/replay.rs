@@ -166,6 +166,7 @@ impl ApplyContext<'_> {
             }
             EventKind::Staff(staff_event) => self.replay_staff_event(staff_event),
             EventKind::Details(details_event) => self.replay_details(details_event),
+            EventKind::Care(care_event) => self.replay_care(care_event, event.facility),
             EventKind::ConsentReviewed { consent, review, .. } => {
                 self.record_consent_review(*consent, *review)
             }

@@ -12,7 +12,7 @@ use crate::model::{
 use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, RecordDeath};
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
-use crate::{DetailsEvent, Event, EventKind, ReadEvent, StaffEvent};
+use crate::{CareChange, DetailsEvent, Event, EventKind, ReadEvent, StaffEvent};
 use alloc::vec::Vec;
 
 /// A kind of change, such as an erasure or revocation, that is applied again after a restore to an
@@ -37,10 +37,13 @@ pub enum Withdrawal {
     Credential,
     /// An identifier was unlinked from a person.
     Identifier,
-    /// Personal data was corrected or removed: details, a summary, an envelope or a display name.
+    /// Personal data was corrected or removed: details, a summary, an envelope, a document or a
+    /// display name.
     PersonalData,
     /// A death was recorded, or its record was undone.
     Death,
+    /// Packs were handed over or a line was cancelled, so the line must not be supplied again.
+    Prescription,
 }
 
 impl Withdrawal {
@@ -72,6 +75,15 @@ impl Withdrawal {
                 DetailsEvent::DetailsChanged { .. } | DetailsEvent::SummaryChanged { .. },
             ) => Self::PersonalData,
             EventKind::PersonDied { .. } => Self::Death,
+            EventKind::Care(event) => match event.change {
+                CareChange::DocumentRemoved
+                | CareChange::DocumentDeclined
+                | CareChange::DocumentRequestClosed => Self::PersonalData,
+                CareChange::LineDispensed
+                | CareChange::DispensingUndone
+                | CareChange::LineCancelled => Self::Prescription,
+                _ => return None,
+            },
             _ => return None,
         })
     }
@@ -172,6 +184,7 @@ impl ApplyContext<'_> {
                     self.end_representation_of(new);
                 }
             }
+            EventKind::Care(change) => drop(self.replay_care(change, event.facility)),
             other => self.reapply_data_withdrawal(other, latest),
         }
     }

@@ -41,7 +41,8 @@ impl State {
         let evicted = self
             .oldest_ended_commitment()
             .map(|(_, at)| at.plus_seconds(self.commitment_retention_seconds()));
-        [deadline, needs_deadline, evicted, self.next_details_due()].into_iter().flatten().min()
+        let (details, care) = (self.next_details_due(), self.next_care_due());
+        [deadline, needs_deadline, evicted, details, care].into_iter().flatten().min()
     }
 
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
@@ -94,6 +95,7 @@ impl ApplyContext<'_> {
             }
         }
         self.expire_details();
+        self.fire_care_timers();
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
     }
 

@@ -3,6 +3,7 @@
 mod accounts;
 mod availability;
 pub(crate) mod bookings;
+mod care;
 mod catalogue;
 mod codes;
 pub(crate) mod consent;
@@ -20,6 +21,9 @@ pub use availability::AgendaOpening;
 pub(crate) use availability::AvailabilityIndex;
 pub(crate) use bookings::commitments::rejection_for_ending;
 pub(crate) use bookings::patient_conflicts::{BookedPlace, HeldServiceClass};
+pub(crate) use care::Care;
+pub use care::Shortage;
+pub use care::table::{Row, Table};
 pub(crate) use consent::basis_index::BasisRecord;
 pub(crate) use consent::legal_check::{AccessRequest, Patient};
 pub(crate) use consent::permissions::LegalBases;
@@ -42,6 +46,7 @@ use crate::model::{
     FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId, PolicyVersion,
     Restoration, Revision, Service, ServiceId,
 };
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
 
@@ -95,6 +100,9 @@ pub(crate) struct State {
     /// Envelopes by patient, under the person ID of their booking. Derived from `envelopes`.
     pub envelopes_by_person: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
+    /// Studies, medicines and documents. One pointer holds all their tables, so that they add
+    /// nearly nothing to the cost of a view.
+    pub care: Arc<Care>,
     pub revocations: Revocations,
     pub calendars: schedules::calendars::Calendars,
     /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived from the
@@ -158,6 +166,7 @@ impl State {
         .plus_if_nonempty(self.calendars.digest())
         .plus_if_nonempty(self.details.digest())
         .plus_if_nonempty(self.accounts.digest())
+        .plus_if_nonempty(self.care.digest())
     }
 
     /// Recomputes the digest from all records.
@@ -180,6 +189,7 @@ impl State {
         .plus_if_nonempty(self.calendars.recomputed_digest())
         .plus_if_nonempty(self.details.recomputed_digest())
         .plus_if_nonempty(self.accounts.recomputed_digest())
+        .plus_if_nonempty(self.care.recomputed_digest())
     }
 
     fn combine_digests(&self, tables: [Digest; 10]) -> Digest {

@@ -325,6 +325,9 @@ impl ApplyContext<'_> {
         self.state.details.touch(person, moment);
         let ended = EventKind::Ended { commitment: id, place, number, ending, person, start };
         self.emit(Some(facility), ended);
+        if ending == Ending::Fulfilled {
+            self.on_visit_fulfilled(id, person);
+        }
         if let Some(previous) = &before_end {
             self.on_commitment_ended(id, previous);
         }

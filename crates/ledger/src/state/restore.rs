@@ -444,6 +444,11 @@ impl Restorer {
         Ok(())
     }
 
+    /// Loads a record of studies, medicines or documents.
+    pub fn load_care_record(&mut self, record: crate::model::CareRecord) {
+        self.state.care_mut().load(record);
+    }
+
     /// Rebuilds the remaining derived state and returns the result.
     ///
     /// # Errors

@@ -8,6 +8,7 @@ mod html;
 mod layout;
 pub mod note;
 mod regional;
+pub mod sealed;
 pub mod slip;
 pub mod transfer;
 

@@ -71,6 +71,7 @@ pub fn event_person_id(event: &v1::Event) -> &[u8] {
         Some(Happening::Person(change)) => &change.person,
         Some(Happening::Agenda(change)) => &change.person,
         Some(Happening::Referral(change)) => &change.person,
+        Some(Happening::Care(change)) => &change.person,
         _ => &[],
     }
 }

@@ -75,6 +75,7 @@ sheet! {
             Some(Happening::Commitment(change)) => (change.basis.as_ref(), None),
             Some(Happening::Person(change)) => (change.basis.as_ref(), Some(&change.purposes)),
             Some(Happening::Referral(change)) => (change.basis.as_ref(), None),
+            Some(Happening::Care(change)) => (change.basis.as_ref(), None),
             _ => (None, None),
         };
         "revision" t!("column-seen-revision") => Cell::Number(event.revision);

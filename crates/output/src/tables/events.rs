@@ -98,22 +98,30 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             person: bookings::person(&change.person),
             ..EventCells::default()
         },
-        Some(Happening::Referral(change)) => {
-            let offer = change.offer.clone().unwrap_or_default();
-            let status = match (change.stage, offer.refusal) {
-                (0, 0) => Cell::Empty,
-                (0, refusal) => labels::offer_refusal(refusal),
-                (stage, _) => labels::referral_stage(stage),
-            };
-            EventCells {
-                kind: labels::referral_change(change.kind),
-                name: Cell::text(&change.name),
-                status,
-                place: Cell::text(offer.service),
-                person: bookings::person(&change.person),
-                ..EventCells::default()
-            }
-        }
+        Some(Happening::Care(change)) => EventCells {
+            kind: labels::care_change(change.kind),
+            name: Cell::text(&change.name),
+            person: bookings::person(&change.person),
+            ..EventCells::default()
+        },
+        Some(Happening::Referral(change)) => referral_cells(change),
+    }
+}
+
+fn referral_cells(change: &v1::ReferralChange) -> EventCells {
+    let offer = change.offer.clone().unwrap_or_default();
+    let status = match (change.stage, offer.refusal) {
+        (0, 0) => Cell::Empty,
+        (0, refusal) => labels::offer_refusal(refusal),
+        (stage, _) => labels::referral_stage(stage),
+    };
+    EventCells {
+        kind: labels::referral_change(change.kind),
+        name: Cell::text(&change.name),
+        status,
+        place: Cell::text(offer.service),
+        person: bookings::person(&change.person),
+        ..EventCells::default()
     }
 }
 

@@ -5,6 +5,9 @@ use crate::formats::Cell;
 use i18n::t;
 use wire::v1;
 
+pub use super::care_labels::{
+    care_change, document_kind, document_request_status, line_status, study_status,
+};
 pub use super::referral_labels::{
     close_reason, decision_check, offer_answer, offer_kind, offer_refusal, referral_change,
     referral_owner, referral_stage, sex, triage,
@@ -194,6 +197,14 @@ enum_labels! {
         MaternalFetalMedicine: "maternal-fetal-medicine",
             t!("word-specialty-maternal-fetal-medicine");
         Audiology: "audiology", t!("word-specialty-audiology");
+        Laboratory: "laboratory", t!("word-specialty-laboratory");
+        XRay: "x-ray", t!("word-specialty-x-ray");
+        Ultrasound: "ultrasound", t!("word-specialty-ultrasound");
+        Mammography: "mammography", t!("word-specialty-mammography");
+        Ct: "ct", t!("word-specialty-ct");
+        Mri: "mri", t!("word-specialty-mri");
+        Endoscopy: "endoscopy", t!("word-specialty-endoscopy");
+        Electrocardiogram: "electrocardiogram", t!("word-specialty-electrocardiogram");
     }
 
     /// Returns the label of a catalogue event.
@@ -277,6 +288,7 @@ enum_labels! {
         Teleconsultation: "teleconsultation", t!("word-purpose-teleconsultation");
         ReferralDocuments: "referral-documents", t!("word-purpose-referral-documents");
         Prescription: "prescription", t!("word-purpose-prescription");
+        Records: "records", t!("word-purpose-records");
     }
 
     /// Returns the label of a consent channel.

@@ -5,6 +5,8 @@ pub mod accesses;
 pub mod accounts;
 mod audit;
 mod bookings;
+pub mod care;
+mod care_labels;
 mod cluster;
 mod cluster_labels;
 mod consents;

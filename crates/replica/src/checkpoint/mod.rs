@@ -12,6 +12,7 @@
 //! Not covered here: files, hashes and manifests (see `store`). State derived from other records is
 //! not written.
 
+mod care;
 pub mod identity_keys;
 mod people;
 
@@ -68,6 +69,7 @@ pub fn write<E>(
     write_commitments(ledger, &mut chunker)?;
     write_requests(ledger, &mut chunker)?;
     people::write(ledger, &mut chunker)?;
+    care::write(ledger, &mut chunker)?;
     write_referrals(ledger, &mut chunker)?;
     chunker.flush()?;
     Ok(encode_meta(&ledger.meta()))
@@ -248,6 +250,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::Account { .. } => "accounts",
         Record::LoginsEnded { .. } => "logins",
         Record::Calendar { .. } => "calendars",
+        Record::Care { record } => care::table_name(record),
     }
 }
 
@@ -278,6 +281,7 @@ fn chunk_name_of(record: &Record) -> String {
             }
         },
         Record::Code { person, .. } => format!("{table}-{:032x}", person.key()),
+        Record::Care { record } => dense(care::key(record)),
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }
@@ -381,6 +385,7 @@ impl CheckpointRestorer {
                 restorer.load_revoked_credential(until, person, generation);
             }
             Record::Code { person, code } => restorer.load_code(person, code),
+            Record::Care { record } => restorer.load_care_record(record),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
             Record::Consent { number, consent } => restorer.load_consent(number, consent)?,
             Record::Order { number, order } => restorer.load_order(number, order)?,

@@ -172,6 +172,7 @@ choices! {
         59 Represented(one),
         77 RepresentationEnded(one),
         140 Details(what),
+        170 Care(what),
         60 ConsentGranted {
             1 one consent, 2 one person, 3 one purposes, 4 one institutions, 5 one until,
             6 one channel, 7 added evidence

@@ -12,6 +12,7 @@
 //!
 //! Not covered here: checksums (see `store`), compression, and validation of commands.
 
+mod care;
 mod command;
 mod details;
 mod error;

@@ -80,6 +80,7 @@ choices! {
         // Field number 15 is skipped, because rejections use it (`REJECTED_FIELD`).
         16 Referral { 1 one referral, 2 one stage, 3 one round, 4 maybe commitment },
         17 Series { 1 one first, 2 one booked },
+        18 Recorded { 1 one id },
     }
 }
 
@@ -150,7 +151,8 @@ bounds! {
     70 Representatives, 71 RepresentationDays, 140 Details, 141 DetailsDays, 160 DisplayNames,
     150 Codes, 161 Accounts,
     47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded,
-    51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits
+    51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits,
+    170 Studies, 171 Medicines, 172 Lines, 173 LineTerms, 174 Documents, 175 DocumentRequests
 }
 
 /// Encodes which candidate place was chosen for each item of a hold, as one index byte per item,

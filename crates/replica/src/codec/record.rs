@@ -6,7 +6,7 @@ use super::limits::CHUNK_BYTES_MAX;
 use super::message::{Message, Oneof, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip_unknown_field};
-use ledger::model::{Account, AccountId, DisplayName, StaffMember};
+use ledger::model::{Account, AccountId, CareRecord, DisplayName, StaffMember};
 use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Commitment,
     CommitmentExtras, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day,
@@ -51,6 +51,7 @@ pub(crate) enum Record {
     Account { number: AccountId, account: Account },
     LoginsEnded { author: Author, at: Moment },
     Calendar { owner: CalendarOwner, calendar: Calendar },
+    Care { record: CareRecord },
 }
 
 /// The cached response to one command of a bulk stream, with the command's sequence number.
@@ -88,6 +89,7 @@ choices! {
         50 Details { 1 one person, 2 one details },
         51 Summary { 1 one case, 2 one summary },
         55 Code { 1 one person, 2 one code },
+        70 Care { 1 one record },
     }
 }
 

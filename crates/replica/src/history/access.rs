@@ -1,7 +1,7 @@
 //! Classifies the events in which staff accessed personal data.
 
 use ledger::model::{Author, BasisKind, Evidence, PersonId, Role};
-use ledger::{Event, EventKind, ReadEvent};
+use ledger::{CareChange, Event, EventKind, ReadEvent};
 
 /// One access to personal data by a staff member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub enum AccessKind {
     Read = 1,
     /// A facility's list of bookings was read.
     ListRead = 2,
-    /// A bed or slot was held or booked at an institution that does not cover the person.
+    /// A bed or slot was reserved, or a prescription served, outside the covering institution.
     Booking = 3,
     /// A request was rejected for lack of a legal basis.
     Rejected = 4,
@@ -51,6 +51,15 @@ impl Access {
             {
                 (AccessKind::StaffStatement, None)
             }
+            EventKind::Care(care) => match care.change {
+                CareChange::DocumentsListed | CareChange::DocumentFetched => {
+                    (AccessKind::Read, care.basis)
+                }
+                CareChange::LineEntered | CareChange::LineDispensed if care.basis.is_some() => {
+                    (AccessKind::Booking, care.basis)
+                }
+                _ => return None,
+            },
             EventKind::Exported { .. } => (AccessKind::Bulk, None),
             _ => return None,
         };

@@ -10,7 +10,7 @@ use super::pruned_prefix::PrunedPrefix;
 use super::{Access, EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
 use ledger::model::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};
-use ledger::{Event, EventKind, ScheduleEvent, StaffEvent};
+use ledger::{CareChange, CareEvent, Event, EventKind, ScheduleEvent, StaffEvent};
 use store::index::{Change, Index};
 use store::journal::JournalReader;
 
@@ -44,6 +44,7 @@ impl AuditTrailKey {
             event.kind,
             EventKind::BedsChanged { .. }
                 | EventKind::Returned { .. }
+                | EventKind::Care(CareEvent { change: CareChange::StockReported, .. })
                 | EventKind::AgendaPublished { .. }
                 | EventKind::Schedule(ScheduleEvent::Rolled { .. })
         );

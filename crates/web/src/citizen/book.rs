@@ -12,6 +12,7 @@ use crate::request::fields::{Fields, with};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
+use wire::convert::service::is_study;
 use wire::v1::need::Kind;
 use wire::v1::{self, BasisKind, Specialty, service_kind};
 
@@ -68,6 +69,7 @@ async fn first_question(context: &RequestContext<'_>) -> PageResult {
         return specialty_page(context, "for");
     };
     let mut services: Vec<_> = clinic::outpatient_services(&clinic)
+        .filter(|(_, specialty)| !is_study(*specialty))
         .map(|(service, specialty)| {
             let rank = COMMON_SPECIALTIES.iter().position(|common| i32::from(*common) == specialty);
             (rank.unwrap_or(usize::MAX), context.kind_label(service.kind), &service.name)
@@ -127,7 +129,8 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
             next_question_url(context, field, i32::from(specialty)),
         )
     };
-    let all = (1..=i32::from(u8::MAX)).filter_map(|number| Specialty::try_from(number).ok());
+    let all = (1..=i32::from(u8::MAX)).filter(|number| !is_study(*number));
+    let all = all.filter_map(|number| Specialty::try_from(number).ok());
     let mut others: Vec<_> =
         all.filter(|specialty| !COMMON_SPECIALTIES.contains(specialty)).map(choice).collect();
     others.sort();

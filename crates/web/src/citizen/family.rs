@@ -19,11 +19,31 @@ const OWN_ACCOUNT_PAGES: [&str; 6] =
 
 /// Pages about consents, history and details. A representative of the kind `Helper`, who may only
 /// book, cannot open them.
-const PAGES_DENIED_TO_HELPERS: [&str; 9] =
-    ["permissions", "seen", "receipt", "verify", "details", "forget", "clinic", "code", "phone"];
+const PAGES_DENIED_TO_HELPERS: [&str; 10] = [
+    "documents",
+    "permissions",
+    "seen",
+    "receipt",
+    "verify",
+    "details",
+    "forget",
+    "clinic",
+    "code",
+    "phone",
+];
 /// Pages that need a verified account.
-const VERIFIED_ONLY_PAGES: [&str; 8] =
-    ["subscription", "credential", "family", "permissions", "seen", "receipt", "details", "clinic"];
+const VERIFIED_ONLY_PAGES: [&str; 10] = [
+    "medicines",
+    "documents",
+    "subscription",
+    "credential",
+    "family",
+    "permissions",
+    "seen",
+    "receipt",
+    "details",
+    "clinic",
+];
 
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.

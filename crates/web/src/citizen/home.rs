@@ -23,7 +23,8 @@ fn required_action(entry: &v1::Commitment) -> Option<Message> {
         || entry.undecided_time.is_some();
     needs_answer
         .then_some(t!("web-citizen-needs-answer"))
-        .or(entry.stranded.then_some(t!("web-citizen-must-rescheduled")))
+        .or((entry.stranded || entry.study_needs_rebooking)
+            .then_some(t!("web-citizen-must-rescheduled")))
 }
 
 /// Returns a patient's visits: those that need an action, and then the rest by date.
@@ -84,6 +85,9 @@ fn menu(context: &RequestContext<'_>, waiting_lists: usize) -> Markup {
         (details::title(context), "details"),
         (t!("web-citizen-my-credential"), "credential"),
         (t!("web-citizen-my-waiting-lists"), "waiting"),
+        (t!("web-care-studies"), "studies"),
+        (t!("web-care-medicines"), "medicines"),
+        (t!("web-care-documents"), "documents"),
         (t!("web-appointments-calendar"), "subscription"),
         (t!("web-citizen-consents"), "permissions"),
         (t!("web-citizen-accessed-data"), "seen"),

@@ -136,6 +136,7 @@ pub fn legal_basis(context: &RequestContext<'_>, event: &v1::Event) -> Option<St
             (change.basis, (change.kind() == person_change::Kind::Disclosed).then_some(fallback))
         }
         Happening::Referral(change) => (change.basis, None),
+        Happening::Care(change) => (change.basis, None),
         _ => return None,
     };
     let recorded = basis.map(|basis| context.cell_text(labels::basis_kind(basis.kind)));

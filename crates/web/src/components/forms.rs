@@ -16,6 +16,14 @@ pub fn form(action: &str, fields: Fields, content: Markup) -> Markup {
     html! { form method="post" action=(action) { (hidden_inputs(&fields)) (content) } }
 }
 
+/// Like [`form`], for a form with a file.
+pub fn upload_form(action: &str, fields: Fields, content: Markup) -> Markup {
+    let fields = hidden_inputs(&fields.with("request", Uuid::now_v7()));
+    html! {
+        form method="post" action=(action) enctype="multipart/form-data" { (fields) (content) }
+    }
+}
+
 /// Renders a POST form with a single button.
 pub fn button(action: &str, fields: Fields, label: &str) -> Markup {
     form(action, fields, html! { button { (label) } })

@@ -152,8 +152,12 @@ pub fn content_response(
 }
 
 /// Builds a file download response.
-pub fn download(media_type: &'static str, name: &str, text: String) -> PageResult {
-    let mut response = content_response(media_type, text);
+pub fn download(
+    media_type: &'static str,
+    name: &str,
+    body: impl Into<axum::body::Body>,
+) -> PageResult {
+    let mut response = content_response(media_type, body);
     let disposition = HeaderValue::try_from(format!("attachment; filename=\"{name}\""));
     response
         .headers_mut()

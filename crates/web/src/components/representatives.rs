@@ -52,7 +52,7 @@ pub fn represented_label(
         .filter(|_| representation.kind() == Kind::Parent)
     {
         None => label.to_owned(),
-        Some(year) => t!(context, "web-care-until", who = label, date = year),
+        Some(year) => t!(context, "web-in-your-care-until", who = label, date = year),
     };
     t!(context, "web-code-mark", who = label, mark = card::short_id(&representation.person))
 }

@@ -6,7 +6,7 @@ use i18n::{Message, t};
 use maud::{Markup, html};
 
 /// Each tab's label, the page that it opens, and the other pages that belong to it.
-const WARD_TABS: [(Message, &str, &[&str]); 6] = [
+const WARD_TABS: [(Message, &str, &[&str]); 7] = [
     (t!("web-ward-beds"), "", &["refuse", "withdraw", "count", "tap", "restore"]),
     (t!("web-ward-patients-booking-2"), "patients", &[]),
     (t!("web-ward-today-appointments"), "day", &["check-in", "details", "booking", "exchange"]),
@@ -16,6 +16,11 @@ const WARD_TABS: [(Message, &str, &[&str]); 6] = [
         t!("web-ward-consultation-schedule"),
         "services",
         &["schedule", "recompute", "subscription", "add-service", "practitioners"],
+    ),
+    (
+        t!("web-care-tab"),
+        "medicines",
+        &["line", "stock", "studies", "study", "study-search", "documents"],
     ),
 ];
 

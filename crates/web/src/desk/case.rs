@@ -186,7 +186,12 @@ fn render_links(context: &RequestContext<'_>, case: &Case) -> Markup {
         true => ("representatives", t!("web-desk-representatives")),
         false => ("consent", t!("web-desk-record-consent")),
     };
-    let links = [("details", t!("web-desk-details")), ("bookings", t!("web-desk-bookings")), last];
+    let links = [
+        ("details", t!("web-desk-details")),
+        ("bookings", t!("web-desk-bookings")),
+        ("studies", t!("web-care-all")),
+        last,
+    ];
     html! { @for (to, label) in links {
         a.button href=(case.query().to_url(to)) { (context.translate(label)) }
     } }

@@ -9,6 +9,7 @@ mod overdue;
 mod region;
 mod selection;
 mod services;
+mod shortages;
 mod wall;
 
 use crate::components::live;
@@ -21,6 +22,7 @@ routes! {
     GET "occupancy.csv" => region::export_current;
     GET "history.csv" => region::export_history;
     GET "health" => health::page;
+    GET "shortages" => shortages::page;
     GET "holidays" => holidays::page;
     POST "holidays" => holidays::change;
     GET "services" => services::page;

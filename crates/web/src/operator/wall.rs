@@ -44,6 +44,7 @@ pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> 
                     (t!(context, "web-operator-stale-count", stale = count(context, stale)))
                 }
             }
+            (super::shortages::link(context).await)
             a.end href="holidays" { (t!(context, "web-operator-holidays")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
             @if context.caller.manages_accounts {

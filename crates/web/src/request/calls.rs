@@ -18,13 +18,16 @@ pub use wire::v1::cluster_service_client::ClusterServiceClient as Cluster;
 pub use wire::v1::consent_service_client::ConsentServiceClient as Consents;
 use wire::v1::consistency::Want;
 pub use wire::v1::details_service_client::DetailsServiceClient as Details;
+pub use wire::v1::document_service_client::DocumentServiceClient as Documents;
 pub use wire::v1::health_service_client::HealthServiceClient as Health;
+pub use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
 pub use wire::v1::message_service_client::MessageServiceClient as Messages;
 pub use wire::v1::occupancy_service_client::OccupancyServiceClient as Occupancy;
 pub use wire::v1::people_service_client::PeopleServiceClient as People;
 pub use wire::v1::policy_service_client::PolicyServiceClient as Policies;
 pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 pub use wire::v1::staff_service_client::StaffServiceClient as Staff;
+pub use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 /// Calls an RPC and awaits its response. Omitted request fields get their defaults.
 macro_rules! rpc {

@@ -13,14 +13,14 @@ use prost::bytes::Bytes;
 use std::convert::Infallible;
 use std::sync::PoisonError;
 
-/// The page of the ward portal that accepts a calendar file, in the form field `file`.
-const UPLOAD_PAGE: &str = "absences";
+/// The pages of the ward's and the desk's portals that accept a file, in the form field `file`.
+const UPLOAD_PAGES: [&str; 4] = ["absences", "stock", "documents", "document-request"];
 
 impl RequestContext<'_> {
     /// Returns whether the request is a form with a file, sent to a page that accepts one.
     pub(super) fn is_upload(&self) -> bool {
-        self.portal == Some(Portal::Ward)
-            && self.page == UPLOAD_PAGE
+        matches!(self.portal, Some(Portal::Ward | Portal::Desk))
+            && UPLOAD_PAGES.contains(&self.page.as_str())
             && self.header("content-type").starts_with("multipart/form-data")
     }
 
@@ -36,7 +36,10 @@ impl RequestContext<'_> {
                 parse(&content_type, body.to_bytes()).await.ok()
             }
             Ok(Err(error)) if error.is::<LengthLimitError>() => {
-                let CalendarError(texts) = CalendarError::too_large();
+                let texts = match self.page.as_str() {
+                    "absences" => CalendarError::too_large().0,
+                    _ => t!("web-care-file-too-large", max = CALENDAR_BYTES_MAX),
+                };
                 return Err(PageError::FormTooLarge(texts.into_language(self.language)));
             }
             _ => None,

@@ -15,9 +15,9 @@ const DEFAULT_LOGO: &str = files!("icon.svg");
 /// stylesheet named after it, and `cupo.css` is for pages that need no sign-in.
 const STYLES: [(&str, &str); 6] = [
     ("cupo.css", files!("map.css", "front.css", "message.css")),
-    ("citizen.css", files!("citizen.css")),
-    ("desk.css", files!("desk.css")),
-    ("ward.css", files!("ward.css", "clinic.css")),
+    ("citizen.css", files!("care.css", "citizen.css")),
+    ("desk.css", files!("care.css", "desk.css")),
+    ("ward.css", files!("care.css", "ward.css", "clinic.css")),
     ("operator.css", files!("map.css", "operator.css")),
     ("auditor.css", files!("auditor.css")),
 ];

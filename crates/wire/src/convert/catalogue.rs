@@ -154,7 +154,7 @@ fn parse_name(input: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
     text("display_name", input)
 }
 
-fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+pub(crate) fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
     Text::new(input).map_err(|error| FieldError::new(field, Problem::InvalidText(error)))
 }
 
@@ -168,7 +168,7 @@ fn parse_optional_text<const MAX: usize>(
 }
 
 /// Returns the text, or an empty string if it is unset.
-fn text_or_empty<const MAX: usize>(text: &AddedField<Text<MAX>>) -> String {
+pub(crate) fn text_or_empty<const MAX: usize>(text: &AddedField<Text<MAX>>) -> String {
     text.0.as_deref().unwrap_or_default().to_owned()
 }
 
@@ -188,7 +188,7 @@ fn parse_municipality(input: u32) -> Result<u16, FieldError> {
     })
 }
 
-fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
+pub(crate) fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
     if actual > max {
         return Err(FieldError::new(field, Problem::TooManyItems { actual, max }));
     }
@@ -235,7 +235,7 @@ fn alias_message(alias: &Alias) -> v1::Alias {
     v1::Alias { clues: alias.clues.to_string(), since_time: time::timestamp(alias.since) }
 }
 
-fn envelope_key_message(key: &EnvelopeKey) -> v1::EnvelopeKey {
+pub(crate) fn envelope_key_message(key: &EnvelopeKey) -> v1::EnvelopeKey {
     v1::EnvelopeKey {
         clues: key.clues.to_string(),
         public_key: key.public.to_vec().into(),

@@ -57,6 +57,7 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
     let live = commitment.status.is_live();
     let from = extras.and_then(|extras| extras.transferred_from);
     let successor = extras.and_then(|extras| extras.successor.0);
+    let study = view.study_of(id);
     let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
     v1::Commitment {
         name: names::commitment_name(commitment.status, id),
@@ -95,6 +96,8 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         replaces: replaced_booking(view, id, commitment)
             .map_or_else(String::new, names::booking_name),
         stranded: view.is_stranded(id),
+        study: study.map_or_else(String::new, |(id, _)| names::numbered_name(id)),
+        study_needs_rebooking: study.is_some_and(|(_, flagged)| flagged),
         time_zone: time_zone_name(view, service.map(|(_, service)| service.facility)),
     }
 }

@@ -1,6 +1,6 @@
 //! Conversion of events to messages.
 
-use crate::convert::{agenda, commitment, person_change, referral_change, request, staff};
+use crate::convert::{agenda, care, commitment, person_change, referral_change, request, staff};
 use crate::{names, time, v1};
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, ExportKind, Moment, Place, ServiceId, Status,
@@ -30,6 +30,9 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
 }
 
 fn kind_message(view: &View, event: &EventKind) -> EventPayload {
+    if let EventKind::Care(event) = event {
+        return EventPayload::Care(care::change_message(event));
+    }
     to_catalogue_change(view, event)
         .map(EventPayload::Catalogue)
         .or_else(|| to_cluster_change(view, event).map(EventPayload::Cluster))

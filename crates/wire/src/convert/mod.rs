@@ -5,6 +5,7 @@ pub mod agenda;
 pub mod booking;
 pub mod bulk;
 pub mod capacity;
+pub mod care;
 pub mod catalogue;
 pub mod commitment;
 pub mod details;

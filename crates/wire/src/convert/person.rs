@@ -193,6 +193,7 @@ pub const fn purpose_message(purpose: Purpose) -> v1::Purpose {
         Purpose::Teleconsultation => v1::Purpose::Teleconsultation,
         Purpose::ReferralDocuments => v1::Purpose::ReferralDocuments,
         Purpose::Prescription => v1::Purpose::Prescription,
+        Purpose::Records => v1::Purpose::Records,
     }
 }
 

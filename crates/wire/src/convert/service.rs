@@ -18,10 +18,19 @@ pub fn kind(field: &str, input: Option<&v1::ServiceKind>) -> Result<ServiceKind,
             parse_specialty("outpatient", *number).map(ServiceKind::Outpatient)
         }
         Kind::Teleconsultation(number) => {
-            parse_specialty("teleconsultation", *number).map(ServiceKind::Teleconsultation)
+            parse_remote_specialty(*number).map(ServiceKind::Teleconsultation)
         }
     };
     kind.map_err(|error| error.within(field))
+}
+
+fn parse_remote_specialty(actual: i32) -> Result<Specialty, FieldError> {
+    let specialty = parse_specialty("teleconsultation", actual)?;
+    if specialty.is_study() {
+        let problem = Problem::Inconsistent(i18n::t!("care-field-study-in-person").into());
+        return Err(FieldError::new("teleconsultation", problem));
+    }
+    Ok(specialty)
 }
 
 fn parse_bed_type(input: &v1::BedType) -> Result<BedType, FieldError> {
@@ -62,6 +71,12 @@ pub fn parse_specialty(field: &str, actual: i32) -> Result<Specialty, FieldError
         Ok(v1::Specialty::Unspecified) | Err(_) => Err(invalid()),
         Ok(value) => u16::try_from(value as i32).map(Specialty).map_err(|_| invalid()),
     }
+}
+
+/// Whether a specialty's number is that of a kind of study.
+#[must_use]
+pub fn is_study(specialty: i32) -> bool {
+    u16::try_from(specialty).is_ok_and(|number| Specialty(number).is_study())
 }
 
 /// Converts a service kind to a message.

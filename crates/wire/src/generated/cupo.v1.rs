@@ -210,6 +210,10 @@ pub struct Commitment {
     pub transferred_to: ::prost::alloc::string::String,
     #[prost(string, tag = "31")]
     pub replaces: ::prost::alloc::string::String,
+    #[prost(string, tag = "32")]
+    pub study: ::prost::alloc::string::String,
+    #[prost(bool, tag = "33")]
+    pub study_needs_rebooking: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -541,6 +545,14 @@ pub enum Specialty {
     PaediatricCardiology = 46,
     MaternalFetalMedicine = 47,
     Audiology = 48,
+    Laboratory = 49,
+    XRay = 50,
+    Ultrasound = 51,
+    Mammography = 52,
+    Ct = 53,
+    Mri = 54,
+    Endoscopy = 55,
+    Electrocardiogram = 56,
 }
 impl Specialty {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -598,6 +610,14 @@ impl Specialty {
             Self::PaediatricCardiology => "SPECIALTY_PAEDIATRIC_CARDIOLOGY",
             Self::MaternalFetalMedicine => "SPECIALTY_MATERNAL_FETAL_MEDICINE",
             Self::Audiology => "SPECIALTY_AUDIOLOGY",
+            Self::Laboratory => "SPECIALTY_LABORATORY",
+            Self::XRay => "SPECIALTY_X_RAY",
+            Self::Ultrasound => "SPECIALTY_ULTRASOUND",
+            Self::Mammography => "SPECIALTY_MAMMOGRAPHY",
+            Self::Ct => "SPECIALTY_CT",
+            Self::Mri => "SPECIALTY_MRI",
+            Self::Endoscopy => "SPECIALTY_ENDOSCOPY",
+            Self::Electrocardiogram => "SPECIALTY_ELECTROCARDIOGRAM",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -652,6 +672,14 @@ impl Specialty {
             "SPECIALTY_PAEDIATRIC_CARDIOLOGY" => Some(Self::PaediatricCardiology),
             "SPECIALTY_MATERNAL_FETAL_MEDICINE" => Some(Self::MaternalFetalMedicine),
             "SPECIALTY_AUDIOLOGY" => Some(Self::Audiology),
+            "SPECIALTY_LABORATORY" => Some(Self::Laboratory),
+            "SPECIALTY_X_RAY" => Some(Self::XRay),
+            "SPECIALTY_ULTRASOUND" => Some(Self::Ultrasound),
+            "SPECIALTY_MAMMOGRAPHY" => Some(Self::Mammography),
+            "SPECIALTY_CT" => Some(Self::Ct),
+            "SPECIALTY_MRI" => Some(Self::Mri),
+            "SPECIALTY_ENDOSCOPY" => Some(Self::Endoscopy),
+            "SPECIALTY_ELECTROCARDIOGRAM" => Some(Self::Electrocardiogram),
             _ => None,
         }
     }
@@ -1440,6 +1468,27 @@ pub enum ErrorReason {
     IdentityKeysOutdated = 364,
     KeySwitchPending = 365,
     UnknownCalendar = 261,
+    ReaderKeyMissing = 122,
+    CareLimitReached = 123,
+    UnknownStudy = 181,
+    NotAStudy = 182,
+    StudyTooLate = 183,
+    StudyCompleted = 184,
+    UnknownMedicine = 185,
+    ControlledMedicine = 186,
+    UnknownLine = 187,
+    LineExists = 188,
+    LineClosed = 189,
+    NoStock = 190,
+    NotReserved = 191,
+    TooManyPacks = 192,
+    NothingToUndo = 193,
+    DispensingOutOfRange = 194,
+    UnknownDocument = 195,
+    UnknownDocumentRequest = 197,
+    DocumentNotSent = 198,
+    DocumentNeedsConsent = 199,
+    PickupCodeWrong = 315,
 }
 impl ErrorReason {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1632,6 +1681,27 @@ impl ErrorReason {
             Self::IdentityKeysOutdated => "ERROR_REASON_IDENTITY_KEYS_OUTDATED",
             Self::KeySwitchPending => "ERROR_REASON_KEY_SWITCH_PENDING",
             Self::UnknownCalendar => "ERROR_REASON_UNKNOWN_CALENDAR",
+            Self::ReaderKeyMissing => "ERROR_REASON_READER_KEY_MISSING",
+            Self::CareLimitReached => "ERROR_REASON_CARE_LIMIT_REACHED",
+            Self::UnknownStudy => "ERROR_REASON_UNKNOWN_STUDY",
+            Self::NotAStudy => "ERROR_REASON_NOT_A_STUDY",
+            Self::StudyTooLate => "ERROR_REASON_STUDY_TOO_LATE",
+            Self::StudyCompleted => "ERROR_REASON_STUDY_COMPLETED",
+            Self::UnknownMedicine => "ERROR_REASON_UNKNOWN_MEDICINE",
+            Self::ControlledMedicine => "ERROR_REASON_CONTROLLED_MEDICINE",
+            Self::UnknownLine => "ERROR_REASON_UNKNOWN_LINE",
+            Self::LineExists => "ERROR_REASON_LINE_EXISTS",
+            Self::LineClosed => "ERROR_REASON_LINE_CLOSED",
+            Self::NoStock => "ERROR_REASON_NO_STOCK",
+            Self::NotReserved => "ERROR_REASON_NOT_RESERVED",
+            Self::TooManyPacks => "ERROR_REASON_TOO_MANY_PACKS",
+            Self::NothingToUndo => "ERROR_REASON_NOTHING_TO_UNDO",
+            Self::DispensingOutOfRange => "ERROR_REASON_DISPENSING_OUT_OF_RANGE",
+            Self::UnknownDocument => "ERROR_REASON_UNKNOWN_DOCUMENT",
+            Self::UnknownDocumentRequest => "ERROR_REASON_UNKNOWN_DOCUMENT_REQUEST",
+            Self::DocumentNotSent => "ERROR_REASON_DOCUMENT_NOT_SENT",
+            Self::DocumentNeedsConsent => "ERROR_REASON_DOCUMENT_NEEDS_CONSENT",
+            Self::PickupCodeWrong => "ERROR_REASON_PICKUP_CODE_WRONG",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1821,6 +1891,27 @@ impl ErrorReason {
             "ERROR_REASON_IDENTITY_KEYS_OUTDATED" => Some(Self::IdentityKeysOutdated),
             "ERROR_REASON_KEY_SWITCH_PENDING" => Some(Self::KeySwitchPending),
             "ERROR_REASON_UNKNOWN_CALENDAR" => Some(Self::UnknownCalendar),
+            "ERROR_REASON_READER_KEY_MISSING" => Some(Self::ReaderKeyMissing),
+            "ERROR_REASON_CARE_LIMIT_REACHED" => Some(Self::CareLimitReached),
+            "ERROR_REASON_UNKNOWN_STUDY" => Some(Self::UnknownStudy),
+            "ERROR_REASON_NOT_A_STUDY" => Some(Self::NotAStudy),
+            "ERROR_REASON_STUDY_TOO_LATE" => Some(Self::StudyTooLate),
+            "ERROR_REASON_STUDY_COMPLETED" => Some(Self::StudyCompleted),
+            "ERROR_REASON_UNKNOWN_MEDICINE" => Some(Self::UnknownMedicine),
+            "ERROR_REASON_CONTROLLED_MEDICINE" => Some(Self::ControlledMedicine),
+            "ERROR_REASON_UNKNOWN_LINE" => Some(Self::UnknownLine),
+            "ERROR_REASON_LINE_EXISTS" => Some(Self::LineExists),
+            "ERROR_REASON_LINE_CLOSED" => Some(Self::LineClosed),
+            "ERROR_REASON_NO_STOCK" => Some(Self::NoStock),
+            "ERROR_REASON_NOT_RESERVED" => Some(Self::NotReserved),
+            "ERROR_REASON_TOO_MANY_PACKS" => Some(Self::TooManyPacks),
+            "ERROR_REASON_NOTHING_TO_UNDO" => Some(Self::NothingToUndo),
+            "ERROR_REASON_DISPENSING_OUT_OF_RANGE" => Some(Self::DispensingOutOfRange),
+            "ERROR_REASON_UNKNOWN_DOCUMENT" => Some(Self::UnknownDocument),
+            "ERROR_REASON_UNKNOWN_DOCUMENT_REQUEST" => Some(Self::UnknownDocumentRequest),
+            "ERROR_REASON_DOCUMENT_NOT_SENT" => Some(Self::DocumentNotSent),
+            "ERROR_REASON_DOCUMENT_NEEDS_CONSENT" => Some(Self::DocumentNeedsConsent),
+            "ERROR_REASON_PICKUP_CODE_WRONG" => Some(Self::PickupCodeWrong),
             _ => None,
         }
     }
@@ -3618,6 +3709,7 @@ pub enum Purpose {
     Teleconsultation = 4,
     ReferralDocuments = 8,
     Prescription = 16,
+    Records = 32,
 }
 impl Purpose {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -3632,6 +3724,7 @@ impl Purpose {
             Self::Teleconsultation => "PURPOSE_TELECONSULTATION",
             Self::ReferralDocuments => "PURPOSE_REFERRAL_DOCUMENTS",
             Self::Prescription => "PURPOSE_PRESCRIPTION",
+            Self::Records => "PURPOSE_RECORDS",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -3643,6 +3736,7 @@ impl Purpose {
             "PURPOSE_TELECONSULTATION" => Some(Self::Teleconsultation),
             "PURPOSE_REFERRAL_DOCUMENTS" => Some(Self::ReferralDocuments),
             "PURPOSE_PRESCRIPTION" => Some(Self::Prescription),
+            "PURPOSE_RECORDS" => Some(Self::Records),
             _ => None,
         }
     }
@@ -6060,6 +6154,123 @@ impl VisitProblem {
         }
     }
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct FacilitySummary {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub telephone: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub position: ::core::option::Option<Position>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CareChange {
+    #[prost(enumeration = "CareChangeKind", tag = "1")]
+    pub kind: i32,
+    #[prost(string, tag = "2")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "3")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, tag = "4")]
+    pub count: u32,
+    #[prost(message, optional, tag = "5")]
+    pub basis: ::core::option::Option<Basis>,
+    #[prost(bytes = "bytes", tag = "6")]
+    pub collector: ::prost::bytes::Bytes,
+    #[prost(string, tag = "7")]
+    pub document: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum CareChangeKind {
+    Unspecified = 0,
+    MedicinesImported = 1,
+    StockReported = 2,
+    DocumentsListed = 3,
+    StudyBooked = 10,
+    StudyCancelled = 11,
+    LineEntered = 20,
+    LineReserved = 21,
+    LineReleased = 22,
+    LineLapsed = 23,
+    LineDispensed = 24,
+    DispensingUndone = 25,
+    LineCancelled = 26,
+    LineExpired = 27,
+    DocumentPublished = 30,
+    DocumentRemoved = 31,
+    DocumentRequested = 40,
+    DocumentSent = 41,
+    DocumentFetched = 42,
+    DocumentDeclined = 43,
+    DocumentRequestClosed = 44,
+}
+impl CareChangeKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CARE_CHANGE_KIND_UNSPECIFIED",
+            Self::MedicinesImported => "CARE_CHANGE_KIND_MEDICINES_IMPORTED",
+            Self::StockReported => "CARE_CHANGE_KIND_STOCK_REPORTED",
+            Self::DocumentsListed => "CARE_CHANGE_KIND_DOCUMENTS_LISTED",
+            Self::StudyBooked => "CARE_CHANGE_KIND_STUDY_BOOKED",
+            Self::StudyCancelled => "CARE_CHANGE_KIND_STUDY_CANCELLED",
+            Self::LineEntered => "CARE_CHANGE_KIND_LINE_ENTERED",
+            Self::LineReserved => "CARE_CHANGE_KIND_LINE_RESERVED",
+            Self::LineReleased => "CARE_CHANGE_KIND_LINE_RELEASED",
+            Self::LineLapsed => "CARE_CHANGE_KIND_LINE_LAPSED",
+            Self::LineDispensed => "CARE_CHANGE_KIND_LINE_DISPENSED",
+            Self::DispensingUndone => "CARE_CHANGE_KIND_DISPENSING_UNDONE",
+            Self::LineCancelled => "CARE_CHANGE_KIND_LINE_CANCELLED",
+            Self::LineExpired => "CARE_CHANGE_KIND_LINE_EXPIRED",
+            Self::DocumentPublished => "CARE_CHANGE_KIND_DOCUMENT_PUBLISHED",
+            Self::DocumentRemoved => "CARE_CHANGE_KIND_DOCUMENT_REMOVED",
+            Self::DocumentRequested => "CARE_CHANGE_KIND_DOCUMENT_REQUESTED",
+            Self::DocumentSent => "CARE_CHANGE_KIND_DOCUMENT_SENT",
+            Self::DocumentFetched => "CARE_CHANGE_KIND_DOCUMENT_FETCHED",
+            Self::DocumentDeclined => "CARE_CHANGE_KIND_DOCUMENT_DECLINED",
+            Self::DocumentRequestClosed => "CARE_CHANGE_KIND_DOCUMENT_REQUEST_CLOSED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CARE_CHANGE_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "CARE_CHANGE_KIND_MEDICINES_IMPORTED" => Some(Self::MedicinesImported),
+            "CARE_CHANGE_KIND_STOCK_REPORTED" => Some(Self::StockReported),
+            "CARE_CHANGE_KIND_DOCUMENTS_LISTED" => Some(Self::DocumentsListed),
+            "CARE_CHANGE_KIND_STUDY_BOOKED" => Some(Self::StudyBooked),
+            "CARE_CHANGE_KIND_STUDY_CANCELLED" => Some(Self::StudyCancelled),
+            "CARE_CHANGE_KIND_LINE_ENTERED" => Some(Self::LineEntered),
+            "CARE_CHANGE_KIND_LINE_RESERVED" => Some(Self::LineReserved),
+            "CARE_CHANGE_KIND_LINE_RELEASED" => Some(Self::LineReleased),
+            "CARE_CHANGE_KIND_LINE_LAPSED" => Some(Self::LineLapsed),
+            "CARE_CHANGE_KIND_LINE_DISPENSED" => Some(Self::LineDispensed),
+            "CARE_CHANGE_KIND_DISPENSING_UNDONE" => Some(Self::DispensingUndone),
+            "CARE_CHANGE_KIND_LINE_CANCELLED" => Some(Self::LineCancelled),
+            "CARE_CHANGE_KIND_LINE_EXPIRED" => Some(Self::LineExpired),
+            "CARE_CHANGE_KIND_DOCUMENT_PUBLISHED" => Some(Self::DocumentPublished),
+            "CARE_CHANGE_KIND_DOCUMENT_REMOVED" => Some(Self::DocumentRemoved),
+            "CARE_CHANGE_KIND_DOCUMENT_REQUESTED" => Some(Self::DocumentRequested),
+            "CARE_CHANGE_KIND_DOCUMENT_SENT" => Some(Self::DocumentSent),
+            "CARE_CHANGE_KIND_DOCUMENT_FETCHED" => Some(Self::DocumentFetched),
+            "CARE_CHANGE_KIND_DOCUMENT_DECLINED" => Some(Self::DocumentDeclined),
+            "CARE_CHANGE_KIND_DOCUMENT_REQUEST_CLOSED" => {
+                Some(Self::DocumentRequestClosed)
+            }
+            _ => None,
+        }
+    }
+}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Findings {
     #[prost(uint32, optional, tag = "1")]
@@ -7440,7 +7651,7 @@ pub struct Event {
     pub time_zone: ::prost::alloc::string::String,
     #[prost(string, tag = "14")]
     pub author_facility: ::prost::alloc::string::String,
-    #[prost(oneof = "event::Happening", tags = "6, 7, 8, 9, 10, 11, 12")]
+    #[prost(oneof = "event::Happening", tags = "6, 7, 8, 9, 10, 11, 12, 15")]
     pub happening: ::core::option::Option<event::Happening>,
 }
 /// Nested message and enum types in `Event`.
@@ -7461,6 +7672,8 @@ pub mod event {
         Referral(super::ReferralChange),
         #[prost(message, tag = "12")]
         Cluster(super::ClusterChange),
+        #[prost(message, tag = "15")]
+        Care(super::CareChange),
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -20724,6 +20937,1290 @@ pub mod details_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Document {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(enumeration = "DocumentKind", tag = "3")]
+    pub kind: i32,
+    #[prost(string, tag = "4")]
+    pub date: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "5")]
+    pub sha256: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "6")]
+    pub custodian: ::core::option::Option<FacilitySummary>,
+    #[prost(message, repeated, tag = "7")]
+    pub readers: ::prost::alloc::vec::Vec<DocumentReader>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DocumentReader {
+    #[prost(message, optional, tag = "1")]
+    pub facility: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "2")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(enumeration = "DocumentKind", tag = "3")]
+    pub kind: i32,
+    #[prost(enumeration = "DocumentRequestStatus", tag = "4")]
+    pub status: i32,
+    #[prost(message, optional, tag = "5")]
+    pub document: ::core::option::Option<Document>,
+    #[prost(string, tag = "6")]
+    pub study: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub custodian: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "8")]
+    pub reader: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "9")]
+    pub reader_key: ::core::option::Option<EnvelopeKey>,
+    #[prost(message, optional, tag = "10")]
+    pub due_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "11")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "12")]
+    pub permitted: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PublishDocumentRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "DocumentKind", tag = "3")]
+    pub kind: i32,
+    #[prost(string, tag = "4")]
+    pub date: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "5")]
+    pub sha256: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DocumentResponse {
+    #[prost(message, optional, tag = "1")]
+    pub document: ::core::option::Option<Document>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RemoveDocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetDocumentsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetDocumentsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub documents: ::prost::alloc::vec::Vec<Document>,
+    #[prost(bool, tag = "2")]
+    pub complete: bool,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RequestDocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "3")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DocumentRequestResponse {
+    #[prost(message, optional, tag = "1")]
+    pub request: ::core::option::Option<DocumentRequest>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetDocumentRequestRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListDocumentRequestsRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "DocumentRequestStatus", repeated, tag = "2")]
+    pub statuses: ::prost::alloc::vec::Vec<i32>,
+    #[prost(int32, tag = "3")]
+    pub page_size: i32,
+    #[prost(string, tag = "4")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListDocumentRequestsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub requests: ::prost::alloc::vec::Vec<DocumentRequest>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SendDocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub sealed: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct FetchDocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct FetchDocumentResponse {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub sealed: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub request: ::core::option::Option<DocumentRequest>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DeclineDocumentRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CloseDocumentRequestRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum DocumentKind {
+    Unspecified = 0,
+    Summary = 1,
+    Laboratory = 2,
+    StudyReport = 3,
+    Discharge = 4,
+}
+impl DocumentKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "DOCUMENT_KIND_UNSPECIFIED",
+            Self::Summary => "DOCUMENT_KIND_SUMMARY",
+            Self::Laboratory => "DOCUMENT_KIND_LABORATORY",
+            Self::StudyReport => "DOCUMENT_KIND_STUDY_REPORT",
+            Self::Discharge => "DOCUMENT_KIND_DISCHARGE",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "DOCUMENT_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "DOCUMENT_KIND_SUMMARY" => Some(Self::Summary),
+            "DOCUMENT_KIND_LABORATORY" => Some(Self::Laboratory),
+            "DOCUMENT_KIND_STUDY_REPORT" => Some(Self::StudyReport),
+            "DOCUMENT_KIND_DISCHARGE" => Some(Self::Discharge),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum DocumentRequestStatus {
+    Unspecified = 0,
+    Owed = 1,
+    Overdue = 2,
+    Declined = 3,
+    Sent = 4,
+    Fetched = 5,
+}
+impl DocumentRequestStatus {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "DOCUMENT_REQUEST_STATUS_UNSPECIFIED",
+            Self::Owed => "DOCUMENT_REQUEST_STATUS_OWED",
+            Self::Overdue => "DOCUMENT_REQUEST_STATUS_OVERDUE",
+            Self::Declined => "DOCUMENT_REQUEST_STATUS_DECLINED",
+            Self::Sent => "DOCUMENT_REQUEST_STATUS_SENT",
+            Self::Fetched => "DOCUMENT_REQUEST_STATUS_FETCHED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "DOCUMENT_REQUEST_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+            "DOCUMENT_REQUEST_STATUS_OWED" => Some(Self::Owed),
+            "DOCUMENT_REQUEST_STATUS_OVERDUE" => Some(Self::Overdue),
+            "DOCUMENT_REQUEST_STATUS_DECLINED" => Some(Self::Declined),
+            "DOCUMENT_REQUEST_STATUS_SENT" => Some(Self::Sent),
+            "DOCUMENT_REQUEST_STATUS_FETCHED" => Some(Self::Fetched),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod document_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct DocumentServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl DocumentServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> DocumentServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> DocumentServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            DocumentServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn publish_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PublishDocumentRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DocumentResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/PublishDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "PublishDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn remove_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RemoveDocumentRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/RemoveDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "RemoveDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_documents(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetDocumentsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetDocumentsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/GetDocuments",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "GetDocuments"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn request_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RequestDocumentRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/RequestDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "RequestDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_document_request(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetDocumentRequestRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/GetDocumentRequest",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.DocumentService", "GetDocumentRequest"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_document_requests(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListDocumentRequestsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListDocumentRequestsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/ListDocumentRequests",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.DocumentService", "ListDocumentRequests"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn send_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SendDocumentRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/SendDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "SendDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn fetch_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::FetchDocumentRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::FetchDocumentResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/FetchDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "FetchDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn decline_document(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DeclineDocumentRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/DeclineDocument",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DocumentService", "DeclineDocument"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn close_document_request(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CloseDocumentRequestRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DocumentService/CloseDocumentRequest",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.DocumentService", "CloseDocumentRequest"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod document_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with DocumentServiceServer.
+    pub trait DocumentService: std::marker::Send + std::marker::Sync + 'static {
+        fn publish_document(
+            &self,
+            request: tonic::Request<super::PublishDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DocumentResponse>,
+            tonic::Status,
+        >> + Send;
+        fn remove_document(
+            &self,
+            request: tonic::Request<super::RemoveDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_documents(
+            &self,
+            request: tonic::Request<super::GetDocumentsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetDocumentsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn request_document(
+            &self,
+            request: tonic::Request<super::RequestDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_document_request(
+            &self,
+            request: tonic::Request<super::GetDocumentRequestRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_document_requests(
+            &self,
+            request: tonic::Request<super::ListDocumentRequestsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListDocumentRequestsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn send_document(
+            &self,
+            request: tonic::Request<super::SendDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        >> + Send;
+        fn fetch_document(
+            &self,
+            request: tonic::Request<super::FetchDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::FetchDocumentResponse>,
+            tonic::Status,
+        >> + Send;
+        fn decline_document(
+            &self,
+            request: tonic::Request<super::DeclineDocumentRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DocumentRequestResponse>,
+            tonic::Status,
+        >> + Send;
+        fn close_document_request(
+            &self,
+            request: tonic::Request<super::CloseDocumentRequestRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+    }
+    #[derive(Debug)]
+    pub struct DocumentServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> DocumentServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for DocumentServiceServer<T>
+    where
+        T: DocumentService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.DocumentService/PublishDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct PublishDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::PublishDocumentRequest>
+                    for PublishDocumentSvc<T> {
+                        type Response = super::DocumentResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PublishDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::publish_document(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = PublishDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/RemoveDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct RemoveDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::RemoveDocumentRequest>
+                    for RemoveDocumentSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RemoveDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::remove_document(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RemoveDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/GetDocuments" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetDocumentsSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::GetDocumentsRequest>
+                    for GetDocumentsSvc<T> {
+                        type Response = super::GetDocumentsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetDocumentsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::get_documents(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetDocumentsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/RequestDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct RequestDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::RequestDocumentRequest>
+                    for RequestDocumentSvc<T> {
+                        type Response = super::DocumentRequestResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RequestDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::request_document(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RequestDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/GetDocumentRequest" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetDocumentRequestSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::GetDocumentRequestRequest>
+                    for GetDocumentRequestSvc<T> {
+                        type Response = super::DocumentRequestResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetDocumentRequestRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::get_document_request(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetDocumentRequestSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/ListDocumentRequests" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListDocumentRequestsSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::ListDocumentRequestsRequest>
+                    for ListDocumentRequestsSvc<T> {
+                        type Response = super::ListDocumentRequestsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListDocumentRequestsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::list_document_requests(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListDocumentRequestsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/SendDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct SendDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::SendDocumentRequest>
+                    for SendDocumentSvc<T> {
+                        type Response = super::DocumentRequestResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SendDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::send_document(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SendDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/FetchDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct FetchDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::FetchDocumentRequest>
+                    for FetchDocumentSvc<T> {
+                        type Response = super::FetchDocumentResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::FetchDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::fetch_document(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = FetchDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/DeclineDocument" => {
+                    #[allow(non_camel_case_types)]
+                    struct DeclineDocumentSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::DeclineDocumentRequest>
+                    for DeclineDocumentSvc<T> {
+                        type Response = super::DocumentRequestResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DeclineDocumentRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::decline_document(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = DeclineDocumentSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DocumentService/CloseDocumentRequest" => {
+                    #[allow(non_camel_case_types)]
+                    struct CloseDocumentRequestSvc<T: DocumentService>(pub Arc<T>);
+                    impl<
+                        T: DocumentService,
+                    > tonic::server::UnaryService<super::CloseDocumentRequestRequest>
+                    for CloseDocumentRequestSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CloseDocumentRequestRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DocumentService>::close_document_request(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CloseDocumentRequestSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for DocumentServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.DocumentService";
+    impl<T> tonic::server::NamedService for DocumentServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct HealthProblem {
     #[prost(string, tag = "1")]
@@ -21166,6 +22663,1760 @@ pub mod health_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.HealthService";
     impl<T> tonic::server::NamedService for HealthServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Medicine {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub description: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub group: u32,
+    #[prost(bool, tag = "4")]
+    pub controlled: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ImportMedicinesRequest {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListMedicinesRequest {
+    #[prost(string, tag = "1")]
+    pub query: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListMedicinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StockCount {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub counts: ::prost::alloc::vec::Vec<StockCount>,
+    #[prost(bool, tag = "3")]
+    pub complete: bool,
+    #[prost(message, optional, tag = "4")]
+    pub count_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint64, tag = "5")]
+    pub sequence: u64,
+    #[prost(uint64, tag = "6")]
+    pub accounted_through: u64,
+    #[prost(uint64, repeated, tag = "7")]
+    pub exceptions: ::prost::alloc::vec::Vec<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockResponse {
+    #[prost(string, repeated, tag = "1")]
+    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, optional, tag = "2")]
+    pub newest_sequence: ::core::option::Option<u64>,
+    #[prost(message, repeated, tag = "3")]
+    pub unaccounted: ::prost::alloc::vec::Vec<Dispensing>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Dispensing {
+    #[prost(uint64, tag = "1")]
+    pub number: u64,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListStockResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub stock: ::prost::alloc::vec::Vec<Stock>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub stale: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Stock {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(uint32, tag = "3")]
+    pub reserved_packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Line {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(string, tag = "4")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(uint32, tag = "6")]
+    pub owed_packs: u32,
+    #[prost(enumeration = "LineStatus", tag = "7")]
+    pub status: i32,
+    #[prost(message, optional, tag = "8")]
+    pub issuer: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "9")]
+    pub enter_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "10")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "11")]
+    pub reservation: ::core::option::Option<Reservation>,
+    #[prost(message, repeated, tag = "12")]
+    pub supplies: ::prost::alloc::vec::Vec<Supply>,
+    #[prost(string, tag = "13")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub resume_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "15")]
+    pub message_failed: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Reservation {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "3")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub basis: ::core::option::Option<Basis>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Supply {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterLineRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(string, tag = "6")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct LineResponse {
+    #[prost(message, optional, tag = "1")]
+    pub line: ::core::option::Option<Line>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListLinesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "LineStatus", repeated, tag = "3")]
+    pub statuses: ::prost::alloc::vec::Vec<i32>,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(int32, tag = "5")]
+    pub page_size: i32,
+    #[prost(string, tag = "6")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListLinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub lines: ::prost::alloc::vec::Vec<Line>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesRequest {
+    #[prost(string, tag = "1")]
+    pub line: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub near: ::core::option::Option<Position>,
+    #[prost(uint32, tag = "4")]
+    pub radius_metres: u32,
+    #[prost(int32, tag = "5")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub pharmacies: ::prost::alloc::vec::Vec<PharmacyCandidate>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PharmacyCandidate {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub distance_metres: u32,
+    #[prost(uint32, tag = "3")]
+    pub available_packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "ErrorReason", tag = "5")]
+    pub denial: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReserveLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub pharmacies: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReleaseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub out_of_stock: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DispenseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub collector: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoDispenseRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub number: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CancelLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetShortagesRequest {
+    #[prost(uint32, tag = "1")]
+    pub state: u32,
+    #[prost(int32, tag = "2")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetShortagesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub shortages: ::prost::alloc::vec::Vec<Shortage>,
+    #[prost(uint32, tag = "2")]
+    pub min_lines: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shortage {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub state: u32,
+    #[prost(uint32, tag = "3")]
+    pub lines: u32,
+    #[prost(uint32, tag = "4")]
+    pub packs: u32,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum LineStatus {
+    Unspecified = 0,
+    Waiting = 1,
+    Reserved = 2,
+    Supplied = 3,
+    Cancelled = 4,
+    Expired = 5,
+}
+impl LineStatus {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "LINE_STATUS_UNSPECIFIED",
+            Self::Waiting => "LINE_STATUS_WAITING",
+            Self::Reserved => "LINE_STATUS_RESERVED",
+            Self::Supplied => "LINE_STATUS_SUPPLIED",
+            Self::Cancelled => "LINE_STATUS_CANCELLED",
+            Self::Expired => "LINE_STATUS_EXPIRED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "LINE_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+            "LINE_STATUS_WAITING" => Some(Self::Waiting),
+            "LINE_STATUS_RESERVED" => Some(Self::Reserved),
+            "LINE_STATUS_SUPPLIED" => Some(Self::Supplied),
+            "LINE_STATUS_CANCELLED" => Some(Self::Cancelled),
+            "LINE_STATUS_EXPIRED" => Some(Self::Expired),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod medicine_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct MedicineServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl MedicineServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> MedicineServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> MedicineServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            MedicineServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn import_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ImportMedicinesRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ImportMedicines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ImportMedicines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListMedicinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListMedicines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListMedicines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn report_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReportStock",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReportStock"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn stream_stock(
+            &mut self,
+            request: impl tonic::IntoStreamingRequest<
+                Message = super::ReportStockRequest,
+            >,
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::ReportStockResponse>>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/StreamStock",
+            );
+            let mut req = request.into_streaming_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "StreamStock"));
+            self.inner.streaming(req, path, codec).await
+        }
+        pub async fn list_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListStock",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListStock"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn enter_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EnterLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/EnterLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "EnterLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/GetLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_lines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListLinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListLines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListLines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn search_pharmacies(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchPharmaciesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/SearchPharmacies",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "SearchPharmacies"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn reserve_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReserveLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReserveLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReserveLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn release_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReleaseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReleaseLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReleaseLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn dispense_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DispenseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/DispenseLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "DispenseLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn undo_dispense(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoDispenseRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/UndoDispense",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "UndoDispense"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn cancel_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CancelLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/CancelLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "CancelLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_shortages(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetShortagesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/GetShortages",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetShortages"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod medicine_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with MedicineServiceServer.
+    pub trait MedicineService: std::marker::Send + std::marker::Sync + 'static {
+        fn import_medicines(
+            &self,
+            request: tonic::Request<super::ImportMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_medicines(
+            &self,
+            request: tonic::Request<super::ListMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn report_stock(
+            &self,
+            request: tonic::Request<super::ReportStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        >> + Send;
+        /// Server streaming response type for the StreamStock method.
+        type StreamStockStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::ReportStockResponse, tonic::Status>,
+            >
+            + std::marker::Send
+            + 'static;
+        fn stream_stock(
+            &self,
+            request: tonic::Request<tonic::Streaming<super::ReportStockRequest>>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<Self::StreamStockStream>,
+            tonic::Status,
+        >> + Send;
+        fn list_stock(
+            &self,
+            request: tonic::Request<super::ListStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        >> + Send;
+        fn enter_line(
+            &self,
+            request: tonic::Request<super::EnterLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_line(
+            &self,
+            request: tonic::Request<super::GetLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn list_lines(
+            &self,
+            request: tonic::Request<super::ListLinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn search_pharmacies(
+            &self,
+            request: tonic::Request<super::SearchPharmaciesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn reserve_line(
+            &self,
+            request: tonic::Request<super::ReserveLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn release_line(
+            &self,
+            request: tonic::Request<super::ReleaseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn dispense_line(
+            &self,
+            request: tonic::Request<super::DispenseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn undo_dispense(
+            &self,
+            request: tonic::Request<super::UndoDispenseRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn cancel_line(
+            &self,
+            request: tonic::Request<super::CancelLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_shortages(
+            &self,
+            request: tonic::Request<super::GetShortagesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct MedicineServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> MedicineServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for MedicineServiceServer<T>
+    where
+        T: MedicineService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.MedicineService/ImportMedicines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ImportMedicinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ImportMedicinesRequest>
+                    for ImportMedicinesSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ImportMedicinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::import_medicines(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ImportMedicinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListMedicines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListMedicinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListMedicinesRequest>
+                    for ListMedicinesSvc<T> {
+                        type Response = super::ListMedicinesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListMedicinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_medicines(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListMedicinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReportStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReportStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReportStockRequest>
+                    for ReportStockSvc<T> {
+                        type Response = super::ReportStockResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReportStockRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::report_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReportStockSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/StreamStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct StreamStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::StreamingService<super::ReportStockRequest>
+                    for StreamStockSvc<T> {
+                        type Response = super::ReportStockResponse;
+                        type ResponseStream = T::StreamStockStream;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<
+                                tonic::Streaming<super::ReportStockRequest>,
+                            >,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::stream_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = StreamStockSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.streaming(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListStockRequest>
+                    for ListStockSvc<T> {
+                        type Response = super::ListStockResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListStockRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListStockSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/EnterLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct EnterLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::EnterLineRequest>
+                    for EnterLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EnterLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::enter_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EnterLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/GetLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::GetLineRequest>
+                    for GetLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::get_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListLines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListLinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListLinesRequest>
+                    for ListLinesSvc<T> {
+                        type Response = super::ListLinesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListLinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_lines(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListLinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/SearchPharmacies" => {
+                    #[allow(non_camel_case_types)]
+                    struct SearchPharmaciesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::SearchPharmaciesRequest>
+                    for SearchPharmaciesSvc<T> {
+                        type Response = super::SearchPharmaciesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SearchPharmaciesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::search_pharmacies(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SearchPharmaciesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReserveLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReserveLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReserveLineRequest>
+                    for ReserveLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReserveLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::reserve_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReserveLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReleaseLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReleaseLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReleaseLineRequest>
+                    for ReleaseLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReleaseLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::release_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReleaseLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/DispenseLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct DispenseLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::DispenseLineRequest>
+                    for DispenseLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DispenseLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::dispense_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = DispenseLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/UndoDispense" => {
+                    #[allow(non_camel_case_types)]
+                    struct UndoDispenseSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::UndoDispenseRequest>
+                    for UndoDispenseSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UndoDispenseRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::undo_dispense(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UndoDispenseSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/CancelLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct CancelLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::CancelLineRequest>
+                    for CancelLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CancelLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::cancel_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CancelLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/GetShortages" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetShortagesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::GetShortagesRequest>
+                    for GetShortagesSvc<T> {
+                        type Response = super::GetShortagesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetShortagesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::get_shortages(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetShortagesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for MedicineServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.MedicineService";
+    impl<T> tonic::server::NamedService for MedicineServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
@@ -26350,6 +29601,791 @@ pub mod staff_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.StaffService";
     impl<T> tonic::server::NamedService for StaffServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Study {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(enumeration = "Specialty", tag = "3")]
+    pub specialty: i32,
+    #[prost(enumeration = "StudyStatus", tag = "4")]
+    pub status: i32,
+    #[prost(bool, tag = "5")]
+    pub needs_rebooking: bool,
+    #[prost(message, optional, tag = "6")]
+    pub booking: ::core::option::Option<Commitment>,
+    #[prost(message, optional, tag = "7")]
+    pub visit: ::core::option::Option<Commitment>,
+    #[prost(message, optional, tag = "8")]
+    pub performer: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "9")]
+    pub orderer: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "10")]
+    pub due_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "11")]
+    pub result: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "12")]
+    pub visit_kind: ::core::option::Option<ServiceKind>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchStudySlotsRequest {
+    #[prost(enumeration = "Specialty", tag = "1")]
+    pub specialty: i32,
+    #[prost(message, optional, tag = "2")]
+    pub visit_need: ::core::option::Option<Need>,
+    #[prost(string, tag = "3")]
+    pub visit: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub study: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "6")]
+    pub result_duration: ::core::option::Option<::prost_types::Duration>,
+    #[prost(int32, tag = "7")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "8")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchStudySlotsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub options: ::prost::alloc::vec::Vec<StudyOption>,
+    #[prost(message, repeated, tag = "2")]
+    pub exclusions: ::prost::alloc::vec::Vec<Exclusion>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct StudyOption {
+    #[prost(message, optional, tag = "1")]
+    pub study: ::core::option::Option<Candidate>,
+    #[prost(message, optional, tag = "2")]
+    pub visit: ::core::option::Option<Candidate>,
+    #[prost(message, optional, tag = "3")]
+    pub ready_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "4")]
+    pub keeps_study: bool,
+    #[prost(bool, tag = "5")]
+    pub keeps_visit: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct BookStudyRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub study_place: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub visit_place: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub result_duration: ::core::option::Option<::prost_types::Duration>,
+    #[prost(string, tag = "5")]
+    pub replaces: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct StudyResponse {
+    #[prost(message, optional, tag = "1")]
+    pub study: ::core::option::Option<Study>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CancelStudyRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub with_visit: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetStudyRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListStudiesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "StudyStatus", repeated, tag = "3")]
+    pub statuses: ::prost::alloc::vec::Vec<i32>,
+    #[prost(int32, tag = "4")]
+    pub page_size: i32,
+    #[prost(string, tag = "5")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListStudiesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub studies: ::prost::alloc::vec::Vec<Study>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum StudyStatus {
+    Unspecified = 0,
+    Booked = 1,
+    SlotClosed = 2,
+    TooLate = 3,
+    StudyMissing = 4,
+    VisitMissing = 5,
+    Cancelled = 6,
+    ResultOwed = 7,
+    ResultOverdue = 8,
+    ResultDeclined = 9,
+    ResultReady = 10,
+    ResultReceived = 11,
+}
+impl StudyStatus {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "STUDY_STATUS_UNSPECIFIED",
+            Self::Booked => "STUDY_STATUS_BOOKED",
+            Self::SlotClosed => "STUDY_STATUS_SLOT_CLOSED",
+            Self::TooLate => "STUDY_STATUS_TOO_LATE",
+            Self::StudyMissing => "STUDY_STATUS_STUDY_MISSING",
+            Self::VisitMissing => "STUDY_STATUS_VISIT_MISSING",
+            Self::Cancelled => "STUDY_STATUS_CANCELLED",
+            Self::ResultOwed => "STUDY_STATUS_RESULT_OWED",
+            Self::ResultOverdue => "STUDY_STATUS_RESULT_OVERDUE",
+            Self::ResultDeclined => "STUDY_STATUS_RESULT_DECLINED",
+            Self::ResultReady => "STUDY_STATUS_RESULT_READY",
+            Self::ResultReceived => "STUDY_STATUS_RESULT_RECEIVED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "STUDY_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+            "STUDY_STATUS_BOOKED" => Some(Self::Booked),
+            "STUDY_STATUS_SLOT_CLOSED" => Some(Self::SlotClosed),
+            "STUDY_STATUS_TOO_LATE" => Some(Self::TooLate),
+            "STUDY_STATUS_STUDY_MISSING" => Some(Self::StudyMissing),
+            "STUDY_STATUS_VISIT_MISSING" => Some(Self::VisitMissing),
+            "STUDY_STATUS_CANCELLED" => Some(Self::Cancelled),
+            "STUDY_STATUS_RESULT_OWED" => Some(Self::ResultOwed),
+            "STUDY_STATUS_RESULT_OVERDUE" => Some(Self::ResultOverdue),
+            "STUDY_STATUS_RESULT_DECLINED" => Some(Self::ResultDeclined),
+            "STUDY_STATUS_RESULT_READY" => Some(Self::ResultReady),
+            "STUDY_STATUS_RESULT_RECEIVED" => Some(Self::ResultReceived),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod study_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct StudyServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl StudyServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> StudyServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> StudyServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            StudyServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn search_study_slots(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchStudySlotsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchStudySlotsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.StudyService/SearchStudySlots",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.StudyService", "SearchStudySlots"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn book_study(
+            &mut self,
+            request: impl tonic::IntoRequest<super::BookStudyRequest>,
+        ) -> std::result::Result<tonic::Response<super::StudyResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.StudyService/BookStudy",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.StudyService", "BookStudy"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn cancel_study(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CancelStudyRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.StudyService/CancelStudy",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.StudyService", "CancelStudy"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_study(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetStudyRequest>,
+        ) -> std::result::Result<tonic::Response<super::StudyResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.StudyService/GetStudy",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.StudyService", "GetStudy"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_studies(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListStudiesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListStudiesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.StudyService/ListStudies",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.StudyService", "ListStudies"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod study_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with StudyServiceServer.
+    pub trait StudyService: std::marker::Send + std::marker::Sync + 'static {
+        fn search_study_slots(
+            &self,
+            request: tonic::Request<super::SearchStudySlotsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchStudySlotsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn book_study(
+            &self,
+            request: tonic::Request<super::BookStudyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::StudyResponse>, tonic::Status>> + Send;
+        fn cancel_study(
+            &self,
+            request: tonic::Request<super::CancelStudyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_study(
+            &self,
+            request: tonic::Request<super::GetStudyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::StudyResponse>, tonic::Status>> + Send;
+        fn list_studies(
+            &self,
+            request: tonic::Request<super::ListStudiesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListStudiesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct StudyServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> StudyServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for StudyServiceServer<T>
+    where
+        T: StudyService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.StudyService/SearchStudySlots" => {
+                    #[allow(non_camel_case_types)]
+                    struct SearchStudySlotsSvc<T: StudyService>(pub Arc<T>);
+                    impl<
+                        T: StudyService,
+                    > tonic::server::UnaryService<super::SearchStudySlotsRequest>
+                    for SearchStudySlotsSvc<T> {
+                        type Response = super::SearchStudySlotsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SearchStudySlotsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as StudyService>::search_study_slots(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SearchStudySlotsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.StudyService/BookStudy" => {
+                    #[allow(non_camel_case_types)]
+                    struct BookStudySvc<T: StudyService>(pub Arc<T>);
+                    impl<
+                        T: StudyService,
+                    > tonic::server::UnaryService<super::BookStudyRequest>
+                    for BookStudySvc<T> {
+                        type Response = super::StudyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::BookStudyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as StudyService>::book_study(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = BookStudySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.StudyService/CancelStudy" => {
+                    #[allow(non_camel_case_types)]
+                    struct CancelStudySvc<T: StudyService>(pub Arc<T>);
+                    impl<
+                        T: StudyService,
+                    > tonic::server::UnaryService<super::CancelStudyRequest>
+                    for CancelStudySvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CancelStudyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as StudyService>::cancel_study(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CancelStudySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.StudyService/GetStudy" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetStudySvc<T: StudyService>(pub Arc<T>);
+                    impl<
+                        T: StudyService,
+                    > tonic::server::UnaryService<super::GetStudyRequest>
+                    for GetStudySvc<T> {
+                        type Response = super::StudyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetStudyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as StudyService>::get_study(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetStudySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.StudyService/ListStudies" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListStudiesSvc<T: StudyService>(pub Arc<T>);
+                    impl<
+                        T: StudyService,
+                    > tonic::server::UnaryService<super::ListStudiesRequest>
+                    for ListStudiesSvc<T> {
+                        type Response = super::ListStudiesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListStudiesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as StudyService>::list_studies(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListStudiesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for StudyServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.StudyService";
+    impl<T> tonic::server::NamedService for StudyServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -8,11 +8,13 @@
 //! | `facilities/{clues}/slots/{agenda}-{index}` | a slot |
 //! | `holds/{id}`, `bookings/{id}` | a hold, a booking |
 //! | `referrals/{id}` | a referral |
+//! | `studies/{id}`, `lines/{id}` | a study, a prescription line |
+//! | `documents/{id}`, `documentRequests/{id}` | a pointer to a document, a request for one |
 
 use crate::input::{FieldError, InputError, Problem};
 use ledger::model::{
-    AgendaId, Clues, CommitmentId, FacilityId, InstitutionCode, Place, ReferralId, ServiceCode,
-    ServiceId, SlotId, Status,
+    AgendaId, Clues, CommitmentId, DocumentId, DocumentRequestId, FacilityId, InstitutionCode,
+    LineId, Place, ReferralId, ServiceCode, ServiceId, SlotId, Status, StudyId,
 };
 use ledger::{Rejection, View};
 use std::fmt::Write;
@@ -144,6 +146,49 @@ pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
     let number = name.strip_prefix("referrals/").and_then(parse_digits).map(ReferralId);
     number
         .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: REFERRAL_PATTERN }))
+}
+
+/// The ID of a resource whose name is a collection and a number.
+pub trait Numbered: From<u64> + Into<u64> {
+    /// The form of the name, such as `studies/{id}`.
+    const PATTERN: &'static str;
+
+    /// Returns the part of the name before the number.
+    #[must_use]
+    fn prefix() -> &'static str {
+        Self::PATTERN.trim_end_matches("{id}")
+    }
+}
+
+impl Numbered for StudyId {
+    const PATTERN: &'static str = "studies/{id}";
+}
+
+impl Numbered for LineId {
+    const PATTERN: &'static str = "lines/{id}";
+}
+
+impl Numbered for DocumentId {
+    const PATTERN: &'static str = "documents/{id}";
+}
+
+impl Numbered for DocumentRequestId {
+    const PATTERN: &'static str = "documentRequests/{id}";
+}
+
+/// Extracts the ID from the name of a study, line, document or document request.
+///
+/// # Errors
+/// Fails if the name is malformed.
+pub fn numbered<T: Numbered>(field: &str, name: &str) -> Result<T, FieldError> {
+    let number = name.strip_prefix(T::prefix()).and_then(parse_digits::<u64>).map(T::from);
+    number.ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: T::PATTERN }))
+}
+
+/// Returns the name of a study, line, document or document request.
+#[must_use]
+pub fn numbered_name<T: Numbered>(id: T) -> String {
+    format!("{}{}", T::prefix(), id.into())
 }
 
 /// Extracts the code from an institution name.

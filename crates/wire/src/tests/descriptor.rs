@@ -16,7 +16,7 @@ fn pool() -> DescriptorPool {
 
 fn methods() -> Vec<MethodDescriptor> {
     let services: Vec<_> = pool().services().collect();
-    assert_eq!(services.len(), 19);
+    assert_eq!(services.len(), 22);
     services.iter().flat_map(|service| service.methods().collect::<Vec<_>>()).collect()
 }
 
@@ -56,7 +56,7 @@ fn mutating_requests_have_request_id_and_author() {
             !is_read(m) && !is_stateless_method(m) && !is_stream(m) && !is_cluster_method(m)
         })
         .collect();
-    assert_eq!(mutating.len(), 88);
+    assert_eq!(mutating.len(), 105);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -84,7 +84,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 19);
+    assert_eq!(lists.len(), 24);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -103,7 +103,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 62);
+    assert_eq!(reads.len(), 74);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());
@@ -159,6 +159,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.Facility.telephone",
         "cupo.v1.FacilityRecord.telephone",
+        "cupo.v1.FacilitySummary.telephone",
         "cupo.v1.RegionOccupancy.telephone",
         "cupo.v1.PersonDetails.birth_date",
         "cupo.v1.PersonDetails.phone",

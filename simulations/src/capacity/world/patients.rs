@@ -67,7 +67,7 @@ impl World<'_> {
             (patient.consent_threshold <= self.exchange.permille()).then(|| GrantConsent {
                 person,
                 scope: Scope {
-                    purposes: Purposes::ALL,
+                    purposes: Purposes::BASE,
                     institutions: Vec::new(),
                     from: Moment::ZERO,
                     until: Moment::MAX,

@@ -11,7 +11,7 @@ use ledger::model::{
     Action, Affiliation, Basis, BasisKind, CommitmentId, Coverage, Day, InstitutionCode,
     JustificationReason, Moment, OfferKind, PersonId, PolicyVersion, Purpose, Purposes, Status,
 };
-use ledger::{Event, EventKind, ReferralEvent};
+use ledger::{CareChange, CareEvent, Event, EventKind, ReferralEvent};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(history: &NodeHistory) -> Vec<String> {
@@ -122,6 +122,7 @@ impl LegalState {
                 event: ReferralEvent::Offered { kind: OfferKind::Invited, place, basis, .. },
                 ..
             } => self.check_invitation(event, person?, institution_of(place), basis),
+            EventKind::Care(care) => self.check_pharmacy(event, &care),
             EventKind::BasisChanged { commitment, basis, .. } => {
                 let live = self.live.get_mut(&commitment)?;
                 (live.basis, live.undecided) = (basis, None);
@@ -304,6 +305,37 @@ impl LegalState {
                 "{institution} is invited to take {person:?} at {now} under {policy:?}: {basis:?}"
             )
         })
+    }
+
+    /// Checks that a pharmacy of another institution has a legal basis for entering, reserving or
+    /// handing over a line.
+    fn check_pharmacy(&self, event: &Event, care: &CareEvent) -> Option<String> {
+        let action = match care.change {
+            CareChange::LineEntered | CareChange::LineReserved => Action::Book,
+            CareChange::LineDispensed => Action::Receive,
+            _ => return None,
+        };
+        let (person, institution, now) =
+            (care.person?, institution(event.facility?.0), event.moment);
+        let (start, status) = (now, Status::Booked);
+        let live =
+            LiveCommitment { person, institution, start, status, basis: None, undecided: None };
+        let is_for_prescriptions = |basis: Basis| match basis.kind {
+            BasisKind::Consent => {
+                self.consents[&basis.reference].purposes.has(Purpose::Prescription)
+            }
+            kind => kind == BasisKind::JudicialOrder,
+        };
+        let lawful = care.basis.is_some_and(|basis| {
+            basis
+                .policy
+                .is_some_and(|version| policy_accepts_basis(version, basis.kind, action, now))
+                && self.is_valid(&live, basis, action, now)
+                && self.basis_applies(&live, basis, now)
+                && is_for_prescriptions(basis)
+        });
+        (!lawful && !self.covers(person, institution, now))
+            .then(|| format!("{care:?} at {institution} has no legal basis"))
     }
 
     /// Returns whether an institution covers a person.

@@ -7,6 +7,7 @@ mod digests;
 mod growth;
 mod identity;
 mod legal_basis;
+mod medicines;
 mod membership;
 mod order;
 mod referral;
@@ -68,6 +69,9 @@ pub enum Checker {
     /// Checks that each search for a place has at most one accepted offer, that each referral has
     /// at most one place, and that every referral ends.
     Referral,
+    /// Checks that no line is supplied beyond its quantity, that no pack is promised twice, and
+    /// that every reservation ends.
+    Medicines,
     /// Checks that no personal identifier appears on a disk or in a message.
     Identity,
     /// Checks that a healthy cluster serves every kind of request at every node.
@@ -153,6 +157,7 @@ pub fn check(evidence: &RunEvidence, client_history: &ClientHistory) -> Vec<Viol
         (Checker::Growth, growth::check(evidence)),
         (Checker::Permission, legal_basis::check(committed)),
         (Checker::Referral, referral::check(committed, &client_history.requests)),
+        (Checker::Medicines, medicines::check(committed)),
         (Checker::Identity, identity::check(committed, &evidence.leaks)),
     ];
     let each = results.into_iter();

@@ -7,6 +7,7 @@ pub(crate) mod desk;
 pub(crate) mod forwarded;
 pub(crate) mod operator;
 pub(crate) mod people;
+pub(crate) mod pharmacies;
 pub(crate) mod referrals;
 pub(crate) mod registry;
 pub(crate) mod visitor;

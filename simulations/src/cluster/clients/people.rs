@@ -86,7 +86,7 @@ pub fn random_scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
     let view_only = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
     let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
     Scope {
-        purposes: if rng.random_ratio(1, 6) { view_only } else { Purposes::ALL },
+        purposes: if rng.random_ratio(1, 6) { view_only } else { Purposes::BASE },
         institutions: if rng.random_ratio(1, 3) { vec![institution(0)] } else { Vec::new() },
         from: Moment::ZERO,
         until: now.plus_seconds(seconds[rng.random_range(0..seconds.len())]),
@@ -96,7 +96,7 @@ pub fn random_scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
 /// Returns the scope of every judicial order: all purposes, without expiry.
 pub fn order_scope() -> Scope {
     Scope {
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         institutions: Vec::new(),
         from: Moment::ZERO,
         until: Moment::MAX,
@@ -116,7 +116,7 @@ pub fn policy(version: PolicyVersion) -> Policy {
     let rule = |basis, actions| Rule {
         basis,
         actions,
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         from: Moment::ZERO,
         until: Moment::MAX,
     };

@@ -139,6 +139,9 @@ impl Model {
             _ => Moment::MAX,
         };
         self.ended_commitments.retain(|ended| *ended != id);
+        if !booking.status.is_live() {
+            self.forget_unsent_result(id);
+        }
         if let (Place::Slot(slot), Status::Ended(ending)) = (booking.place, booking.status) {
             self.count_visit(slot, ending, false);
         }

@@ -36,6 +36,7 @@ impl Model {
             && let Ok(now) = self.resolve_person(person)
         {
             self.change_person(now, |person| person.dead = true);
+            self.cancel_lines_of(now);
         }
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
         let begins = |place| matches!(place, Place::Slot(_)).then(|| self.start_time(place));

@@ -138,6 +138,7 @@ impl Model {
             self.change_commitment(new, |item| {
                 (item.extras.series, item.extras.transferred_from) = (series, Some(old))
             });
+            self.move_studies(old, new);
         }
     }
 }

@@ -18,7 +18,7 @@ impl Model {
     /// Checks that the scope (purposes, institutions and period) of a consent or judicial order is
     /// valid.
     pub(crate) fn validate_scope(&self, scope: &Scope) -> Result<(), Rejection> {
-        let limit = if scope.purposes.0 == 0 || scope.purposes.0 >= 32 {
+        let limit = if scope.purposes.0 == 0 || scope.purposes.0 >= 64 {
             Limit::Purposes
         } else if scope.institutions.len() > SCOPE_INSTITUTIONS_MAX {
             Limit::ScopeInstitutions

@@ -109,10 +109,31 @@ impl Model {
         id: PersonId,
         access: &AccessRequest,
     ) -> Result<Option<Basis>, Rejection> {
-        let Some((version, policy)) = self.policy() else { return Ok(None) };
         if self.covering_institutions(id).contains(&access.institution) {
             return Ok(None);
         }
+        self.require_basis(id, access)
+    }
+
+    /// Whether a consent or judicial order permits a disclosure, even to a covering institution.
+    pub(crate) fn has_express_basis(
+        &self,
+        id: PersonId,
+        to: InstitutionCode,
+        purpose: Purpose,
+    ) -> bool {
+        matches!(
+            self.require_basis(id, &self.access_now(to, Action::Disclose, purpose)),
+            Ok(Some(_))
+        )
+    }
+
+    fn require_basis(
+        &self,
+        id: PersonId,
+        access: &AccessRequest,
+    ) -> Result<Option<Basis>, Rejection> {
+        let Some((version, policy)) = self.policy() else { return Ok(None) };
         if let Some(kept) = access.current_basis.filter(|basis| basis.kind == BasisKind::Kept) {
             return Ok(Some(kept));
         }
@@ -160,9 +181,18 @@ impl Model {
         if self.policies.is_empty() && !self.covering_institutions(id).contains(&institution) {
             return Err(Rejection::NeedsPermission { institution, purpose });
         }
+        self.authorise(id, &self.access_now(institution, action, purpose))
+    }
+
+    const fn access_now(
+        &self,
+        institution: InstitutionCode,
+        action: Action,
+        purpose: Purpose,
+    ) -> AccessRequest {
         let (starts_at, valid_beyond) = (self.moment, self.moment);
         let (current_basis, triage, may_request_consent) = (None, None, false);
-        let access = AccessRequest {
+        AccessRequest {
             institution,
             purpose,
             action,
@@ -171,8 +201,7 @@ impl Model {
             current_basis,
             triage,
             may_request_consent,
-        };
-        self.authorise(id, &access)
+        }
     }
 
     fn find_basis(&self, id: PersonId, kind: BasisKind, access: &AccessRequest) -> BasisLookup {

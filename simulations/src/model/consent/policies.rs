@@ -143,6 +143,6 @@ fn is_rule_invalid(rule: &Rule) -> bool {
     rule.basis == BasisKind::Kept
         || rule.basis == BasisKind::ConsentRequest && beyond_holding
         || !(1..=15).contains(&rule.actions.0)
-        || !(1..=31).contains(&rule.purposes.0)
+        || !(1..=63).contains(&rule.purposes.0)
         || rule.until <= rule.from
 }

@@ -69,6 +69,16 @@ impl Model {
         reference: u64,
         disposition: Option<Disposition>,
     ) -> Done {
+        let person = match kind {
+            BasisKind::Consent => {
+                self.consents.get(&ledger::model::ConsentId(reference)).map(|it| it.person)
+            }
+            BasisKind::JudicialOrder => {
+                self.orders.get(&ledger::model::OrderId(reference)).map(|it| it.person)
+            }
+            _ => None,
+        };
+        person.into_iter().for_each(|person| self.recheck_reservations(person));
         let dependants = self.commitments_on_basis(kind, reference);
         let mut released = 0;
         for id in &dependants {

@@ -251,6 +251,7 @@ impl Model {
         reject_if_live(&dependants)?;
 
         self.calendars.remove(&CalendarOwner::OfPerson { person: id });
+        self.erase_care(id);
         self.erase_details(id);
         let now = self.moment;
         self.revoke_credential(id);

@@ -96,6 +96,7 @@ const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
         Withdrawal::Identifier => ("identifiers", t!("backup-reapplied-identifiers")),
         Withdrawal::PersonalData => ("personal_data", t!("backup-reapplied-personal-data")),
         Withdrawal::Death => ("deaths", t!("backup-reapplied-deaths")),
+        Withdrawal::Prescription => ("prescriptions", t!("backup-reapplied-prescriptions")),
     }
 }
 

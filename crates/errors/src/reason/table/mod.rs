@@ -1,6 +1,7 @@
 //! The catalogue's entries, grouped by subject.
 
 mod auth;
+mod care;
 mod limits;
 mod people;
 mod phrases;
@@ -40,13 +41,16 @@ const fn first(durations: &[Duration]) -> Option<Duration> {
 
 /// Returns all reasons.
 pub fn all() -> impl Iterator<Item = &'static Reason> {
-    [request::ROWS, places::ROWS, people::ROWS, auth::ROWS, settings::ROWS].into_iter().flatten()
+    [request::ROWS, places::ROWS, people::ROWS, auth::ROWS, settings::ROWS, care::ROWS]
+        .into_iter()
+        .flatten()
 }
 
 /// Returns the localised phrase for a metadata key and value.
 pub fn phrase(key: &str, value: &str) -> Option<Message> {
-    let all =
-        [phrases::PHRASES, limits::PHRASES, auth::PHRASES, problems::PHRASES].into_iter().flatten();
+    let all = [phrases::PHRASES, limits::PHRASES, auth::PHRASES, problems::PHRASES, care::PHRASES]
+        .into_iter()
+        .flatten();
     let mut matches =
         all.filter(|(entry_key, entry_value, _)| (*entry_key, *entry_value) == (key, value));
     matches.next().map(|(_, _, message)| *message)

@@ -13,6 +13,8 @@
 //! | a representation | as either party | covered people | the same |
 //! | an institution's feed | never | own institution, if the policy lists the login | the same |
 //! | a booking, referral or consent | own | at own facility, or created by the caller | the same |
+//! | a prescription line | own | own facility or patient, with a legal basis | the same |
+//! | a document or its request | own | at own facility | the same |
 //!
 //! Staff *cover* the people of their institution, and people that no institution covers. Anyone who
 //! knows a CURP can claim that its owner is at the counter, so the claim gives access only to a
@@ -26,8 +28,8 @@
 use crate::admission::{Authentication, CallerIdentity};
 use crate::errors::ApiError;
 use ledger::model::{
-    Author, Commitment, Consent, FacilityId, Feature, InstitutionCode, PersonId, PersonStatus,
-    Referral, Role, Status,
+    Action, Author, Commitment, Consent, FacilityId, Feature, InstitutionCode, PersonId,
+    PersonStatus, Purpose, Referral, Role, Status,
 };
 use ledger::{Event, Rejection, View};
 use std::fmt::Display;
@@ -60,6 +62,10 @@ pub(crate) enum Resource {
     Feed(InstitutionCode),
     /// A booking, a referral or a consent.
     CareParties(CareParties),
+    /// A person's prescription line, with the facilities that entered or supply it.
+    Line(PersonId, Vec<FacilityId>),
+    /// A pointer to a person's document or a request for it, with the facilities involved.
+    Document(PersonId, Vec<FacilityId>),
     /// A user's logins, as accessed by a call that revokes their tokens.
     Login(Author),
     /// Data about all people, such as an export.
@@ -215,9 +221,10 @@ impl CallerIdentity {
             Resource::Overcapacity | Resource::Triage => {
                 return Err(wrong_role(author, "desk, facility, operator"));
             }
-            Resource::Patient(person) | Resource::Record(person) => {
-                self.is_self_or_patient(view, *person)
-            }
+            Resource::Patient(person)
+            | Resource::Record(person)
+            | Resource::Line(person, _)
+            | Resource::Document(person, _) => self.is_self_or_patient(view, *person),
             Resource::Representation(one, other) => {
                 self.is_self_or_patient(view, *one) || self.is_self_or_patient(view, *other)
             }
@@ -276,15 +283,37 @@ impl CallerIdentity {
                 let requested = care.requested_by_patient
                     && author.role == Role::Desk
                     && care.person.is_none_or(covers);
-                let is_involved =
-                    || care.facilities.iter().any(|facility| self.works_at(view, *facility));
-                if is_author || is_attending || requested || is_involved() {
+                if is_author
+                    || is_attending
+                    || requested
+                    || self.works_at_any(view, &care.facilities)
+                {
                     return Ok(());
                 }
                 Err(Rejection::NotYours.into())
             }
+            Resource::Line(person, facilities) => self.authorize_line(view, *person, facilities),
+            Resource::Document(_, facilities) if self.works_at_any(view, facilities) => Ok(()),
+            Resource::Document(..) => Err(Rejection::NotYours.into()),
             Resource::Login(_) | Resource::AllPeople => Err(Rejection::RoleMissing.into()),
         }
+    }
+
+    /// A medicine can reveal a diagnosis, so even the parties to a line need a current legal basis.
+    fn authorize_line(
+        &self,
+        view: &View,
+        person: PersonId,
+        facilities: &[FacilityId],
+    ) -> Result<(), ApiError> {
+        let is_party = self.works_at_any(view, facilities) || self.is_self_or_patient(view, person);
+        let own = self.own_institution(view).filter(|_| is_party).ok_or(Rejection::NotYours)?;
+        view.legal_basis(person, own, Action::Disclose, Purpose::Prescription, view.moment())?;
+        Ok(())
+    }
+
+    fn works_at_any(&self, view: &View, facilities: &[FacilityId]) -> bool {
+        facilities.iter().any(|facility| self.works_at(view, *facility))
     }
 
     /// Whether the person has arrived at the caller's facility and has not left.

@@ -9,6 +9,7 @@ mod write;
 
 pub(crate) use encryption::stored_details;
 pub(super) use encryption::{DetailValues, rewrap_operations};
+pub(super) use search::{matches, normalized_words};
 pub(super) use sources::{store_from_account, store_from_feed};
 pub(crate) use write::mark_phone_verified;
 

@@ -110,7 +110,7 @@ fn active_cases(view: &View, facility: FacilityId) -> impl Iterator<Item = (Case
 }
 
 /// Splits a text into lower-case words without accents.
-fn normalized_words(text: &str) -> Vec<String> {
+pub(in crate::services) fn normalized_words(text: &str) -> Vec<String> {
     let letters = text.nfd().filter(|letter| !is_combining_mark(*letter));
     let folded: String = letters.flat_map(char::to_lowercase).collect();
     let words = folded.split(|letter: char| !letter.is_alphanumeric());
@@ -118,7 +118,7 @@ fn normalized_words(text: &str) -> Vec<String> {
 }
 
 /// Returns whether each word of the query is a prefix of some word of the name.
-fn matches(name: &[String], query: &[String]) -> bool {
+pub(in crate::services) fn matches(name: &[String], query: &[String]) -> bool {
     query.iter().all(|start| name.iter().any(|word| word.starts_with(start)))
 }
 

@@ -2,13 +2,14 @@
 //!
 //! `plan` decides what a patient has yet to be told about a `visit`. The `worker` commits that
 //! message, and the `sender` of each medium then sends it to the `recipient` and records the
-//! result. All of this is derived from the replicated state, so a new leader continues where the
-//! old one stopped.
+//! result. `pickups` sends the messages about reserved medicines. All of this is derived from the
+//! replicated state, so a new leader continues where the old one stopped.
 
 mod backlog;
 pub(super) mod codes;
 mod deliveries;
 mod links;
+mod pickups;
 mod plan;
 mod recipient;
 mod sender;

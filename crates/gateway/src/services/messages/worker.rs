@@ -6,7 +6,7 @@ use super::backlog::Backlog;
 use super::recipient::Recipient;
 use super::sender::Sender;
 use super::visit::Visit;
-use super::{Messages, plan};
+use super::{Messages, pickups, plan};
 use crate::limits::{
     MESSAGE_BATCH, MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE,
 };
@@ -30,7 +30,8 @@ pub(super) async fn run(gateway: Arc<GatewayState>) {
             let Some(messenger) = &messenger else { return std::future::pending().await };
             let senders = Medium::ALL.map(|medium| Sender::new(&gateway, messenger, medium));
             let sending = futures::future::join_all(senders.iter().map(Sender::run));
-            tokio::join!(queue_messages(&gateway, messenger, &senders), sending);
+            let pickups = pickups::run(&gateway, messenger);
+            tokio::join!(queue_messages(&gateway, messenger, &senders), sending, pickups);
         };
         tokio::select! {
             () = work => return,

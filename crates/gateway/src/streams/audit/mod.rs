@@ -107,6 +107,9 @@ impl EventFilter {
             }
             Some(v1::event::Happening::Agenda(change)) => self.people.contains(&change.person),
             Some(v1::event::Happening::Referral(change)) => self.people.contains(&change.person),
+            Some(v1::event::Happening::Care(change)) => {
+                self.people.contains(&change.person) || self.people.contains(&change.collector)
+            }
             _ => false,
         };
         (self.people.is_empty() || matches_person)

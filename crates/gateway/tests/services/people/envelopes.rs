@@ -3,7 +3,7 @@
 
 use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
 use crate::world::{reason, request_id};
-use identity::{Destination, FacilityKey, RandomBytes, open, seal};
+use identity::{Destination, FacilityKey, RandomBytes, Subject, open, seal};
 use ledger::model::{Clues, CommitmentId, PersonId};
 use std::num::NonZeroU128;
 use wire::v1;
@@ -15,7 +15,7 @@ async fn book_bed(scenario: &Scenario) -> (String, Destination) {
     scenario.confirm(&held).await.expect("confirm the hold");
     let number = u128::from_be_bytes(scenario.number[..].try_into().expect("16 bytes"));
     let destination = Destination {
-        commitment: CommitmentId(held.grants[0].id),
+        subject: Subject::Booking(CommitmentId(held.grants[0].id)),
         facility: Clues::parse(HOSPITAL).expect("a valid CLUES code"),
         person: PersonId(NonZeroU128::new(number).expect("the person id is not zero")),
     };

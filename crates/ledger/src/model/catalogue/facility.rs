@@ -65,6 +65,23 @@ impl Position {
         self.latitude_e6.unsigned_abs() <= 90_000_000
             && self.longitude_e6.unsigned_abs() <= 180_000_000
     }
+
+    /// Whether another position is at most this far away. It uses a flat projection in integers,
+    /// which is within 2% of the great-circle distance up to 300 km in Mexico's latitudes.
+    #[must_use]
+    pub const fn is_within(self, other: Self, metres: u64) -> bool {
+        const MILLION: i64 = 1_000_000;
+        const METRES_PER_DEGREE: i64 = 111_195;
+        const MICRORADIANS_PER_DEGREE: i64 = 17_453;
+        let angle = self.latitude_e6 as i64 * MICRORADIANS_PER_DEGREE / MILLION;
+        let square = angle * angle / MILLION;
+        let cosine = MILLION - square / 2 + square * square / MILLION / 24;
+        let north = self.latitude_e6 as i64 - other.latitude_e6 as i64;
+        let east = (self.longitude_e6 as i64 - other.longitude_e6 as i64) * cosine / MILLION;
+        let (north, east) =
+            (north * METRES_PER_DEGREE / MILLION, east * METRES_PER_DEGREE / MILLION);
+        (north * north + east * east).unsigned_abs() <= metres.saturating_mul(metres)
+    }
 }
 
 /// Level of care (primer, segundo, tercer nivel de atención).

@@ -248,8 +248,8 @@ impl Unreliability {
     }
 }
 
-/// A medical specialty, by its number in the published list (`Specialty` in the public messages);
-/// the ledger only compares it.
+/// A medical specialty or a kind of study, by its number in the published list (`Specialty` in the
+/// public messages).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Specialty(pub u16);
 

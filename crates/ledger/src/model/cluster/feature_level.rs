@@ -136,6 +136,9 @@ features! {
     BedBoards = 9,
     /// A schedule holds the absences that were imported from practitioners' calendars.
     ImportedAbsences = 9,
+    /// Studies with their consultations, medicines that patients are owed, the index of documents,
+    /// and the purpose of reading that index.
+    Care = 9,
 }
 
 impl Default for FeatureLevel {

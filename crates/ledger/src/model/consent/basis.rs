@@ -81,9 +81,13 @@ pub enum Purpose {
     ReferralDocuments = 8,
     /// Prescribing medication. This purpose applies from 2028.
     Prescription = 16,
+    /// Listing and requesting the documents of the person's clinical record.
+    Records = 32,
 }
 
-numbered!(Purpose: Availability, Booking, Teleconsultation, ReferralDocuments, Prescription);
+numbered!(Purpose:
+    Availability, Booking, Teleconsultation, ReferralDocuments, Prescription, Records,
+);
 
 /// A set of purposes, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
@@ -91,7 +95,9 @@ pub struct Purposes(pub u8);
 
 impl Purposes {
     /// All purposes.
-    pub const ALL: Self = Self(31);
+    pub const ALL: Self = Self(63);
+    /// The purposes that every feature level has.
+    pub const BASE: Self = Self(31);
 
     /// Whether the set contains `purpose`.
     #[must_use]

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 /// Implements the right of cancellation in Mexico's data protection law (LGPDPPSO). It removes the
 /// person's identifier tokens and affiliations, revokes their consents and credential, and destroys
-/// their details, case summaries and envelopes.
+/// their details, case summaries, envelopes, studies, prescription lines and document pointers.
 ///
 /// Their bookings stay, because facilities rely on them. Envelopes and summaries are destroyed
 /// immediately, since nothing else attached to a booking describes the patient. The court and case
@@ -56,6 +56,7 @@ impl ErasePerson {
             .people
             .retain_representations(id, Day::from_moment(context.moment), |_| false);
         context.destroy_envelopes_of(id);
+        context.erase_care_of(id);
         for id in context.state.people.ids_of(id) {
             context.state.details.erase(id);
         }

@@ -137,6 +137,7 @@ impl ApplyContext<'_> {
         let referral = self.restored_stage(id, &booking, previous_status).unwrap_or(None);
         if !booking.status.is_live() {
             self.reoccupy_place(id, &booking, number);
+            self.on_visit_reopened(id, booking.person);
         }
         let closed_at = self.state.commitments.update(id.0, |booking| {
             (booking.status, booking.number, booking.overdue) = (previous_status, number, false);

@@ -63,6 +63,7 @@ impl ApplyContext<'_> {
             let now = self.moment;
             self.state.people.update(person, |record| record.set_death(Some(now)));
             self.emit(None, EventKind::PersonDied { person, mistake: None });
+            self.cancel_lines_of(person);
         }
         // Leave out visits that have already started, because they may have taken place.
         let upcoming = self.state.live_commitments_of_person(person).filter_map(|id| {

@@ -157,7 +157,7 @@ impl State {
     }
 
     /// Returns all IDs of a person, given any one of them.
-    fn ids_of(&self, person: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
+    pub fn ids_of(&self, person: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
         let merged = self.people.record(person).and_then(Person::merged_into);
         self.people.ids_of(merged.unwrap_or(person))
     }

@@ -34,6 +34,27 @@ pub(crate) struct AccessRequest {
 }
 
 impl AccessRequest {
+    /// Creates the request for an action that takes place at one moment.
+    pub const fn new(
+        institution: InstitutionCode,
+        action: Action,
+        purpose: Purpose,
+        at: Moment,
+    ) -> Self {
+        let (current, triage, request_consent) = (None, None, false);
+        let (starts_at, valid_beyond) = (at, at);
+        Self {
+            institution,
+            purpose,
+            action,
+            starts_at,
+            valid_beyond,
+            current,
+            triage,
+            request_consent,
+        }
+    }
+
     /// Returns the time until which a requested consent must stay valid, so that the hold can still
     /// be confirmed. For a bed, this includes the longest hold duration, because the time allowed
     /// for arrival starts only at confirmation.
@@ -113,16 +134,7 @@ impl State {
             let rejection = Rejection::NeedsPermission { institution, purpose };
             return if is_covered { Ok(None) } else { Err(rejection) };
         };
-        patient.authorise(&AccessRequest {
-            institution,
-            purpose,
-            action,
-            starts_at: now,
-            valid_beyond: now,
-            current: None,
-            triage: None,
-            request_consent: false,
-        })
+        patient.authorise(&AccessRequest::new(institution, action, purpose, now))
     }
 
     /// Checks that `more` additional commitments may depend on a consent or judicial order. The
@@ -194,16 +206,8 @@ impl State {
             }
             _ => starts_at,
         };
-        Ok(AccessRequest {
-            institution: facility.profile.institution,
-            purpose,
-            action,
-            starts_at,
-            valid_beyond,
-            current: None,
-            triage: None,
-            request_consent: false,
-        })
+        let request = AccessRequest::new(facility.profile.institution, action, purpose, starts_at);
+        Ok(AccessRequest { valid_beyond, ..request })
     }
 
     /// Builds the access request for a commitment. A teleconsultation held in person counts as an
@@ -343,10 +347,15 @@ impl<'a> Patient<'a> {
 
     /// Returns the legal basis for an action, or `None` if it needs none.
     pub fn authorise(&self, request: &AccessRequest) -> Result<Option<Basis>, Rejection> {
-        let Some((version, policy)) = self.policy else { return Ok(None) };
         if self.covering_institutions().any(|(code, _)| code == request.institution) {
             return Ok(None);
         }
+        self.require_basis(request)
+    }
+
+    /// Like [`Patient::authorise`], but needs a basis even if the institution covers the patient.
+    pub fn require_basis(&self, request: &AccessRequest) -> Result<Option<Basis>, Rejection> {
+        let Some((version, policy)) = self.policy else { return Ok(None) };
         if let Some(kept) = request.current.filter(|basis| basis.kind == BasisKind::Kept) {
             return Ok(Some(kept));
         }

@@ -236,6 +236,7 @@ impl ApplyContext<'_> {
         reference: u64,
         disposition: Option<Disposition>,
     ) -> Done {
+        self.recheck_reservations(kind, reference);
         let dependents: Vec<CommitmentId> =
             self.state.legal_bases.dependents.commitments_of(kind, reference).collect();
         let mut released = 0;

@@ -460,6 +460,7 @@ pub fn format_outcome(outcome: &Outcome) -> String {
         }
         Outcome::Done(done) => match done {
             Done::Plain => "ok".to_string(),
+            Done::Recorded { id } => format!("recorded {id}"),
             Done::Series { first, booked } => format!("series {first} {booked:b}"),
             Done::Facility(id) => format!("facility {id}"),
             Done::Agenda(id) => format!("agenda {id}"),

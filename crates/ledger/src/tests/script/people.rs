@@ -255,7 +255,7 @@ fn purposes(text: &str) -> Purposes {
         "documents" => Purpose::ReferralDocuments as u8,
         "prescription" => Purpose::Prescription as u8,
         "none" => 0,
-        "all" => Purposes::ALL.0,
+        "all" => Purposes::BASE.0,
         other => panic!("unknown purpose: {other}"),
     };
     Purposes(text.split('+').map(purpose).sum())

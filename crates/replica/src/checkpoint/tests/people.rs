@@ -24,7 +24,7 @@ fn country() -> SyntheticCountry {
     country.seconds += 10;
     let until = Moment::from_seconds(country.seconds + 900_000);
     let scope =
-        |institutions| Scope { purposes: Purposes::ALL, institutions, from: Moment::ZERO, until };
+        |institutions| Scope { purposes: Purposes::BASE, institutions, from: Moment::ZERO, until };
     let institution = Institution::with_name(text("IMSS"));
     let line = |n| AffiliationLine {
         person: person(n),
@@ -200,7 +200,7 @@ fn policy() -> Policy {
     let rule = |basis, actions| Rule {
         basis,
         actions,
-        purposes: Purposes::ALL,
+        purposes: Purposes::BASE,
         from: Moment::ZERO,
         until: Moment::MAX,
     };

@@ -227,8 +227,8 @@ fn data_from_a_newer_version_is_reported() {
     );
     let role = with_field(booking, 7, &[0x10, 6]);
     assert_decode_result(decode_command(&role), &format!("command.author.role 6 {newer}"));
-    let outcome = with_field(vec![0x08, 1], 2, &with_field(vec![], 2, &[0x92, 0x01, 0]));
-    assert_decode_result(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
+    let outcome = with_field(vec![0x08, 1], 2, &with_field(vec![], 2, &[0x9a, 0x01, 0]));
+    assert_decode_result(decode_applied(&outcome), &format!("answers.applied.outcome 19 {newer}"));
     let event = with_field(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
     assert_decode_result(decode_events(&event), &format!("events.events.happening 49 {newer}"));
 }
@@ -325,14 +325,18 @@ proptest! {
     }
 
     #[test]
-    fn responses_round_trip_and_match_the_schema(applied in vec(strategy_from(Applied::draw), 0..4)) {
+    fn responses_round_trip_and_match_the_schema(
+        applied in vec(strategy_from(Applied::draw), 0..4),
+    ) {
         let bytes = encode_applied(&applied);
         decode_with_schema("Answers", &bytes);
         prop_assert_eq!(decode_applied(&bytes), Ok(applied));
     }
 
     #[test]
-    fn events_round_trip_and_match_the_schema(events in vec(strategy_from(Event::random_fields), 0..4)) {
+    fn events_round_trip_and_match_the_schema(
+        events in vec(strategy_from(Event::random_fields), 0..4),
+    ) {
         let bytes = encode_events(&events);
         decode_with_schema("Events", &bytes);
         prop_assert_eq!(decode_events(&bytes), Ok(events));

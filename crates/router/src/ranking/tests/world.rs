@@ -174,7 +174,7 @@ impl World {
         let rule = |basis, actions| Rule {
             basis,
             actions,
-            purposes: Purposes::ALL,
+            purposes: Purposes::BASE,
             from: Moment::ZERO,
             until: Moment::MAX,
         };
@@ -252,7 +252,7 @@ impl World {
         seconds: u64,
     ) {
         let scope = Scope {
-            purposes: Purposes::ALL,
+            purposes: Purposes::BASE,
             institutions,
             from: Moment::ZERO,
             until: self.now.plus_seconds(seconds),

@@ -282,6 +282,11 @@ impl BookingView {
                 @let to = query.with("following", 1).to_url("hours");
                 a.button href=(to) { (t!(context, "web-booking-reschedule-following")) }
             }
+            @if !self.commitment.study.is_empty() {
+                a.button href=(with("id", last_segment(&self.commitment.study)).to_url("study")) {
+                    (t!(context, "web-care-see-study"))
+                }
+            }
             a.button href=(with("id", self.commitment.id).to_url("cancel")) {
                 (t!(context, "web-booking-cancel-booking"))
             }

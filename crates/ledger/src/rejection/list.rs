@@ -1,13 +1,4 @@
-//! The reasons for rejecting a command. Their numbers are published and never reused.
-
-use crate::limit_kind::Limit;
-use crate::model::numbered::numbered;
-use crate::model::{
-    AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
-    InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
-    ServiceId, Stage,
-};
-use alloc::vec::Vec;
+//! The list of rejections. Their numbers are published and never reused.
 
 /// Passes the list of rejections to another macro. Each entry has the form `number Name { number
 /// mode field: Type, … }`, where the mode is `one` (a required field), `maybe` (an `Option`) or
@@ -426,70 +417,70 @@ pub enum Rejection {
     179 InvitationInvalid,
     /// The sign-in failed. The cause is withheld, because it would help an attacker.
     180 SignInRejected,
+
+    // Studies, medicines and documents.
+    /// No such study.
+    181 UnknownStudy,
+    /// The study's place is not a slot for a study, or the consultation's is not one for a visit.
+    182 NotAStudy,
+    /// The study's result would not be ready before the consultation.
+    183 StudyTooLate {
+        /// The time at which the result would be ready.
+        1 one ready: Moment,
+    },
+    /// The study has already taken place.
+    184 StudyCompleted,
+    /// The medicine is not in the catalogue.
+    185 UnknownMedicine,
+    /// The medicine is in group I, II or III of article 226 of the Ley General de Salud.
+    186 ControlledMedicine,
+    /// No such prescription line.
+    187 UnknownLine,
+    /// This medicine of this prescription was already entered.
+    188 LineExists {
+        /// The existing line.
+        1 one line: u64,
+    },
+    /// The line was supplied or cancelled, or has expired.
+    189 LineClosed,
+    /// None of the pharmacies has a pack to offer.
+    190 NoStock,
+    /// The line has no reservation, or none at this pharmacy.
+    191 NotReserved,
+    /// More packs were to be handed over than are reserved.
+    192 TooManyPacks {
+        /// The reserved packs.
+        1 one packs: u32,
+    },
+    /// The line's last handover is too old to undo, or was not made by this pharmacy.
+    193 NothingToUndo,
+    /// The dispensing number of a stock report is below the previous report's, or does not exist.
+    194 DispensingOutOfRange {
+        /// The lowest valid number.
+        1 one first: u64,
+        /// The highest valid number.
+        2 one last: u64,
+    },
+    /// No such document in this person's index.
+    195 UnknownDocument,
+    /// No such document request.
+    197 UnknownDocumentRequest,
+    /// The custodian has not sent the document.
+    198 DocumentNotSent,
+    /// A document of another institution needs a legal basis, even if the reader covers the person.
+    199 DocumentNeedsConsent {
+        /// The reader's institution.
+        1 one institution: InstitutionCode,
+        /// The purpose that needs consent.
+        2 one purpose: Purpose,
+    },
+    /// The facility has published no key to which a document could be sealed.
+    122 ReaderKeyMissing,
+    /// A limit on studies, medicines, lines or documents was reached.
+    123 CareLimitReached {
+        /// The limit.
+        1 one bound: Limit,
+    },
 }
     } };
 }
-
-#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
-type one<T> = T;
-#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
-type maybe<T> = Option<T>;
-#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
-type many<T> = Vec<T>;
-
-macro_rules! define {
-    (pub enum Rejection { $($(#[$about:meta])* $number:literal $name:ident
-        $({ $($(#[$which:meta])* $_key:literal $mode:ident $field:ident: $type:ty,)* })?,
-    )* }) => {
-        /// The reason why a command was rejected. All operations share this list, and a variant
-        /// means the same in each. Every operation documents its rejections in order of precedence.
-        #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-        #[repr(u16)]
-        pub enum Rejection {
-            $($(#[$about])* $name $({ $($(#[$which])* $field: $mode<$type>,)* })? = $number,)*
-        }
-
-        impl Rejection {
-            /// Returns the rejection's numeric code, which is part of the public API.
-            #[must_use]
-            pub const fn number(&self) -> u16 {
-                match self { $(Self::$name { .. } => $number,)* }
-            }
-        }
-    };
-}
-rejections!(define);
-
-impl Rejection {
-    /// If the command was rejected for lack of a legal basis, returns the [`Denial`] that says why;
-    /// otherwise `None`. Such rejections are recorded in the journal.
-    #[must_use]
-    pub const fn denial(&self) -> Option<Denial> {
-        Some(match self {
-            Self::NeedsPermission { .. } | Self::AwaitingDecision { .. } => Denial::NoPermission,
-            Self::PermissionTooShort { .. } => Denial::TooShort,
-            Self::NotYetLawful { .. } => Denial::NotYetLawful,
-            Self::NotCountersigned { .. } => Denial::NotCountersigned,
-            Self::AwaitingAnswer { .. } => Denial::Unanswered,
-            _ => return None,
-        })
-    }
-}
-
-/// The legal reason why a cross-institution action was denied.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
-#[repr(u8)]
-pub enum Denial {
-    /// There is no legal basis.
-    NoPermission = 1,
-    /// The legal basis expires before the visit, or before the patient is due to arrive.
-    TooShort = 2,
-    /// The legal basis takes effect only at a later date.
-    NotYetLawful = 3,
-    /// The judicial order that would permit the action has not been signed by a second officer.
-    NotCountersigned = 4,
-    /// The person has not yet answered the request for their consent.
-    Unanswered = 5,
-}
-
-numbered!(Denial: NoPermission, TooShort, NotYetLawful, NotCountersigned, Unanswered);

@@ -1,0 +1,164 @@
+//! `cupo medicine`: the catalogue and the stock of pharmacies.
+
+use super::line::{self, LineCommand};
+use super::{LATEST, OwnFacility};
+use crate::commands::context::PageArgs;
+use crate::commands::table_files::{read_table, with_file_name};
+use crate::commands::{CommandError, Context};
+use clap::{Args, Subcommand};
+use errors::Exit;
+use i18n::{localize, t};
+use input::medicines;
+use input::values::time;
+use ledger::limits::MEDICINES_PER_IMPORT_MAX;
+use ledger::model::Moment;
+use output::tables::care;
+use output::{Cell, sheet};
+use std::path::{Path, PathBuf};
+use uuid::Uuid;
+use wire::convert::request::row_uuid;
+use wire::v1;
+use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
+
+/// Subcommands for medicines.
+#[derive(Debug, Subcommand)]
+pub enum MedicineCommand {
+    #[command(about = localize(t!("care-help-medicine-import")))]
+    Import {
+        #[arg(value_name = "FILE|-", help = localize(t!("care-help-catalogue-file")))]
+        file: PathBuf,
+    },
+    #[command(about = localize(t!("care-help-medicine-list")))]
+    List {
+        #[arg(value_name = "WORD", help = localize(t!("care-help-words")))]
+        words: Vec<String>,
+        /// The page.
+        #[command(flatten)]
+        page: PageArgs,
+    },
+    #[command(about = localize(t!("care-help-medicine-report")))]
+    Report(ReportArgs),
+    #[command(about = localize(t!("care-help-medicine-stock")))]
+    Stock {
+        /// The pharmacy.
+        #[command(flatten)]
+        facility: OwnFacility,
+        /// The page.
+        #[command(flatten)]
+        page: PageArgs,
+    },
+    /// The commands for prescription lines.
+    #[command(flatten)]
+    Line(LineCommand),
+    #[command(about = localize(t!("care-help-medicine-shortages")))]
+    Shortages {
+        #[arg(long, value_name = "1-32", value_parser = clap::value_parser!(u32).range(1..=32),
+            help = localize(t!("care-help-state")))]
+        state: Option<u32>,
+    },
+}
+
+/// Arguments of `cupo medicine report`.
+#[derive(Debug, Args)]
+pub struct ReportArgs {
+    #[arg(value_name = "FILE|-", help = localize(t!("care-help-stock-file")))]
+    file: PathBuf,
+    /// The pharmacy.
+    #[command(flatten)]
+    facility: OwnFacility,
+    #[arg(long, help = localize(t!("care-help-complete")))]
+    complete: bool,
+    #[arg(long, value_parser = time::parse_moment, value_name = "TIME",
+        help = localize(t!("care-help-counted-at")))]
+    counted_at: Option<Moment>,
+}
+
+sheet! {
+    /// The number of medicines that were imported or reported.
+    SENT sent(medicines: usize, revision: u64) {
+        "medicines" t!("care-column-medicines") => Cell::Count(medicines as u64);
+        "revision" t!("column-changed-revision") => Cell::Number(revision);
+    }
+}
+
+/// Runs `cupo medicine`.
+pub async fn run(context: &Context, command: MedicineCommand) -> Result<Exit, CommandError> {
+    let (author, consistency) = (context.session.author(), LATEST);
+    match command {
+        MedicineCommand::Import { file } => import(context, &file).await,
+        MedicineCommand::Report(args) => report(context, &args).await,
+        MedicineCommand::Line(command) => line::run(context, command).await,
+        MedicineCommand::List { words, page: PageArgs { page_size, page_token } } => {
+            let query = words.join(" ");
+            let request =
+                v1::ListMedicinesRequest { query, page_size, page_token, consistency, author };
+            let page = request!(context, read, Medicines::list_medicines, request)?;
+            context.print_page(
+                &care::MEDICINE,
+                &page.medicines,
+                care::medicine,
+                page.next_page_token,
+            )
+        }
+        MedicineCommand::Stock { facility, page: PageArgs { page_size, page_token } } => {
+            let facility = facility.name();
+            let request =
+                v1::ListStockRequest { facility, page_size, page_token, consistency, author };
+            let page = request!(context, read, Medicines::list_stock, request)?;
+            if page.stale {
+                context.print_notice(t!("care-stock-stale").into());
+            }
+            context.print_page(&care::STOCK, &page.stock, care::stock, page.next_page_token)
+        }
+        MedicineCommand::Shortages { state } => {
+            let (state, limit) = (state.unwrap_or_default(), client::limits::PAGE_SIZE_MAX);
+            let request = v1::GetShortagesRequest { state, limit, consistency, author };
+            let found = request!(context, read, Medicines::get_shortages, request)?;
+            context.print_notice(t!("care-shortages-suppressed", min = found.min_lines));
+            context.print_page(&care::SHORTAGE, &found.shortages, care::shortage, String::new())
+        }
+    }
+}
+
+async fn import(context: &Context, file: &Path) -> Result<Exit, CommandError> {
+    let bytes = read_table(file).map_err(|error| with_file_name(file, error))?;
+    let all = context.with_warnings(|warnings| medicines::read_catalogue(&bytes, warnings))?;
+    let mut revision = 0;
+    for (index, part) in (0..).zip(all.chunks(MEDICINES_PER_IMPORT_MAX)) {
+        let id = row_uuid(context.session.request_id().as_u128(), index);
+        let request = v1::ImportMedicinesRequest {
+            medicines: part.to_vec(),
+            policy_version: None,
+            author: context.session.author(),
+            request_id: Uuid::from_u128(id).to_string(),
+        };
+        revision = request!(context, send, Medicines::import_medicines, request)?.revision;
+    }
+    context.print_record(&SENT, &sent(all.len(), revision))?;
+    Ok(Exit::Success)
+}
+
+async fn report(context: &Context, args: &ReportArgs) -> Result<Exit, CommandError> {
+    let bytes = read_table(&args.file).map_err(|error| with_file_name(&args.file, error))?;
+    let counts = context.with_warnings(|warnings| medicines::read_stock(&bytes, warnings))?;
+    let file = args.file.metadata().ok().filter(std::fs::Metadata::is_file);
+    let saved = file.and_then(|file| file.modified().ok()).map(Into::into);
+    let (author, request_id) = context.author_and_request_id();
+    let request = v1::ReportStockRequest {
+        facility: args.facility.name(),
+        counts,
+        complete: args.complete,
+        count_time: args.counted_at.and_then(wire::time::timestamp).or(saved),
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let response = request!(context, send, Medicines::report_stock, request)?;
+    let (unknown, count) = (&response.unknown_claves, response.unknown_claves.len());
+    if count > 0 {
+        let claves = unknown[..count.min(5)].join(", ");
+        context.print_notice(t!("care-stock-unknown", count, claves));
+    }
+    context.print_record(&SENT, &sent(request.counts.len() - count, response.revision))?;
+    Ok(Exit::Success)
+}

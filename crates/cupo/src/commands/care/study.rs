@@ -1,0 +1,185 @@
+//! `cupo study`.
+
+use super::{LATEST, OwnFacility, optional_person};
+use crate::commands::context::PageArgs;
+use crate::commands::options::person_args::PersonArgs;
+use crate::commands::{CommandError, Context};
+use clap::{ArgGroup, Args, Subcommand};
+use errors::Exit;
+use i18n::{localize, t};
+use input::values::{self, Location, choices};
+use ledger::model::StudyId;
+use output::tables::{self, care};
+use std::time::Duration;
+use wire::v1;
+use wire::v1::study_service_client::StudyServiceClient as Studies;
+
+/// Subcommands for laboratory and imaging studies.
+#[derive(Debug, Subcommand)]
+pub enum StudyCommand {
+    #[command(about = localize(t!("care-help-study-search")),
+        mut_group("named", |group| group.required(false)))]
+    Search(SearchArgs),
+    #[command(about = localize(t!("care-help-study-book")),
+        mut_group("named", |group| group.required(false)))]
+    Book(BookArgs),
+    #[command(about = localize(t!("care-help-study-get")))]
+    Get(StudyName),
+    #[command(about = localize(t!("care-help-study-list")),
+        mut_group("named", |group| group.required(false)))]
+    List {
+        /// The patient.
+        #[command(flatten)]
+        person: PersonArgs,
+        /// The facility.
+        #[command(flatten)]
+        facility: OwnFacility,
+        #[arg(long, value_parser = choices::study_status, value_delimiter = ',',
+            value_name = "result-overdue,…", help = localize(t!("care-help-status")))]
+        status: Vec<i32>,
+        /// The page.
+        #[command(flatten)]
+        page: PageArgs,
+    },
+    #[command(about = localize(t!("care-help-study-cancel")))]
+    Cancel {
+        /// The study.
+        #[command(flatten)]
+        study: StudyName,
+        #[arg(long, help = localize(t!("care-help-with-visit")))]
+        with_visit: bool,
+    },
+}
+
+/// The number of a study.
+#[derive(Debug, Args)]
+pub struct StudyName {
+    #[arg(value_parser = values::parse_numbered::<StudyId>, value_name = "STUDY",
+        help = localize(t!("care-help-study-number")))]
+    name: String,
+}
+
+/// The arguments that searching and booking share.
+#[derive(Debug, Args)]
+pub struct StudyTerms {
+    /// The patient.
+    #[command(flatten)]
+    person: PersonArgs,
+    #[arg(long, value_parser = values::parse_numbered::<StudyId>, value_name = "STUDY",
+        help = localize(t!("care-help-replaces")))]
+    replaces: Option<String>,
+    #[arg(long, value_parser = values::parse_duration, value_name = "48h",
+        help = localize(t!("care-help-result-within")))]
+    result_within: Option<Duration>,
+}
+
+/// Arguments of `cupo study search`.
+#[derive(Debug, Args)]
+#[command(group = ArgGroup::new("of").required(true).args(["specialty", "visit", "replaces"]))]
+pub struct SearchArgs {
+    #[arg(long, value_parser = values::specialty, value_name = "laboratory|x-ray|ct|…",
+        required_unless_present = "replaces", help = localize(t!("care-help-study-kind")))]
+    study: Option<i32>,
+    #[arg(long, value_parser = values::specialty, value_name = "cardiology|…", requires = "near",
+        help = localize(t!("care-help-visit-specialty")))]
+    specialty: Option<i32>,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::parse_position,
+        help = localize(t!("help-need-needed-near")), allow_hyphen_values = true)]
+    near: Option<Location>,
+    #[arg(long, value_parser = values::parse_commitment_id, value_name = "BOOKING",
+        help = localize(t!("care-help-visit")))]
+    visit: Option<u64>,
+    /// The patient and the study's terms.
+    #[command(flatten)]
+    terms: StudyTerms,
+}
+
+/// Arguments of `cupo study book`.
+#[derive(Debug, Args)]
+pub struct BookArgs {
+    #[arg(value_name = "STUDY_PLACE", help = localize(t!("care-help-study-place")))]
+    study_place: String,
+    #[arg(value_name = "VISIT_PLACE", help = localize(t!("care-help-visit-place")))]
+    visit_place: String,
+    /// The patient and the study's terms.
+    #[command(flatten)]
+    terms: StudyTerms,
+}
+
+/// Runs `cupo study`.
+pub async fn run(context: &Context, command: StudyCommand) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let (consistency, policy_version) = (LATEST, None);
+    let response = match command {
+        StudyCommand::Search(args) => return search(context, args).await,
+        StudyCommand::Book(BookArgs { study_place, visit_place, terms }) => {
+            let request = v1::BookStudyRequest {
+                person: optional_person(&terms.person)?,
+                study_place,
+                visit_place,
+                result_duration: terms.result_within.and_then(|it| it.try_into().ok()),
+                replaces: terms.replaces.unwrap_or_default(),
+                policy_version,
+                author,
+                request_id,
+            };
+            request!(context, send, Studies::book_study, request)?
+        }
+        StudyCommand::Get(StudyName { name }) => {
+            let request = v1::GetStudyRequest { name, consistency, author };
+            request!(context, read, Studies::get_study, request)?
+        }
+        StudyCommand::List { person, facility, status, page } => {
+            let request = v1::ListStudiesRequest {
+                person: optional_person(&person)?,
+                facility: facility.name(),
+                statuses: status,
+                page_size: page.page_size,
+                page_token: page.page_token,
+                consistency,
+                author,
+            };
+            let page = request!(context, read, Studies::list_studies, request)?;
+            return context.print_page(
+                &care::STUDY,
+                &page.studies,
+                care::study,
+                page.next_page_token,
+            );
+        }
+        StudyCommand::Cancel { study: StudyName { name }, with_visit } => {
+            let request =
+                v1::CancelStudyRequest { name, with_visit, policy_version, author, request_id };
+            let response = request!(context, send, Studies::cancel_study, request)?;
+            return context.print_changed(&request.name, response.revision);
+        }
+    };
+    context.print_record(&care::STUDY, &care::study(&response.study.unwrap_or_default()))?;
+    Ok(Exit::Success)
+}
+
+async fn search(context: &Context, args: SearchArgs) -> Result<Exit, CommandError> {
+    let visit_need = args.specialty.map(|specialty| v1::Need {
+        kind: Some(v1::need::Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() })),
+        near: args.near.map(|it| v1::Position { latitude: it.latitude, longitude: it.longitude }),
+        ..Default::default()
+    });
+    let request = v1::SearchStudySlotsRequest {
+        specialty: args.study.unwrap_or_default(),
+        visit_need,
+        visit: args.visit.map(|id| format!("bookings/{id}")).unwrap_or_default(),
+        study: args.terms.replaces.unwrap_or_default(),
+        person: optional_person(&args.terms.person)?,
+        result_duration: args.terms.result_within.and_then(|it| it.try_into().ok()),
+        consistency: LATEST,
+        author: context.session.author(),
+        ..Default::default()
+    };
+    let found = request!(context, read, Studies::search_study_slots, request)?;
+    for exclusion in found.exclusions.iter().filter(|_| found.options.is_empty()) {
+        let reason =
+            tables::labels::exclusion_reason(exclusion.reason).to_display_text(context.language);
+        context.print_notice(t!("care-cli-excluded", count = exclusion.count, reason));
+    }
+    context.print_page(&care::STUDY_OPTION, &found.options, care::study_option, String::new())
+}

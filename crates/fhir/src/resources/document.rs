@@ -1,0 +1,126 @@
+//! DocumentReference: a pointer in a patient's index. It has no content, title or diagnosis.
+
+use super::patient::{self, Patient};
+use crate::context::{Context, linearizable};
+use crate::error::{Error, Result};
+use crate::ids;
+use crate::parameters::Parameter;
+use crate::reply::{self, Page, Reply, select_page};
+use crate::terminology::{
+    DOCUMENT_KIND, code_in, identifier_in, identifier_system, organization, patient_reference,
+    reference_text,
+};
+use i18n::t;
+use serde_json::{Value, json};
+use uuid::Uuid;
+use wire::names::last_segment;
+use wire::v1;
+
+/// The search parameters.
+pub const SEARCH: &[Parameter] = &[patient::BY_ID, patient::BY_CURP];
+
+/// The name of the identifier system of a document's hash. `Attachment.hash` is always SHA-1.
+const HASH: &str = "sha-256";
+
+/// Parses an ID, `{person}.{number}`. It has the person, because the index is read by person.
+fn parse_id(id: &str) -> Option<(Uuid, u64)> {
+    let (person, number) = id.split_once('.')?;
+    Uuid::try_parse(person).ok().zip(ids::number(number))
+}
+
+fn number(document: &v1::Document) -> u64 {
+    ids::number(last_segment(&document.name)).unwrap_or_default()
+}
+
+async fn fetch_index(context: &Context, person: Uuid) -> Result<v1::GetDocumentsResponse> {
+    let (person, consistency) = (Patient::Id(person).message(), linearizable());
+    rpc!(context, Documents.get_documents(GetDocumentsRequest { person, consistency }))
+}
+
+async fn fetch(context: &Context) -> Result<v1::Document> {
+    let (person, id) = context.parse_id(parse_id)?;
+    let found =
+        fetch_index(context, person).await?.documents.into_iter().find(|it| number(it) == id);
+    found.ok_or_else(|| Error::not_found("DocumentReference"))
+}
+
+/// Reads a pointer.
+pub async fn read(context: &Context) -> Result<Reply> {
+    Ok(reply::resource(resource(context, &fetch(context).await?)))
+}
+
+/// Searches a patient's pointers, and warns if those of other institutions are left out.
+pub async fn search(context: &Context) -> Result<Reply> {
+    let by = context.parameters.exactly_one(&["patient", "patient.identifier"])?;
+    let page = async {
+        let id = patient::searched(context, by).await?;
+        let index = fetch_index(context, id).await?;
+        let (documents, next) = select_page(context, index.documents, number)?;
+        let page = Page::new(documents.iter().map(|it| resource(context, it)), next).about(id);
+        let warning = t!(context.language(), "fhir-documents-need-consent");
+        Ok(Page { warning: (!index.complete).then(|| warning.to_owned()), ..page })
+    };
+    patient::search_reply(context, page.await)
+}
+
+/// Publishes a pointer.
+pub async fn create(context: &Context) -> Result<Reply> {
+    context.require_values(&[("status", "current")])?;
+    let (body, field) = (&context.body, "DocumentReference.type");
+    let kind = code_in(&body["type"], &DOCUMENT_KIND.url());
+    let kind = kind.ok_or_else(|| Error::required(field, &DOCUMENT_KIND.expected()))?;
+    let kind = DOCUMENT_KIND.parse(field, kind)?;
+    let hash = identifier_in(body, HASH).and_then(audit::from_hex::<32>).ok_or_else(|| {
+        let expected = format!("{}|[0-9a-f]{{64}}", identifier_system(HASH));
+        Error::required("DocumentReference.identifier", &expected)
+    })?;
+    let date = body["content"][0]["attachment"]["creation"].as_str();
+    let date = date.and_then(|date| date.split('T').next()).ok_or_else(|| {
+        Error::required(
+            "DocumentReference.content.attachment.creation",
+            crate::time::DATE_TIME_FORMS,
+        )
+    })?;
+    let custodian = reference_text(&body["custodian"]).unwrap_or_default();
+    let facility =
+        context.referenced_facility("DocumentReference.custodian", "Organization", &custodian)?;
+    let patient = Patient::from_reference(context, "DocumentReference.subject", &body["subject"])?;
+    let response = rpc!(
+        context,
+        Documents.publish_document(PublishDocumentRequest {
+            person: Patient::Id(patient.register(context).await?).message(),
+            facility,
+            kind,
+            date: date.to_owned(),
+            sha256: hash.to_vec().into(),
+            request_id: context.request_id().await?,
+        })
+    )?;
+    Ok(reply::created(context, resource(context, &response.document.unwrap_or_default())))
+}
+
+/// Removes a pointer, which is the only update that is supported.
+pub async fn update(context: &Context) -> Result<Reply> {
+    context.require_values(&[("status", "entered-in-error")])?;
+    let document = fetch(context).await?;
+    let (name, request_id) = (document.name.clone(), context.request_id().await?);
+    rpc!(context, Documents.remove_document(RemoveDocumentRequest { name, request_id }))?;
+    let mut removed = resource(context, &document);
+    removed["status"] = "entered-in-error".into();
+    Ok(reply::resource(removed))
+}
+
+fn resource(context: &Context, document: &v1::Document) -> Value {
+    let person = ids::person_id(&document.person).unwrap_or_default();
+    let hash = audit::to_hex(&document.sha256);
+    json!({
+        "resourceType": "DocumentReference",
+        "id": format!("{person}.{}", number(document)),
+        "identifier": [{ "system": identifier_system(HASH), "value": hash }],
+        "status": "current",
+        "type": DOCUMENT_KIND.concept(document.kind, context.language()),
+        "subject": patient_reference(&document.person),
+        "custodian": organization(document.custodian.as_ref()),
+        "content": [{ "attachment": { "creation": document.date } }],
+    })
+}

@@ -1,0 +1,83 @@
+//! The resources that studies, prescription lines and documents stand for.
+
+use super::check::{CareParties, Resource};
+use ledger::model::{DocumentRequest, Line, Place, Study};
+use ledger::operations::BookStudy;
+use ledger::{Operation, Rejection, Row, View};
+
+/// Returns the parties to a study: its patient, its author and its facilities.
+pub(crate) fn study_parties(study: &Study) -> Resource {
+    Resource::CareParties(CareParties {
+        person: Some(study.person),
+        author: study.author,
+        facilities: study.facilities().into_iter().flatten().collect(),
+        requested_by_patient: false,
+    })
+}
+
+/// Returns the parties to a line: its patient, its issuer and the pharmacies that supply it.
+pub(crate) fn line_parties(line: &Line) -> Resource {
+    Resource::Line(line.person, line.facilities().into_iter().flatten().collect())
+}
+
+/// Returns the parties to a document request: its patient, its custodian and its reader.
+pub(crate) fn request_parties(request: &DocumentRequest) -> Resource {
+    Resource::Document(request.person, vec![request.custodian, request.reader])
+}
+
+/// Returns the resources that an operation on a study, a line or a document accesses.
+pub(super) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Resource>, Rejection> {
+    let line = |id| view.lines().get(id).ok_or(Rejection::UnknownLine);
+    let request = |id| view.document_requests().get(id).ok_or(Rejection::UnknownDocumentRequest);
+    let facility = match op {
+        Operation::BookStudy(op) => return booked_resources(view, op),
+        Operation::CancelStudy(op) => {
+            let study = view.studies().get(op.study).ok_or(Rejection::UnknownStudy)?;
+            let visit = view.commitment(study.visit).filter(|_| op.with_visit);
+            let visit = visit.map(|it| Resource::CareParties(CareParties::for_booking(view, it)));
+            return Ok([study_parties(study)].into_iter().chain(visit).collect());
+        }
+        Operation::ReserveLine(op) => return Ok(vec![line_parties(line(op.line)?)]),
+        Operation::ReleaseLine(op) => match op.out_of_stock {
+            Some(pharmacy) => pharmacy,
+            None => return Ok(vec![line_parties(line(op.line)?)]),
+        },
+        Operation::CancelLine(op) => {
+            let line = line(op.line)?;
+            return Ok(vec![Resource::Facility(line.issuer), line_parties(line)]);
+        }
+        Operation::RemoveDocument(op) => {
+            let document = view.documents().get(op.document).ok_or(Rejection::UnknownDocument)?;
+            return Ok(vec![Resource::Document(document.person, vec![document.custodian])]);
+        }
+        Operation::SendDocument(op) => request(op.request)?.custodian,
+        Operation::DeclineDocument(op) => request(op.request)?.custodian,
+        Operation::FetchDocument(op) => request(op.request)?.reader,
+        Operation::CloseDocumentRequest(op) => request(op.request)?.reader,
+        _ => return Ok(vec![Resource::AllPeople]),
+    };
+    Ok(vec![Resource::Facility(facility)])
+}
+
+/// Returns the patient, the replaced study, the slots that are newly booked, and the bookings that
+/// are moved or adopted.
+fn booked_resources(view: &View, op: &BookStudy) -> Result<Vec<Resource>, Rejection> {
+    let old = op.replaces.map(|id| view.studies().get(id).ok_or(Rejection::UnknownStudy));
+    let old = old.transpose()?;
+    let mut resources = vec![Resource::Patient(op.person)];
+    resources.extend(old.map(study_parties));
+    let slots: [(Place, _); 2] =
+        [(op.study, old.map(|it| it.booking)), (op.visit, old.map(|it| it.visit))];
+    for (slot, previous) in slots {
+        let existing = view.booking_at(op.person, slot);
+        if existing.is_none() {
+            let (_, service) = view.service_of(slot).ok_or(Rejection::UnknownAgenda)?;
+            resources.push(Resource::Place(service.facility));
+        }
+        let affected = if existing == previous { None } else { existing.or(previous) };
+        let affected = affected.and_then(|id| view.commitment(id)).filter(|it| it.status.is_live());
+        resources
+            .extend(affected.map(|it| Resource::CareParties(CareParties::for_booking(view, it))));
+    }
+    Ok(resources)
+}

@@ -1,0 +1,111 @@
+//! Books, cancels and reads studies.
+
+use super::listing::{ListRequest, is_wanted};
+use super::{is_citizen, person_or_self, view_after};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::ownership::care::study_parties;
+use crate::state::GatewayState;
+use ledger::model::{ServiceKind, Study, StudyId};
+use ledger::operations::{BookStudy, CancelStudy};
+use ledger::{Operation, Rejection, View};
+use wire::convert::care::study;
+use wire::{FieldError, InputError, Problem, names, v1};
+
+pub(super) async fn book(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::BookStudyRequest,
+) -> Result<v1::StudyResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let patient = person_or_self(gateway, call, input.person.as_ref())?;
+    let result_seconds = study::parse_result_seconds(input.result_duration.as_ref())?;
+    let replaces = Some(&input.replaces).filter(|name| !name.is_empty());
+    let replaces = replaces.map(|name| names::numbered("replaces", name)).transpose()?;
+    let operation = |view: &View, input: &v1::BookStudyRequest| {
+        let unknown = || InputError::unknown("replaces", &input.replaces, Rejection::UnknownStudy);
+        let old = replaces.map(|id| view.studies().get(id).ok_or_else(unknown)).transpose()?;
+        let person = match (&patient, old) {
+            (Some(patient), _) => patient.find("person", view)?,
+            (None, Some(old)) => old.person,
+            (None, None) => return Err(FieldError::new("person", Problem::Missing).into()),
+        };
+        let study = names::place(view, "study_place", &input.study_place)?;
+        let visit = names::place(view, "visit_place", &input.visit_place)?;
+        let usual = match view.service_of(study).map(|(_, service)| service.profile.kind) {
+            Some(ServiceKind::Outpatient(kind)) => kind.result_seconds(),
+            Some(_) => None,
+            None => {
+                let (field, name) = ("study_place", &input.study_place);
+                return Err(InputError::unknown(field, name, Rejection::UnknownAgenda));
+            }
+        };
+        let result_seconds =
+            result_seconds.or(old.map(|old| old.result_seconds)).or(usual).unwrap_or_default();
+        Ok(Operation::BookStudy(BookStudy { person, study, visit, result_seconds, replaces }))
+    };
+    let changed = gateway.change(call, input, operation).await?;
+    let (view, id) = view_after(gateway, call, &changed).await?;
+    let record = view.studies().get(id).ok_or(Rejection::UnknownStudy)?;
+    let study = Some(study::message(&view, id, record, gateway.now(&view)));
+    Ok(v1::StudyResponse { study, revision: changed.revision.0 })
+}
+
+pub(super) async fn cancel(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::CancelStudyRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let (study, with_visit) = (names::numbered("name", &input.name)?, input.with_visit);
+    let operation = |_: &View, _: &_| Ok(Operation::CancelStudy(CancelStudy { study, with_visit }));
+    gateway.change_without_result(call, input, operation).await
+}
+
+/// Returns a study to which the caller is a party.
+pub(super) fn authorized<'a>(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &'a View,
+    id: StudyId,
+) -> Result<&'a Study, ApiError> {
+    let record = view.studies().get(id).ok_or(Rejection::UnknownStudy)?;
+    gateway.check_ownership(call, view, &study_parties(record))?;
+    Ok(record)
+}
+
+pub(super) async fn get(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetStudyRequest,
+) -> Result<v1::StudyResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let id = names::numbered("name", &input.name)?;
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let record = authorized(gateway, call, &view, id)?;
+    gateway.record_listed_people(call, (!is_citizen(call)).then_some(record.person));
+    let study = Some(study::message(&view, id, record, gateway.now(&view)));
+    Ok(v1::StudyResponse { study, revision: view.revision().0 })
+}
+
+pub(super) async fn list(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ListStudiesRequest,
+) -> Result<v1::ListStudiesResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let request = ListRequest {
+        person: person_or_self(gateway, call, input.person.as_ref())?,
+        facility: &input.facility,
+        page_size: input.page_size,
+        page_token: &input.page_token,
+        consistency: input.consistency,
+    };
+    let listing = request.open(gateway, call, &input.statuses).await?;
+    let (view, now) = (&listing.view, gateway.now(&listing.view));
+    let (studies, next_page_token) = listing.page(gateway, call, view.studies(), |id, record| {
+        let is_shown = is_wanted(&input.statuses, view.study_status(record, now) as i32)
+            && gateway.check_ownership(call, view, &study_parties(record)).is_ok();
+        is_shown.then(|| study::message(view, id, record, now))
+    });
+    Ok(v1::ListStudiesResponse { studies, next_page_token, revision: view.revision().0 })
+}

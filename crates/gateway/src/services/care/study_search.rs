@@ -1,0 +1,246 @@
+//! Finds pairs of slots: a study, and a consultation after its result is ready.
+
+use super::{person_or_self, studies};
+use crate::admission::{CallContext, SearchKind};
+use crate::errors::ApiError;
+use crate::limits::{CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX};
+use crate::ownership::check::{CareParties, Resource};
+use crate::search::{place_candidate, slots};
+use crate::state::GatewayState;
+use ledger::model::{
+    Booker, Commitment, CommitmentId, Moment, NeedKind, PersonId, Place, ServiceKind, Specialty,
+    Status,
+};
+use ledger::{Rejection, View};
+use std::sync::Arc;
+use v1::need::Kind;
+use wire::convert::care::study;
+use wire::convert::{need, place, request};
+use wire::{FieldError, Problem, names, time, v1};
+
+/// What is sought, and which slots the patient already has.
+struct Wanted {
+    person: Option<PersonId>,
+    specialty: Specialty,
+    result_seconds: u32,
+    /// The consultation. Its position, radius and institutions also apply to the study.
+    visit_need: v1::Need,
+    study_slot: Option<Place>,
+    visit_slot: Option<Place>,
+    /// Whether the consultation must stay in its slot.
+    is_visit_fixed: bool,
+}
+
+pub(super) async fn search(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SearchStudySlotsRequest,
+) -> Result<v1::SearchStudySlotsResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let limit = super::parse_limit(input.limit, CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX)?;
+    gateway.admission.low_priority.admit_search(SearchKind::Appointment).await?;
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let mut wanted = parse_wanted(gateway, call, &view, input)?;
+    let result_seconds = study::parse_result_seconds(input.result_duration.as_ref())?;
+    wanted.result_seconds = result_seconds.unwrap_or(wanted.result_seconds);
+    gateway.record_listed_people(call, wanted.person.filter(|_| !super::is_citizen(call)));
+
+    let booker = slots::booker_for_caller(&view, call, call.caller.author);
+    let search = PairSearch { gateway, call, view: &view, booker, wanted, limit };
+    let mut response = search.run().await?;
+    response.options.truncate(limit);
+    Ok(response)
+}
+
+fn parse_wanted(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    input: &v1::SearchStudySlotsRequest,
+) -> Result<Wanted, ApiError> {
+    let now = gateway.now(view);
+    // A booking's slot, if the patient can still attend it.
+    let usable = |id: CommitmentId| {
+        let booking = view.commitment(id).filter(|it| it.status == Status::Booked)?;
+        (!view.is_stranded(id) && view.slot_start_of(booking.place) > now).then_some(booking.place)
+    };
+    let new = |person, visit_need| new_study(input.specialty, person, visit_need);
+    match (&input.visit_need, &input.visit[..], &input.study[..]) {
+        (Some(visit_need), "", "") => {
+            match need::read(visit_need, now).map_err(|error| error.within("visit_need"))?.kind {
+                NeedKind::Slot { specialty, .. } if !specialty.is_study() => {}
+                _ => return Err(Rejection::NotAStudy.into()),
+            }
+            let person = person_or_self(gateway, call, input.person.as_ref())?;
+            let person = person.map(|it| it.find("person", view)).transpose()?;
+            person
+                .map(|id| gateway.check_ownership(call, view, &Resource::Patient(id)))
+                .transpose()?;
+            Ok(new(person, visit_need.clone())?)
+        }
+        (None, name, "") if !name.is_empty() => {
+            let id = names::commitment("visit", name)?;
+            let visit = view.commitment(id).ok_or_else(|| view.missing_commitment_error(id))?;
+            let parties = Resource::CareParties(CareParties::for_booking(view, visit));
+            gateway.check_ownership(call, view, &parties)?;
+            let wanted = new(visit.person, need_like(view, visit)?)?;
+            let visit_slot = Some(usable(id).ok_or(Rejection::NotAStudy)?);
+            Ok(Wanted { visit_slot, is_visit_fixed: true, ..wanted })
+        }
+        (None, "", name) if !name.is_empty() => {
+            let record = studies::authorized(gateway, call, view, names::numbered("study", name)?)?;
+            if record.result.is_some() {
+                return Err(Rejection::StudyCompleted.into());
+            }
+            let visit = view.commitment(record.visit);
+            let visit = visit.ok_or_else(|| view.missing_commitment_error(record.visit))?;
+            Ok(Wanted {
+                person: Some(record.person),
+                specialty: record.specialty,
+                result_seconds: record.result_seconds,
+                visit_need: need_like(view, visit)?,
+                study_slot: usable(record.booking),
+                visit_slot: usable(record.visit),
+                is_visit_fixed: false,
+            })
+        }
+        (None, "", _) => Err(FieldError::new("visit_need", Problem::Missing).into()),
+        _ => {
+            let other = if input.visit_need.is_some() { "visit_need" } else { "visit" };
+            let field = if input.study.is_empty() { "visit" } else { "study" };
+            Err(FieldError::new(field, Problem::MutuallyExclusive { other }).into())
+        }
+    }
+}
+
+/// Returns the need for another consultation like this one, near its facility.
+fn need_like(view: &View, visit: &Commitment) -> Result<v1::Need, Rejection> {
+    let (_, service) = view.service_of(visit.place).ok_or(Rejection::UnknownAgenda)?;
+    let slot = |it: Specialty| v1::SlotNeed { specialty: it.0.into(), ..Default::default() };
+    let kind = match service.profile.kind {
+        ServiceKind::Outpatient(it) if !it.is_study() => Kind::Outpatient(slot(it)),
+        ServiceKind::Teleconsultation(it) => Kind::Teleconsultation(slot(it)),
+        _ => return Err(Rejection::NotAStudy),
+    };
+    let near =
+        view.facility(service.facility).map(|it| place::position_message(it.profile.position));
+    Ok(v1::Need { kind: Some(kind), near, ..Default::default() })
+}
+
+struct PairSearch<'a> {
+    gateway: &'a GatewayState,
+    call: &'a CallContext,
+    view: &'a Arc<View>,
+    booker: Booker,
+    wanted: Wanted,
+    limit: usize,
+}
+
+impl PairSearch<'_> {
+    /// Returns the pairs that keep the consultation, then those that keep the study, then the rest.
+    async fn run(&self) -> Result<v1::SearchStudySlotsResponse, ApiError> {
+        let (mut options, mut exclusions) = (Vec::new(), Vec::new());
+        let kept = |place| Some(place_candidate(self.view, place));
+        if let Some(slot) = self.wanted.visit_slot {
+            let start = self.view.slot_start_of(slot);
+            let found = self.studies(Some(start)).await?;
+            exclusions = found.exclusions;
+            let pairs = found.candidates.into_iter().map(|study| self.option(study));
+            let in_time = pairs.filter(|(ready, _)| *ready <= start).map(|(_, option)| option);
+            options.extend(in_time.map(|it| v1::StudyOption {
+                visit: kept(slot),
+                keeps_visit: true,
+                ..it
+            }));
+        }
+        // Leave room for pairs of the next kinds, whose study may be much nearer.
+        if !self.wanted.is_visit_fixed {
+            options.truncate(self.limit.div_ceil(2));
+            let found = self.studies(None).await?;
+            exclusions = found.exclusions;
+            let own = self.wanted.study_slot.and_then(kept).map(|study| (study, true));
+            let new = found.candidates.into_iter().map(|study| (study, false));
+            for (study, keeps_study) in own.into_iter().chain(new) {
+                let is_offered = options.iter().any(|it| it.study.as_ref() == Some(&study));
+                if options.len() < self.limit && !is_offered {
+                    let (ready, option) = self.option(study);
+                    let visit = self.visit_after(ready).await?;
+                    options.extend(visit.map(|it| v1::StudyOption {
+                        visit: Some(it),
+                        keeps_study,
+                        ..option
+                    }));
+                }
+            }
+        }
+        Ok(v1::SearchStudySlotsResponse { options, exclusions, revision: self.view.revision().0 })
+    }
+
+    /// Returns the time at which a study's result is ready, and an option without a consultation.
+    fn option(&self, study: v1::Candidate) -> (Moment, v1::StudyOption) {
+        let slot = place::from_number("", study.place_number);
+        let ready = slot
+            .map_or(Moment::MAX, |it| self.view.result_ready_at(it, self.wanted.result_seconds));
+        let ready_time = time::timestamp(ready);
+        (ready, v1::StudyOption { study: Some(study), ready_time, ..Default::default() })
+    }
+
+    /// Finds slots for the study, early enough for a consultation at `visit_start` if that is
+    /// known.
+    async fn studies(
+        &self,
+        visit_start: Option<Moment>,
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
+        let earlier =
+            |start: Moment| start.seconds().saturating_sub(self.wanted.result_seconds.into());
+        let latest_time =
+            visit_start.and_then(|it| time::timestamp(Moment::from_seconds(earlier(it))));
+        let specialty = self.wanted.specialty.0.into();
+        let kind =
+            Some(Kind::Outpatient(v1::SlotNeed { specialty, earliest_time: None, latest_time }));
+        self.places(v1::Need { kind, level: 0, ..self.wanted.visit_need.clone() }, self.limit).await
+    }
+
+    /// Finds the best consultation that starts at or after `ready`.
+    async fn visit_after(&self, ready: Moment) -> Result<Option<v1::Candidate>, ApiError> {
+        let mut need = self.wanted.visit_need.clone();
+        if let Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot)) = &mut need.kind {
+            let asked = slot.earliest_time.and_then(|it| time::moment("", &it).ok());
+            slot.earliest_time = time::timestamp(ready.max(asked.unwrap_or(ready)));
+        }
+        Ok(self.places(need, 1).await?.candidates.into_iter().next())
+    }
+
+    async fn places(
+        &self,
+        need: v1::Need,
+        limit: usize,
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
+        let input = v1::SearchPlacesRequest {
+            need: Some(need),
+            limit: limit as i32,
+            person: request::person_bytes(self.wanted.person),
+            author: self.call.caller.author.map(request::author_message),
+            ..Default::default()
+        };
+        self.gateway.search(self.view, &input, self.booker).await
+    }
+}
+
+/// Returns what is wanted for a study that has no slots yet.
+fn new_study(
+    kind: i32,
+    person: Option<PersonId>,
+    visit_need: v1::Need,
+) -> Result<Wanted, FieldError> {
+    let specialty = study::parse_kind("specialty", kind)?;
+    Ok(Wanted {
+        person,
+        specialty,
+        result_seconds: specialty.result_seconds().unwrap_or_default(),
+        visit_need,
+        study_slot: None,
+        visit_slot: None,
+        is_visit_fixed: false,
+    })
+}

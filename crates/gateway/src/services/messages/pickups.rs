@@ -1,0 +1,140 @@
+//! Tells patients where their medicine waits, or that it no longer does. A message names the
+//! pharmacy and the pickup code, but never the medicine.
+
+use super::Messages;
+use super::recipient::Recipient;
+use super::sender::{report_failure, send_blocking};
+use crate::limits::{MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGES_IN_FLIGHT_MAX};
+use crate::state::GatewayState;
+use i18n::t;
+use ledger::model::{Line, LineId, Medium};
+use ledger::operations::RecordLineNotice;
+use ledger::{Operation, View};
+use notifications::channels::DeliveryError;
+use notifications::outbox::backoff::Backoff;
+use notifications::timing::parse_zone_or_default;
+use notifications::{Messenger, OutgoingMessage};
+use replica::{Consistency, Instant};
+use std::sync::Arc;
+
+/// Sends the pending messages whenever this node is the leader, forever.
+pub(super) async fn run(gateway: &GatewayState, messenger: &Arc<Messenger>) {
+    let (mut from, mut backoff) = (LineId(0), Backoff::default());
+    loop {
+        tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
+        if !gateway.replica.is_leader() || backoff.next_attempt_at(gateway.clock.now()).is_some() {
+            continue;
+        }
+        let due =
+            gateway.replica.with_latest_view(|view| next_due(gateway, view, messenger, &mut from));
+        if due.is_empty() {
+            continue;
+        }
+        // Read linearizably, so that a partitioned leader cannot send from outdated state.
+        let deadline = Instant::now() + gateway.settings.deadline_default;
+        let Ok(view) = gateway.replica.read(Consistency::Linearizable, deadline).await else {
+            continue;
+        };
+        let attempts = due.into_iter().filter_map(|id| {
+            let (_, line) = view.unsent_lines_from(id).next().filter(|(next, _)| *next == id)?;
+            Some(send(gateway, messenger, id, line.notices, compose(gateway, &view, id, line)))
+        });
+        let attempts: Vec<_> = attempts.collect();
+        drop(view);
+        let results = futures::future::join_all(attempts).await;
+        if results.iter().all(Option::is_none) {
+            backoff.record_failure(gateway.clock.now(), false, None);
+        } else {
+            backoff = Backoff::default();
+        }
+        let operations: Vec<_> =
+            results.into_iter().flatten().map(Operation::RecordLineNotice).collect();
+        gateway.propose_for_worker(Messages::TASK_NAME, operations).await;
+    }
+}
+
+/// Returns the next lines whose message may be sent now, and advances the scan's position.
+fn next_due(
+    gateway: &GatewayState,
+    view: &View,
+    messenger: &Messenger,
+    from: &mut LineId,
+) -> Vec<LineId> {
+    let (now, mut due) = (gateway.now(view), Vec::new());
+    let unsent = view.unsent_lines_from(std::mem::replace(from, LineId(0)));
+    for (scanned, (id, line)) in unsent.enumerate() {
+        if due.len() == MESSAGES_IN_FLIGHT_MAX || scanned == MESSAGE_SWEEP_BATCH {
+            *from = id;
+            break;
+        }
+        let zone = view.facility(line.issuer).map_or("", |it| &it.profile.zone);
+        // A patient whose line was just entered is still at the counter, whatever the hour.
+        let is_recent = now.seconds_since(line.entered) < 3_600;
+        if is_recent || !messenger.quiet.covers(parse_zone_or_default(zone), now) {
+            due.push(id);
+        }
+    }
+    due
+}
+
+/// Returns the message for each medium that reaches the patient.
+fn compose(
+    gateway: &GatewayState,
+    view: &View,
+    id: LineId,
+    line: &Line,
+) -> Vec<(Medium, OutgoingMessage)> {
+    let recipient = Recipient::for_patient(gateway, view, line.person, gateway.now(view));
+    let (Some(recipient), Some(keys)) = (recipient, gateway.settings.identity_keys.get()) else {
+        return Vec::new();
+    };
+    let (language, number) = (recipient.language(), id.0);
+    let reserved = line.reservation.as_ref().and_then(|it| Some((it, view.facility(it.pharmacy)?)));
+    let mut text = match reserved {
+        Some((reservation, pharmacy)) => {
+            let until = parse_zone_or_default(&pharmacy.profile.zone).display(reservation.deadline);
+            let (code, pharmacy) = (keys.pickup_code(id, line.person), &*pharmacy.profile.name);
+            t!(language, "care-message-reserved", number, pharmacy, until, code)
+        }
+        None if line.is_waiting() => t!(language, "care-message-released", number),
+        None => t!(language, "care-message-closed", number),
+    };
+    if recipient.is_representative {
+        text = t!(language, "message-text-for-representative", text);
+    }
+    // A restored cluster may reuse a message's number, so the ID also covers the content.
+    let id = format!(
+        "line-{number}-{}-{:08x}",
+        line.notices,
+        ledger::record_hash(0, &text.as_bytes().to_vec()) as u32
+    );
+    let messages = Medium::ALL.into_iter().filter_map(|medium| {
+        let (id, to, text) = (id.clone(), recipient.address(medium)?.to_owned(), text.clone());
+        Some((medium, OutgoingMessage { id, to, kind: OutgoingMessage::PICKUP, language, text }))
+    });
+    messages.collect()
+}
+
+/// Sends a line's messages. Returns the result to commit, or `None` if a retry may still succeed.
+async fn send(
+    gateway: &GatewayState,
+    messenger: &Arc<Messenger>,
+    line: LineId,
+    number: u16,
+    messages: Vec<(Medium, OutgoingMessage)>,
+) -> Option<RecordLineNotice> {
+    let (mut delivered, mut can_retry) = (false, false);
+    for (medium, message) in messages {
+        match send_blocking(messenger, medium, message).await {
+            Ok(()) => delivered = true,
+            Err(DeliveryError::Rejected { .. }) => {}
+            Err(
+                DeliveryError::Deferred { detail, .. } | DeliveryError::Unavailable { detail, .. },
+            ) => {
+                report_failure(gateway, medium, &detail);
+                can_retry = true;
+            }
+        }
+    }
+    (delivered || !can_retry).then_some(RecordLineNotice { line, number, delivered })
+}

@@ -1,0 +1,98 @@
+//! Laboratory and imaging studies that a consultation needs.
+
+use super::document::DocumentKind;
+use crate::model::catalogue::service::Specialty;
+use crate::model::cluster::author::Author;
+use crate::model::ids::{CommitmentId, DocumentRequestId, FacilityId};
+use crate::model::moment::Moment;
+use crate::model::people::person::PersonId;
+
+/// The number of the first kind of study in the published list of specialties.
+const FIRST_STUDY: u16 = 49;
+
+/// The default hours until the result of each kind of study: samples, X-ray, ultrasound,
+/// mammography, CT, MRI, endoscopy and electrocardiogram. They are planning values, not a standard.
+const RESULT_HOURS: [u32; 8] = [72, 24, 48, 168, 120, 168, 240, 2];
+
+impl Specialty {
+    /// Returns the default time that a study's result takes, or `None` if this is not a study.
+    #[must_use]
+    pub fn result_seconds(self) -> Option<u32> {
+        RESULT_HOURS.get(usize::from(self.0.checked_sub(FIRST_STUDY)?)).map(|hours| hours * 3_600)
+    }
+
+    /// Whether this is a kind of study.
+    #[must_use]
+    pub fn is_study(self) -> bool {
+        self.result_seconds().is_some()
+    }
+
+    /// Returns the kind of document that this study produces.
+    #[must_use]
+    pub const fn result_kind(self) -> DocumentKind {
+        if self.0 == FIRST_STUDY { DocumentKind::Laboratory } else { DocumentKind::StudyReport }
+    }
+}
+
+/// A study's booking, linked to the booking of the consultation that needs its result.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Study {
+    /// The patient.
+    pub person: PersonId,
+    /// The kind of study.
+    pub specialty: Specialty,
+    /// The study's booking.
+    pub booking: CommitmentId,
+    /// The facility that performs the study.
+    pub performer: FacilityId,
+    /// The consultation's booking.
+    pub visit: CommitmentId,
+    /// The consultation's facility, which receives the result.
+    pub orderer: FacilityId,
+    /// The time that the result takes, from the end of the study.
+    pub result_seconds: u32,
+    /// The caller who booked it.
+    pub author: Option<Author>,
+    /// That caller's facility.
+    pub origin: Option<FacilityId>,
+    /// The request for its result, once the study is complete.
+    pub result: Option<DocumentRequestId>,
+    /// The time at which it is evicted, unless it still has a live booking or a result.
+    pub deadline: Moment,
+}
+
+/// The status of a study, derived from its bookings and its result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[repr(u8)]
+pub enum StudyStatus {
+    /// The result will be ready before the consultation.
+    Booked = 1,
+    /// The study's or the consultation's slot was closed.
+    SlotClosed = 2,
+    /// The result would not be ready before the consultation.
+    TooLate = 3,
+    /// The study was cancelled or missed, but the consultation is still booked.
+    StudyMissing = 4,
+    /// The consultation has ended or was cancelled, but the study is still booked.
+    VisitMissing = 5,
+    /// Neither booking is live, and the study did not take place.
+    Cancelled = 6,
+    /// The study is complete, and its result is owed.
+    ResultOwed = 7,
+    /// The result is owed and past its due time.
+    ResultOverdue = 8,
+    /// The performer reported that it cannot provide the result.
+    ResultDeclined = 9,
+    /// The sealed result waits for the ordering facility.
+    ResultReady = 10,
+    /// The ordering facility has fetched the result.
+    ResultReceived = 11,
+}
+
+impl StudyStatus {
+    /// Whether the study and its consultation need new slots.
+    #[must_use]
+    pub const fn needs_rebooking(self) -> bool {
+        matches!(self, Self::SlotClosed | Self::TooLate | Self::StudyMissing | Self::VisitMissing)
+    }
+}

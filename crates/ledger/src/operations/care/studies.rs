@@ -1,0 +1,165 @@
+//! Book a study together with its consultation, and cancel it.
+
+use crate::limits::{
+    RESULT_SECONDS_MAX, STUDIES_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
+};
+use crate::model::{
+    CommitmentId, FacilityId, PersonId, Place, ServiceKind, Specialty, Status, Study, StudyId,
+};
+use crate::operations::{Cancel, Hold, Terms, Transfer};
+use crate::state::{ApplyContext, State};
+use crate::{CareChange, CareEvent, Done, Limit, Rejection};
+use alloc::vec;
+
+/// Books a study and the consultation that needs its result, both or neither. A slot that the
+/// patient has already booked is kept, so a study can be added to an existing consultation.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct BookStudy {
+    /// The patient.
+    pub person: PersonId,
+    /// The study's slot.
+    pub study: Place,
+    /// The consultation's slot.
+    pub visit: Place,
+    /// The time that the result takes, from the end of the study.
+    pub result_seconds: u32,
+    /// The study whose bookings move to these slots. It keeps its ID.
+    pub replaces: Option<StudyId>,
+}
+
+impl BookStudy {
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`], [`Rejection::UnknownStudy`], [`Rejection::OtherPerson`],
+    /// [`Rejection::StudyCompleted`], [`Rejection::CareLimitReached`], an unknown place,
+    /// [`Rejection::NotAStudy`], [`Rejection::StudyTooLate`], [`Rejection::SlotTwice`] if the slot
+    /// belongs to another study, then those of booking or moving the consultation and the study.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if self.result_seconds > RESULT_SECONDS_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Studies });
+        }
+        let state = &*context.state;
+        let (person, _) = state.people.person(self.person)?;
+        let old = self.replaces.map(|id| state.pending_study(id, Some(person))).transpose()?;
+        let others = state.rows_of(&state.care.studies, person);
+        let is_full =
+            others.len() >= STUDIES_PER_PERSON_MAX || state.care.studies.count() >= STUDIES_MAX;
+        if old.is_none() && is_full {
+            return Err(Rejection::CareLimitReached { bound: Limit::Studies });
+        }
+        let (specialty, [performer, orderer]) = self.check_places(state)?;
+        let booked = state.booking_at(person, self.study);
+        if others.iter().any(|(id, it)| Some(it.booking) == booked && Some(*id) != self.replaces) {
+            return Err(Rejection::SlotTwice { booking: booked.into_iter().collect() });
+        }
+
+        let (visit, booking) = context.atomically(|context| {
+            let visit = context.secure_slot(person, self.visit, old.as_ref().map(|it| it.visit))?;
+            Ok((visit, context.secure_slot(person, self.study, old.as_ref().map(|it| it.booking))?))
+        })?;
+        let id = self.replaces.unwrap_or_else(|| context.state.care_mut().studies.next_id());
+        let (author, origin) =
+            old.map_or((context.author, context.caller.facility.0), |old| (old.author, old.origin));
+        let study = Study {
+            person,
+            specialty,
+            booking,
+            performer,
+            visit,
+            orderer,
+            result_seconds: self.result_seconds,
+            author,
+            origin,
+            result: None,
+            deadline: context.moment.plus_seconds(STUDY_REVIEW_SECONDS),
+        };
+        context.state.care_mut().studies.put(id, Some(study));
+        context.emit_care(Some(orderer), CareEvent::new(CareChange::StudyBooked, id, Some(person)));
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    /// Returns the kind of study, and the facilities of the study and the consultation.
+    fn check_places(&self, state: &State) -> Result<(Specialty, [FacilityId; 2]), Rejection> {
+        let (study, visit) = (state.service_of(self.study)?.1, state.service_of(self.visit)?.1);
+        let specialty = match (study.profile.kind, visit.profile.kind, self.study, self.visit) {
+            (
+                ServiceKind::Outpatient(specialty),
+                ServiceKind::Outpatient(other) | ServiceKind::Teleconsultation(other),
+                Place::Slot(_),
+                Place::Slot(_),
+            ) if specialty.is_study() && !other.is_study() => specialty,
+            _ => return Err(Rejection::NotAStudy),
+        };
+        let ready = state.result_ready_at(self.study, self.result_seconds);
+        if ready > state.slot_start_of(self.visit) {
+            return Err(Rejection::StudyTooLate { ready });
+        }
+        Ok((specialty, [study.facility, visit.facility]))
+    }
+}
+
+/// Cancels a study's booking, and forgets the study.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct CancelStudy {
+    /// The study.
+    pub study: StudyId,
+    /// Whether to cancel the consultation too.
+    pub with_visit: bool,
+}
+
+impl CancelStudy {
+    /// Rejections, in order: [`Rejection::UnknownStudy`], [`Rejection::StudyCompleted`], those of
+    /// [`Cancel`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let study = context.state.pending_study(self.study, None)?;
+        context.atomically(|context| {
+            for commitment in
+                [study.booking].into_iter().chain(self.with_visit.then_some(study.visit))
+            {
+                if context.state.live_commitment(commitment).is_some() {
+                    Cancel { commitment }.apply(context)?;
+                }
+            }
+            Ok(())
+        })?;
+        context.state.care_mut().studies.put(self.study, None);
+        let event = CareEvent::new(CareChange::StudyCancelled, self.study, Some(study.person));
+        context.emit_care(Some(study.orderer), event);
+        Ok(Done::Plain)
+    }
+}
+
+impl State {
+    /// Returns a study that has not taken place, and checks that it belongs to `person`, if given.
+    fn pending_study(&self, id: StudyId, person: Option<PersonId>) -> Result<Study, Rejection> {
+        let study = self.care.studies.get(id).ok_or(Rejection::UnknownStudy)?;
+        if person.is_some_and(|person| !self.is_same_person(person, study.person)) {
+            return Err(Rejection::OtherPerson);
+        }
+        if study.result.is_some() { Err(Rejection::StudyCompleted) } else { Ok(study.clone()) }
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Gives a person a booking in a slot: the one that they have there, or else their `previous`
+    /// booking moved there, or else a new one.
+    fn secure_slot(
+        &mut self,
+        person: PersonId,
+        place: Place,
+        previous: Option<CommitmentId>,
+    ) -> Result<CommitmentId, Rejection> {
+        if let Some(booking) = self.state.booking_at(person, place) {
+            let is_closed = self.state.is_stranded(booking);
+            return if is_closed { Err(Rejection::Blocked) } else { Ok(booking) };
+        }
+        let previous = previous.and_then(|id| Some((id, self.state.live_commitment(id)?.status)));
+        match previous {
+            Some((_, Status::Arrived)) => return Err(Rejection::AlreadyArrived),
+            Some((commitment, _)) => {
+                Transfer { commitment, candidates: vec![place], arrival_seconds: 0 }.apply(self)?
+            }
+            None => Hold::with_defaults(vec![place], Terms::Book, Some(person)).apply(self)?,
+        };
+        self.state.booking_at(person, place).ok_or(Rejection::Internal)
+    }
+}

@@ -1,0 +1,167 @@
+//! Queries about studies, medicines and documents.
+
+use crate::model::{
+    Action, Basis, CareRecord, Clave, CommitmentId, Document, DocumentRequest, EnvelopeKey,
+    FacilityId, InstitutionCode, Line, LineId, Medicine, MedicineId, Moment, PersonId, Pharmacy,
+    Place, Purpose, Study, StudyId, StudyStatus,
+};
+use crate::{Ledger, Rejection, Row, Shortage, Table};
+use alloc::vec::Vec;
+
+impl Ledger {
+    /// Iterates over the records of studies, medicines and documents, for a checkpoint.
+    pub fn care_records(&self) -> impl Iterator<Item = CareRecord> {
+        self.state().care.records()
+    }
+
+    /// Returns a person's records in a table, including those of their merged duplicates.
+    #[must_use]
+    pub fn rows_of<'a, R: Row>(&self, table: &'a Table<R>, id: PersonId) -> Vec<(R::Id, &'a R)> {
+        if table.count() == 0 { Vec::new() } else { table.of_person(self.state().ids_of(id)) }
+    }
+
+    /// Returns the studies.
+    #[must_use]
+    pub fn studies(&self) -> &Table<Study> {
+        &self.state().care.studies
+    }
+
+    /// Derives a study's status.
+    #[must_use]
+    pub fn study_status(&self, study: &Study, now: Moment) -> StudyStatus {
+        self.state().study_status(study, now)
+    }
+
+    /// Returns the study that a booking belongs to, as the study or as its consultation, and
+    /// whether it needs new slots. Of a consultation's studies, such a one is preferred.
+    #[must_use]
+    pub fn study_of(&self, booking: CommitmentId) -> Option<(StudyId, bool)> {
+        let person = self.state().live_commitment(booking)?.person?;
+        let all = self.rows_of(self.studies(), person).into_iter().rev();
+        let linked = all.filter(|(_, study)| [study.booking, study.visit].contains(&booking));
+        let is_flagged = |study| self.study_status(study, self.moment()).needs_rebooking();
+        linked.map(|(id, study)| (id, is_flagged(study))).max_by_key(|(_, flagged)| *flagged)
+    }
+
+    /// Returns the booking that a person has at a place.
+    #[must_use]
+    pub fn booking_at(&self, person: PersonId, place: Place) -> Option<CommitmentId> {
+        self.state().booking_at(person, place)
+    }
+
+    /// Returns the time at which the result of a study in this slot is ready.
+    #[must_use]
+    pub fn result_ready_at(&self, place: Place, result_seconds: u32) -> Moment {
+        self.state().result_ready_at(place, result_seconds)
+    }
+
+    /// Returns a medicine.
+    #[must_use]
+    pub fn medicine(&self, id: MedicineId) -> Option<&Medicine> {
+        self.state().care.medicines.get(id.0.into())
+    }
+
+    /// Returns the ID of the medicine with this key.
+    #[must_use]
+    pub fn resolve_clave(&self, clave: Clave) -> Option<MedicineId> {
+        self.state().care.claves.get(&clave).copied()
+    }
+
+    /// Iterates over the catalogue in the order of its keys, starting at `clave`.
+    pub fn medicines_from(&self, clave: Clave) -> impl Iterator<Item = (MedicineId, &Medicine)> {
+        let ids = self.state().care.claves.range(clave..);
+        ids.filter_map(|(_, id)| Some((*id, self.medicine(*id)?)))
+    }
+
+    /// Returns a facility's stock, if it has ever reported any.
+    #[must_use]
+    pub fn pharmacy(&self, id: FacilityId) -> Option<&Pharmacy> {
+        self.state().care.pharmacies.get(id.0.into())
+    }
+
+    /// Iterates over all pharmacies.
+    pub fn pharmacies(&self) -> impl Iterator<Item = (FacilityId, &Pharmacy)> {
+        self.state().care.pharmacies.iter_from(0).map(|(id, it)| (FacilityId(id as u32), it))
+    }
+
+    /// Returns the packs of a medicine that are reserved at a pharmacy.
+    #[must_use]
+    pub fn reserved_packs(&self, pharmacy: FacilityId, medicine: MedicineId) -> u16 {
+        self.state().care.reserved_packs(pharmacy, medicine)
+    }
+
+    /// Returns the packs of a medicine that a pharmacy can reserve at `now`.
+    #[must_use]
+    pub fn available_packs(&self, pharmacy: FacilityId, medicine: MedicineId, now: Moment) -> u16 {
+        self.state().available_packs(pharmacy, medicine, now)
+    }
+
+    /// Returns the prescription lines.
+    #[must_use]
+    pub fn lines(&self) -> &Table<Line> {
+        &self.state().care.lines
+    }
+
+    /// Iterates over the lines whose message has yet to be sent, starting at `id`.
+    pub fn unsent_lines_from(&self, id: LineId) -> impl Iterator<Item = (LineId, &Line)> {
+        self.state().care.unsent.range(id..).filter_map(|id| Some((*id, self.lines().get(*id)?)))
+    }
+
+    /// Iterates over the totals of the waiting lines, by medicine and INEGI state number.
+    pub fn shortages(&self) -> impl Iterator<Item = (MedicineId, u8, Shortage)> {
+        let all = self.state().care.shortages.iter();
+        all.map(|((medicine, state), shortage)| (*medicine, *state, *shortage))
+    }
+
+    /// Returns the legal basis on which a facility may act on a person's prescription.
+    ///
+    /// # Errors
+    /// If there is none, or the person or facility is unknown.
+    pub fn prescription_basis(
+        &self,
+        person: PersonId,
+        facility: FacilityId,
+        action: Action,
+        now: Moment,
+    ) -> Result<Option<Basis>, Rejection> {
+        self.state().prescription_basis(person, facility, action, now)
+    }
+
+    /// Returns the pointers of the document index.
+    #[must_use]
+    pub fn documents(&self) -> &Table<Document> {
+        &self.state().care.documents
+    }
+
+    /// Returns the document requests, including the results that studies owe.
+    #[must_use]
+    pub fn document_requests(&self) -> &Table<DocumentRequest> {
+        &self.state().care.requests
+    }
+
+    /// Returns the legal basis on which a document may pass from the first facility to the second.
+    ///
+    /// # Errors
+    /// If there is none, or the person or a facility is unknown.
+    pub fn document_basis(
+        &self,
+        person: PersonId,
+        parties: [FacilityId; 2],
+        purpose: Purpose,
+        now: Moment,
+    ) -> Result<Option<Basis>, Rejection> {
+        self.state().document_basis(person, parties, purpose, now)
+    }
+
+    /// Whether a consent or judicial order lets an institution read all of a person's pointers.
+    #[must_use]
+    pub fn may_read_records(&self, person: PersonId, reader: InstitutionCode, now: Moment) -> bool {
+        self.state().express_basis(person, reader, Purpose::Records, now).is_some()
+    }
+
+    /// Returns the key to which a facility's documents are sealed.
+    #[must_use]
+    pub fn reader_key(&self, id: FacilityId) -> Option<&EnvelopeKey> {
+        self.state().reader_keys(id).ok()?.last()
+    }
+}

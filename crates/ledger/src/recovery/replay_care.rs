@@ -1,0 +1,69 @@
+//! Replays the journal's events about studies, medicines and documents.
+
+use crate::model::{FacilityId, LineId, LineStatus, MedicineId};
+use crate::operations::DeclineDocument;
+use crate::state::ApplyContext;
+use crate::{CareChange, CareEvent};
+
+impl ApplyContext<'_> {
+    /// Replays an event, and returns whether it was recovered. The journal holds no medicines,
+    /// hashes or envelopes, so only changes to existing records are.
+    pub(super) fn replay_care(&mut self, event: &CareEvent, facility: Option<FacilityId>) -> bool {
+        let id = event.number;
+        match event.change {
+            // Pharmacies report again, and reads exist only in the journal.
+            CareChange::StockReported | CareChange::DocumentsListed => {}
+            CareChange::DocumentFetched => {}
+            CareChange::StudyCancelled => drop(self.state.care_mut().studies.put(id.into(), None)),
+            CareChange::DocumentRemoved => self.remove_document(id.into()),
+            CareChange::DocumentRequestClosed => self.close_document_request(id.into()),
+            CareChange::DocumentDeclined => {
+                drop(DeclineDocument { request: id.into() }.apply(self))
+            }
+            // Replaying a study's completion has already requested its result.
+            CareChange::DocumentRequested => {
+                return self.state.care.requests.get(id.into()).is_some();
+            }
+            _ => return facility.is_some_and(|facility| self.replay_line(event, facility)),
+        }
+        true
+    }
+
+    fn replay_line(&mut self, event: &CareEvent, facility: FacilityId) -> bool {
+        let id = LineId(event.number);
+        let Some(line) = self.state.care.lines.get(id).cloned() else { return false };
+        let is_open = line.status == LineStatus::Open;
+        let reserved = line.reservation.as_ref().filter(|it| it.pharmacy == facility);
+        match event.change {
+            CareChange::LineReserved if line.is_waiting() && event.count <= line.owed() => {
+                self.cover_reservations(facility, line.medicine, event.count);
+                self.reserve_packs(id, facility, event.count, event.basis);
+            }
+            CareChange::LineReleased | CareChange::LineLapsed => {
+                self.release_packs(id, event.change)
+            }
+            CareChange::LineDispensed if is_open => {
+                if reserved.is_none_or(|reserved| reserved.packs < event.count) {
+                    self.release_packs(id, CareChange::LineReleased);
+                    self.cover_reservations(facility, line.medicine, event.count);
+                }
+                self.supply_packs(id, facility, event.count.min(line.owed()));
+            }
+            CareChange::DispensingUndone => self.undo_supply(id),
+            CareChange::LineCancelled if is_open => self.close_line(id, LineStatus::Cancelled),
+            CareChange::LineExpired if is_open => self.close_line(id, LineStatus::Expired),
+            _ => return false,
+        }
+        true
+    }
+
+    /// Raises a pharmacy's stock to its reserved packs and `more`, which an event shows that it
+    /// had.
+    fn cover_reservations(&mut self, id: FacilityId, medicine: MedicineId, more: u16) {
+        let care = self.state.care_mut();
+        let mut stock = care.pharmacies.get(id.0.into()).cloned().unwrap_or_default();
+        let needed = care.reserved_packs(id, medicine).saturating_add(more);
+        stock.set_packs(medicine, stock.packs(medicine).max(needed));
+        care.put_pharmacy(id, stock);
+    }
+}

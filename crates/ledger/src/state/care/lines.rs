@@ -1,0 +1,233 @@
+//! The primitives that reserve, release and hand over the packs of a prescription line. Those that
+//! free stock only queue its offer; the operation then calls `offer_due_stock`.
+
+use super::stock::cell_of;
+use super::table::Row;
+use super::{Care, Shortage};
+use crate::limits::{LINE_PAUSE_SECONDS, RESERVATION_SECONDS, UNACCOUNTED_DISPENSINGS_MAX};
+use crate::model::{
+    Action, Basis, BasisKind, Dispensing, FacilityId, Line, LineId, LineStatus, Moment, Notice,
+    PersonId, Reservation, Supply,
+};
+use crate::state::ApplyContext;
+use crate::{CareChange, CareEvent};
+use alloc::sync::Arc;
+
+impl Row for Line {
+    type Id = LineId;
+
+    fn person(&self) -> PersonId {
+        self.person
+    }
+
+    fn deadline(&self) -> Moment {
+        Self::deadline(self)
+    }
+
+    fn facilities(&self) -> [Option<FacilityId>; 3] {
+        let reserved = self.reservation.as_ref().map(|reservation| reservation.pharmacy);
+        [Some(self.issuer), reserved, self.supplies.last().map(|supply| supply.pharmacy)]
+    }
+}
+
+impl Care {
+    /// Replaces or removes a line.
+    pub fn put_line(&mut self, id: LineId, line: Option<Line>) {
+        if let Some(old) = self.lines.put(id, None) {
+            self.unindex_line(id, &old);
+        }
+        if let Some(line) = line {
+            self.index_line(id, &line);
+            self.lines.put(id, Some(line));
+        }
+    }
+
+    /// Adds a line to the indexes of reservations, waiting lines, shortages and unsent messages.
+    pub fn index_line(&mut self, id: LineId, line: &Line) {
+        if let Some(reservation) = &line.reservation {
+            self.reserved.insert((reservation.pharmacy, line.medicine, id), reservation.packs);
+        }
+        if line.is_waiting() {
+            self.waiting.insert((line.medicine, cell_of(line.near), id));
+            let shortage = self.shortages.entry((line.medicine, line.state)).or_default();
+            shortage.lines += 1;
+            shortage.packs += u32::from(line.owed());
+        }
+        self.unsent.extend((line.notice == Notice::Pending).then_some(id));
+    }
+
+    fn unindex_line(&mut self, id: LineId, line: &Line) {
+        if let Some(reservation) = &line.reservation {
+            self.reserved.remove(&(reservation.pharmacy, line.medicine, id));
+        }
+        let key = (line.medicine, line.state);
+        if self.waiting.remove(&(line.medicine, cell_of(line.near), id)).is_some()
+            && let Some(Shortage { lines, packs }) = self.shortages.remove(&key)
+            && lines > 1
+        {
+            let rest = Shortage { lines: lines - 1, packs: packs - u32::from(line.owed()) };
+            self.shortages.insert(key, rest);
+        }
+        self.unsent.remove(&id);
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Changes a line, if it exists, and returns the result of `change`.
+    pub fn update_line<T>(&mut self, id: LineId, change: impl FnOnce(&mut Line) -> T) -> Option<T> {
+        let mut line = self.state.care.lines.get(id)?.clone();
+        let result = change(&mut line);
+        self.state.care_mut().put_line(id, Some(line));
+        Some(result)
+    }
+
+    /// Reserves packs for a line that has no reservation, and queues the message to its patient.
+    pub fn reserve_packs(
+        &mut self,
+        id: LineId,
+        pharmacy: FacilityId,
+        packs: u16,
+        basis: Option<Basis>,
+    ) {
+        let now = self.moment;
+        let person = self.update_line(id, |line| {
+            assert!(line.is_waiting(), "only a waiting line may get a reservation");
+            let deadline = now.plus_seconds(RESERVATION_SECONDS).min(line.expires);
+            line.reservation = Some(Arc::new(Reservation { pharmacy, packs, deadline, basis }));
+            (line.notice, line.notices) = (Notice::Pending, line.notices.wrapping_add(1));
+            line.person
+        });
+        self.state.details.touch(person, now);
+        let event = CareEvent::new(CareChange::LineReserved, id, person);
+        self.emit_care(Some(pharmacy), CareEvent { count: packs, basis, ..event });
+    }
+
+    /// Ends a line's reservation, if it has one. `change` is the event to emit. A patient who may
+    /// know of the reservation is sent a message, so that they do not travel in vain.
+    pub fn release_packs(&mut self, id: LineId, change: CareChange) {
+        let released = self.update_line(id, |line| {
+            let reservation = line.reservation.take()?;
+            (line.notice, line.notices) = (Notice::Pending, line.notices.wrapping_add(1));
+            Some((line.person, line.medicine, *reservation))
+        });
+        let Some((person, medicine, reservation)) = released.flatten() else { return };
+        self.state.care_mut().offers_due.insert((reservation.pharmacy, medicine));
+        let event = CareEvent::new(change, id, Some(person));
+        self.emit_care(Some(reservation.pharmacy), CareEvent { count: reservation.packs, ..event });
+    }
+
+    /// Keeps new stock from a line for [`LINE_PAUSE_SECONDS`].
+    pub fn pause_line(&mut self, id: LineId) {
+        let until = self.moment.plus_seconds(LINE_PAUSE_SECONDS);
+        self.update_line(id, |line| line.paused_until = until);
+    }
+
+    /// Takes packs from a pharmacy's shelf and from the line's reservation, and adds them to the
+    /// line's supplies.
+    pub fn supply_packs(&mut self, id: LineId, pharmacy: FacilityId, packs: u16) {
+        let Some(medicine) = self.state.care.lines.get(id).map(|line| line.medicine) else {
+            return;
+        };
+        let at = self.moment;
+        let number = self.state.care_mut().pharmacies.update(pharmacy.0.into(), |stock| {
+            stock.set_packs(medicine, stock.packs(medicine).saturating_sub(packs));
+            stock.last_number += 1;
+            stock.unaccounted.push(Dispensing { number: stock.last_number, medicine, packs, at });
+            if stock.unaccounted.len() > UNACCOUNTED_DISPENSINGS_MAX {
+                // From now on, only a report that includes this dispensing is accepted.
+                let oldest = stock.unaccounted.remove(0);
+                stock.accounted_through = stock.accounted_through.max(oldest.number);
+                stock.counted = stock.counted.max(oldest.at);
+            }
+            stock.last_number
+        });
+        self.update_line(id, |line| {
+            line.supplies.push(Supply { pharmacy, number: number.unwrap_or(0), packs, at });
+            let rest = line.reservation.take().filter(|reservation| reservation.packs > packs);
+            line.reservation =
+                rest.map(|rest| Arc::new(Reservation { packs: rest.packs - packs, ..*rest }));
+            line.notice = Notice::None;
+            if line.owed() == 0 {
+                line.status = LineStatus::Supplied;
+            }
+        });
+    }
+
+    /// Removes a line's last supply. Its packs return to the shelf only if the pharmacy has not
+    /// reported since, because a later report has already counted them or will be corrected.
+    pub fn undo_supply(&mut self, id: LineId) {
+        let undone = self.update_line(id, |line| {
+            let supply = line.supplies.pop()?;
+            if line.status == LineStatus::Supplied {
+                line.status = LineStatus::Open;
+            }
+            Some((line.medicine, supply))
+        });
+        let Some((medicine, supply)) = undone.flatten() else { return };
+        self.state.care_mut().pharmacies.update(supply.pharmacy.0.into(), |stock| {
+            stock.unaccounted.retain(|dispensing| dispensing.number != supply.number);
+            if stock.reported < supply.at {
+                stock.set_packs(medicine, stock.packs(medicine).saturating_add(supply.packs));
+            }
+        });
+    }
+
+    /// Ends an open line as cancelled or expired, with its reservation.
+    pub fn close_line(&mut self, id: LineId, status: LineStatus) {
+        self.release_packs(id, CareChange::LineReleased);
+        let closed = self.update_line(id, |line| {
+            line.status = status;
+            (line.person, line.issuer, line.owed())
+        });
+        let Some((person, issuer, count)) = closed else { return };
+        let is_expired = status == LineStatus::Expired;
+        let change = if is_expired { CareChange::LineExpired } else { CareChange::LineCancelled };
+        self.emit_care(
+            Some(issuer),
+            CareEvent { count, ..CareEvent::new(change, id, Some(person)) },
+        );
+    }
+
+    /// Cancels a person's open lines.
+    pub fn cancel_lines_of(&mut self, person: PersonId) {
+        for (id, line) in self.state.rows_of(&self.state.care.lines, person) {
+            if line.status == LineStatus::Open {
+                self.close_line(id, LineStatus::Cancelled);
+            }
+        }
+        self.offer_due_stock();
+    }
+
+    /// After a consent or judicial order ends, moves each reservation of its person to another
+    /// legal basis, or releases it.
+    pub fn recheck_reservations(&mut self, kind: BasisKind, reference: u64) {
+        let bases = &self.state.legal_bases;
+        let person = match kind {
+            BasisKind::Consent => bases.consents.get(reference).map(|consent| consent.person),
+            BasisKind::JudicialOrder => bases.orders.get(reference).map(|order| order.person),
+            _ => None,
+        };
+        let Some(person) = person else { return };
+        for (id, line) in self.state.rows_of(&self.state.care.lines, person) {
+            let Some(old) = line.reservation.filter(|old| old.basis.is_some()) else { continue };
+            match self.state.prescription_basis(person, old.pharmacy, Action::Book, self.moment) {
+                Ok(basis) => drop(self.update_line(id, |line| {
+                    line.reservation = Some(Arc::new(Reservation { basis, ..*old }));
+                })),
+                Err(_) => self.release_packs(id, CareChange::LineReleased),
+            }
+        }
+        self.offer_due_stock();
+    }
+
+    pub(super) fn on_line_timer(&mut self, id: LineId, line: Line) {
+        match (line.reservation, line.status) {
+            (Some(_), _) => {
+                self.release_packs(id, CareChange::LineLapsed);
+                self.pause_line(id);
+            }
+            (None, LineStatus::Open) => self.close_line(id, LineStatus::Expired),
+            (None, _) => self.state.care_mut().put_line(id, None),
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Seals a requested document to its reader, and opens it.
+
+use i18n::{Texts, t};
+use identity::{
+    Bilingual, Destination, Envelope, FacilityKey, FacilityPublicKey, RandomBytes, Subject,
+};
+use ledger::model::Clues;
+use sha2::{Digest, Sha256};
+use wire::convert::request::parse_person_id;
+use wire::{names, v1};
+use zeroize::Zeroizing;
+
+/// Returns the hash by which the index identifies a document.
+#[must_use]
+pub fn hash(document: &[u8]) -> [u8; 32] {
+    Sha256::digest(document).into()
+}
+
+/// Encrypts a document for the facility that requested it.
+///
+/// # Errors
+/// Fails if the document is empty, too large or not the requested one, or the reader has no key.
+pub fn seal(
+    request: &v1::DocumentRequest,
+    document: &[u8],
+    fresh: RandomBytes<64>,
+) -> Result<Vec<u8>, Texts<String>> {
+    check(request, document)?;
+    let key = request.reader_key.as_ref().and_then(|key| {
+        FacilityPublicKey::new(Clues::parse(&key.clues).ok()?, key.public_key[..].try_into().ok()?)
+    });
+    let key = key.ok_or_else(|| Texts::from(t!("care-reason-reader-key-missing")))?;
+    let envelope = identity::seal(document, &key, &destination(request, key.facility())?, fresh);
+    Ok(envelope.map_err(|error| error.texts())?.to_bytes())
+}
+
+/// Decrypts the answer to a request.
+///
+/// # Errors
+/// Fails if it was sealed to another key or for another request, or is not the requested document.
+pub fn open(
+    request: &v1::DocumentRequest,
+    sealed: &[u8],
+    key: &FacilityKey,
+) -> Result<Zeroizing<Vec<u8>>, Texts<String>> {
+    let destination = destination(request, key.public().facility())?;
+    let envelope = Envelope::from_bytes(sealed).map_err(|error| error.texts())?;
+    let document = identity::open(&envelope, key, &destination).map_err(|error| error.texts())?;
+    check(request, &document).map(|()| document)
+}
+
+fn check(request: &v1::DocumentRequest, document: &[u8]) -> Result<(), Texts<String>> {
+    match &request.document {
+        _ if document.is_empty() => Err(t!("care-document-empty").into()),
+        Some(pointer) if pointer.sha256[..] != hash(document) => {
+            Err(t!("care-document-hash-differs").into())
+        }
+        _ => Ok(()),
+    }
+}
+
+fn destination(
+    request: &v1::DocumentRequest,
+    facility: Clues,
+) -> Result<Destination, Texts<String>> {
+    let id = names::numbered("name", &request.name).ok();
+    let person = parse_person_id("person", &request.person).ok().flatten();
+    let (id, person) =
+        id.zip(person).ok_or_else(|| Texts::from(t!("care-reason-unknown-document-request")))?;
+    Ok(Destination { subject: Subject::Document(id), facility, person })
+}

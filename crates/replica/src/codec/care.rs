@@ -1,0 +1,100 @@
+//! The field numbers of studies, medicines and documents.
+
+use super::message::{choice_messages, choices, messages};
+use super::value::enum_values;
+use ledger::model::{
+    CareRecord, Dispensing, Document, DocumentKind, DocumentReader, DocumentRequest,
+    DocumentSource, Line, LineStatus, Medicine, Notice, Pharmacy, Reservation, Study, Supply,
+};
+use ledger::operations::{
+    BookStudy, CancelLine, CancelStudy, CloseDocumentRequest, Counted, DeclineDocument, Dispense,
+    EnterLine, FetchDocument, PublishDocument, PutMedicines, ReadDocuments, RecordLineNotice,
+    ReleaseLine, RemoveDocument, ReportStock, RequestDocument, ReserveLine, SendDocument, StockRow,
+    UndoDispense,
+};
+use ledger::{CareChange, CareEvent};
+
+// Operations.
+messages! {
+    BookStudy { 1 one person, 2 one study, 3 one visit, 4 one result_seconds, 5 maybe replaces }
+    CancelStudy { 1 one study, 2 one with_visit }
+    PutMedicines { 1 many medicines }
+    ReportStock { 1 one pharmacy, 2 one counted, 3 many rows, 4 one complete }
+    StockRow { 1 one medicine, 2 one packs }
+    EnterLine {
+        1 one person, 2 one issuer, 3 one folio, 4 one medicine, 5 one packs, 6 one expires
+    }
+    ReserveLine { 1 one line, 2 many pharmacies }
+    ReleaseLine { 1 one line, 2 maybe out_of_stock }
+    CancelLine { 1 one line }
+    Dispense { 1 one line, 2 one pharmacy, 3 one packs, 4 maybe collector }
+    UndoDispense { 1 one line, 2 one pharmacy, 3 one number }
+    RecordLineNotice { 1 one line, 2 one number, 3 one delivered }
+    PublishDocument { 1 one person, 2 one custodian, 3 one kind, 4 one date, 5 one hash }
+    RemoveDocument { 1 one document }
+    ReadDocuments { 1 one person, 2 one reader }
+    RequestDocument { 1 one document, 2 one person, 3 one reader }
+    SendDocument { 1 one request, 2 one hash, 3 one sealed, 4 one sealed_to }
+    FetchDocument { 1 one request, 2 one hash }
+    DeclineDocument { 1 one request }
+    CloseDocumentRequest { 1 one request }
+}
+
+// Records and events.
+messages! {
+    Study {
+        1 one person, 2 one specialty, 3 one booking, 4 one performer, 5 one visit, 6 one orderer,
+        7 one result_seconds, 8 maybe author, 9 maybe origin, 10 maybe result, 11 one deadline
+    }
+    Medicine { 1 one clave, 2 one name, 3 one group }
+    Pharmacy {
+        1 one position, 2 many shelf, 3 one reported, 4 one sequence, 5 one counted,
+        6 one last_number, 7 one accounted_through, 8 many unaccounted
+    }
+    Dispensing { 1 one number, 2 one medicine, 3 one packs, 4 one at }
+    Line {
+        1 one person, 2 one medicine, 3 one packs, 4 one folio, 5 one issuer, 6 one near,
+        7 one state, 8 one entered, 9 one expires, 10 one status, 11 maybe reservation,
+        12 many supplies, 13 one paused_until, 14 one notice, 15 one notices
+    }
+    Reservation { 1 one pharmacy, 2 one packs, 3 one deadline, 4 maybe basis }
+    Supply { 1 one pharmacy, 2 one number, 3 one packs, 4 one at }
+    Document {
+        1 one person, 2 one custodian, 3 one kind, 4 one date, 5 one hash, 6 one published,
+        7 many readers
+    }
+    DocumentReader { 1 one facility, 2 one at }
+    DocumentRequest {
+        1 one person, 2 one source, 3 one kind, 4 one custodian, 5 one reader, 6 one requested,
+        7 one due, 8 one deadline, 9 one declined, 10 maybe envelope
+    }
+    CareEvent {
+        1 one change, 2 one number, 3 maybe person, 4 one count, 5 maybe basis, 6 maybe collector,
+        7 maybe document
+    }
+}
+
+choices! {
+    Counted {
+        1 AtTime { 1 one time },
+        2 ByNumber { 1 one sequence, 2 one accounted_through, 3 many exceptions },
+    }
+    DocumentSource {
+        1 Indexed { 1 one document },
+        2 StudyResult { 1 one study },
+    }
+    CareRecord {
+        1 LastIds { 1 one study, 2 one line, 3 one document, 4 one request },
+        2 Medicine { 1 one id, 2 one medicine },
+        3 Pharmacy { 1 one id, 2 one pharmacy },
+        4 OfferDue { 1 one pharmacy, 2 one medicine },
+        5 Line { 1 one id, 2 one line },
+        6 Study { 1 one id, 2 one study },
+        7 Document { 1 one id, 2 one document },
+        8 DocumentRequest { 1 one id, 2 one request },
+    }
+}
+
+choice_messages!(Counted, DocumentSource, CareRecord);
+
+enum_values!(CareChange, DocumentKind, LineStatus, Notice);

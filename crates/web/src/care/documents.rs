@@ -1,0 +1,152 @@
+//! A patient's index of documents, and the requests that a facility has made or must answer.
+
+use super::{consent, frame, requests};
+use crate::components::{datetime, forms, layout};
+use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use calendar::LocalDate;
+use i18n::t;
+use maud::{Markup, html};
+use output::documents::sealed;
+use output::tables::labels;
+use prost::bytes::Bytes;
+use wire::v1::{self, DocumentKind, DocumentRequestStatus as Status};
+
+async fn fetch_requests(
+    context: &RequestContext<'_>,
+) -> Result<Vec<v1::DocumentRequest>, PageError> {
+    if frame::is_citizen(context) {
+        return Ok(Vec::new());
+    }
+    Ok(rpc_list!(
+        context,
+        Documents
+            .list_document_requests(ListDocumentRequestsRequest { consistency: linearizable() })
+            .requests
+    ))
+}
+
+pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
+    let (patient, mut all) = (frame::patient(context)?, fetch_requests(context).await?);
+    all.retain(|it| patient.as_ref().is_none_or(|person| it.person == person));
+    all.sort_by_key(|it| (it.status() != Status::Overdue, it.status() == Status::Fetched));
+    let list = |title, is_listed: &dyn Fn(&v1::DocumentRequest) -> bool| {
+        let listed: Vec<_> = all.iter().filter(|it| is_listed(it)).collect();
+        let rows = listed.into_iter().map(|it| html! { div { (requests::render(context, it)) } });
+        forms::list_with_count(context.translate(title), rows)
+    };
+    let body = html! {
+        @match &patient {
+            Some(person) => (index(context, person).await?),
+            None => (frame::patient_box(context, "documents")),
+        }
+        @if !frame::is_citizen(context) {
+            (list(t!("web-care-to-send"), &|it| frame::is_own(context, it.custodian.as_ref())))
+            (list(t!("web-care-to-receive"), &|it| !frame::is_own(context, it.custodian.as_ref())))
+        }
+    };
+    frame::page(context, "documents", t!(context, "web-care-documents"), body).await
+}
+
+async fn index(context: &RequestContext<'_>, person: &Bytes) -> Result<Markup, PageError> {
+    let index = rpc!(
+        context,
+        Documents.get_documents(GetDocumentsRequest { person: reference_by_id(person) })
+    );
+    let index = frame::or_denial(context, index)?;
+    let is_complete = index.as_ref().is_ok_and(|index| index.complete);
+    Ok(html! {
+        @match &index {
+            Err(denial) => (forms::alert(denial)),
+            Ok(index) => {
+                (forms::list_with_count(t!(context, "web-care-index"),
+                    index.documents.iter().map(|it| pointer(context, it))))
+                @if !is_complete { p.hint { (t!(context, "care-documents-incomplete")) } }
+                @if frame::is_citizen(context) { p.hint { (t!(context, "web-care-index-hint")) } }
+                @else { (publish_form(context)) }
+            }
+        }
+        (consent::form(context, "documents", !is_complete).await?)
+    })
+}
+
+fn pointer(context: &RequestContext<'_>, document: &v1::Document) -> Markup {
+    let date =
+        LocalDate::parse(&document.date).map(|date| context.format_day(date)).unwrap_or_default();
+    let fields = |action| frame::query_for(context, &document.name).with("do", action);
+    let may_remove =
+        frame::is_citizen(context) || frame::is_own(context, document.custodian.as_ref());
+    html! {
+        div {
+            p {
+                strong { (context.cell_title(labels::document_kind(document.kind))) } " · " (date)
+                br;
+                (frame::facility(document.custodian.as_ref()))
+            }
+            @for it in &document.readers { p.hint {
+                (t!(context, "web-care-fetched-by",
+                    time = frame::time_at(context, it.time, it.facility.as_ref())))
+                " " (frame::facility(it.facility.as_ref()))
+            } }
+        }
+        @if may_remove { details {
+            summary { (t!(context, "web-care-remove")) }
+            (forms::button("documents", fields("remove"), t!(context, "web-care-confirm-remove")))
+        } } @else {
+            (forms::button("documents", fields("request"), t!(context, "web-care-request")))
+        }
+    }
+}
+
+fn publish_form(context: &RequestContext<'_>) -> Markup {
+    use DocumentKind::{Discharge, Laboratory, StudyReport, Summary};
+    let today = datetime::zone("").to_local(context.now).date.to_string();
+    let inputs = html! {
+        p.hint { (t!(context, "web-care-publish-hint")) }
+        label { (t!(context, "care-column-kind")) select name="kind" {
+            @for kind in [Summary, Laboratory, StudyReport, Discharge].map(i32::from) {
+                option value=(kind) { (context.cell_title(labels::document_kind(kind))) }
+            }
+        } }
+        label {
+            (t!(context, "care-column-date"))
+            input type="date" name="date" value=(today) max=(today) required;
+        }
+        label { (t!(context, "care-help-document-file")) input type="file" name="file" required; }
+        div.actions { button.main { (t!(context, "web-care-publish-button")) } }
+    };
+    html! { details.card {
+        summary { (t!(context, "web-care-publish")) }
+        (forms::upload_form("documents", frame::query(context).with("do", "publish"), inputs))
+    } }
+}
+
+/// Publishes, requests or removes a document of the chosen patient.
+pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
+    let (person, name) = (
+        reference_by_id(&frame::require_patient(context)?),
+        frame::requested_name(context, "documents"),
+    );
+    match context.fields.text("do") {
+        "publish" => {
+            let sha256 = sealed::hash(requests::uploaded(context)?).to_vec().into();
+            let (kind, date) =
+                (context.required_field("kind")?, context.fields.text("date").to_owned());
+            rpc_write!(
+                context,
+                Documents.publish_document(PublishDocumentRequest { person, kind, date, sha256 })
+            )?;
+        }
+        "request" => drop(rpc_write!(
+            context,
+            Documents.request_document(RequestDocumentRequest { name: name?, person })
+        )?),
+        "remove" => drop(rpc_write!(
+            context,
+            Documents.remove_document(RemoveDocumentRequest { name: name? })
+        )?),
+        _ => return Err(PageError::NotFound),
+    }
+    layout::redirect(&frame::query(context).to_url("documents"))
+}

@@ -1,0 +1,145 @@
+//! A request for a document or for a study's result: sending it sealed, and fetching it.
+
+use super::frame;
+use crate::components::{forms, layout};
+use crate::request::calls::linearizable;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use i18n::t;
+use identity::RandomBytes;
+use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
+use maud::{Markup, html};
+use output::documents::sealed;
+use output::tables::labels;
+use uuid::Uuid;
+use wire::names::last_segment;
+use wire::v1::{self, DocumentRequestStatus as Status};
+
+const PAGE: &str = "document-request";
+
+/// Renders a request with the actions of its custodian or its reader.
+pub(super) fn render(context: &RequestContext<'_>, request: &v1::DocumentRequest) -> Markup {
+    let (custodian, reader, status) =
+        (request.custodian.as_ref(), request.reader.as_ref(), request.status());
+    let (number, is_sent) =
+        (last_segment(&request.name), matches!(status, Status::Sent | Status::Fetched));
+    let fields = |action| frame::query_for(context, &request.name).with("do", action);
+    let button = |action, label| forms::button(PAGE, fields(action), context.translate(label));
+    let upload = html! {
+        label { (t!(context, "care-help-document-file")) input type="file" name="file" required; }
+        div.actions { button.main { (t!(context, "web-care-send")) } }
+    };
+    html! {
+        p {
+            strong {
+                (t!(context, "web-care-request-number", number,
+                    kind = context.cell_title(labels::document_kind(request.kind))))
+            }
+            " " span.tag.warn[status == Status::Overdue] {
+                (context.cell_title(labels::document_request_status(request.status)))
+            }
+            @if let Some(document) = &request.document {
+                br; (t!(context, "care-column-date")) ": " (document.date)
+            }
+            @if !request.study.is_empty() {
+                br; a href=(frame::query_for(context, &request.study).to_url("study")) {
+                    (t!(context, "web-care-result-of", number = last_segment(&request.study)))
+                }
+            }
+            br; (t!(context, "care-column-custodian")) ": " (frame::facility(custodian))
+            br; (t!(context, "care-column-reader")) ": " (frame::facility(reader))
+            @if !is_sent {
+                br; (t!(context, "care-column-due")) ": "
+                (frame::time_at(context, request.due_time, custodian))
+            }
+        }
+        @if !request.permitted { p.late { (t!(context, "web-care-request-needs-consent")) } }
+        @else if request.reader_key.is_none() {
+            p.late { (t!(context, "web-care-reader-has-no-key")) }
+        }
+        @else if frame::is_own(context, custodian) && !is_sent {
+            (forms::upload_form(PAGE, fields("send"), upload))
+        }
+        div.actions {
+            @if frame::is_own(context, custodian) && status != Status::Declined {
+                @if is_sent { (button("decline", t!("web-care-take-back"))) }
+                @else { (button("decline", t!("web-care-decline"))) }
+            }
+            @if frame::is_own(context, reader) {
+                @if is_sent && request.permitted { (button("fetch", t!("web-care-fetch"))) }
+                details {
+                    summary { (t!(context, "web-care-close")) }
+                    (button("close", t!("web-care-confirm-close")))
+                }
+            }
+            (frame::patient_button(context, &request.person, "documents"))
+        }
+        @if is_sent && frame::is_own(context, reader) { p.hint {
+            (t!(context, "web-care-open-hint")) " "
+            code {
+                "cupo document fetch " (number) " --sealed request-" (number)
+                ".sealed --key KEY --to FILE"
+            }
+        } }
+    }
+}
+
+/// Returns the uploaded document.
+pub(super) fn uploaded<'a>(context: &'a RequestContext<'_>) -> Result<&'a [u8], PageError> {
+    match context.file.len() {
+        0 => Err(PageError::InvalidInput(t!(context, "care-document-empty").into())),
+        1..=ENVELOPE_PLAINTEXT_BYTES_MAX => Ok(&context.file),
+        bytes => {
+            let max = ENVELOPE_PLAINTEXT_BYTES_MAX;
+            Err(PageError::FormTooLarge(t!(context, "web-care-document-too-large", bytes, max)))
+        }
+    }
+}
+
+/// Makes the change that the `do` field names, or downloads the sealed document.
+pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
+    frame::patient(context)?;
+    let name = frame::requested_name(context, "documentRequests")?;
+    match context.fields.text("do") {
+        "send" => {
+            let consistency = linearizable();
+            let found = rpc!(
+                context,
+                Documents.get_document_request(GetDocumentRequestRequest {
+                    name: name.clone(),
+                    consistency
+                })
+            )?;
+            let sealed = sealed::seal(
+                &found.request.unwrap_or_default(),
+                uploaded(context)?,
+                RandomBytes::new(rand::random()),
+            );
+            let sealed = sealed
+                .map_err(|it| PageError::InvalidInput(it.into_language(context.language)))?
+                .into();
+            // Each attempt seals anew, so it cannot reuse the form's request ID. Sending twice only
+            // replaces the envelope.
+            let request_id = Uuid::now_v7().to_string();
+            rpc!(
+                context,
+                Documents.send_document(SendDocumentRequest { name, sealed, request_id })
+            )?;
+        }
+        "fetch" => {
+            let file = format!("request-{}.sealed", last_segment(&name));
+            let fetched =
+                rpc_write!(context, Documents.fetch_document(FetchDocumentRequest { name }))?;
+            return layout::download("application/octet-stream", &file, fetched.sealed);
+        }
+        "decline" => {
+            drop(rpc_write!(context, Documents.decline_document(DeclineDocumentRequest { name }))?)
+        }
+        "close" => drop(rpc_write!(
+            context,
+            Documents.close_document_request(CloseDocumentRequestRequest { name })
+        )?),
+        _ => return Err(PageError::NotFound),
+    }
+    layout::redirect(&frame::query(context).to_url("documents"))
+}

@@ -1,0 +1,150 @@
+//! The search for a pair of slots: a study, and the consultation that needs its result.
+
+use super::frame;
+use crate::components::{forms, places};
+use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
+use i18n::t;
+use maud::{Markup, html};
+use output::Cell;
+use output::tables::labels;
+use prost::bytes::Bytes;
+use wire::convert::service::is_study;
+use wire::v1::service_kind::Kind;
+use wire::v1::{self, ExclusionReason, Specialty};
+
+/// Renders the form that asks for the kind of study and for its consultation.
+pub(super) async fn form(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+) -> Result<Markup, PageError> {
+    let found = rpc!(
+        context,
+        Consents.get_permissions(GetPermissionsRequest { person: reference_by_id(person) })
+    );
+    let mut visits = found.map(|it| it.commitments).unwrap_or_default();
+    visits.retain(|it| it.status() == v1::CommitmentStatus::Booked && it.slot_start_time.is_some());
+    let directory = context.fetch_directory(visits.iter().map(|it| &it.service).collect()).await?;
+    let visits = visits.iter().filter_map(|it| {
+        let kind = places::service_kind(directory.get(&it.service), &it.service)?;
+        let label = format!(
+            "{} · {}",
+            context.kind_label(Some(kind)),
+            context.date_time(it.slot_start_time, &it.time_zone)
+        );
+        (!matches!(kind.kind?, Kind::Outpatient(number) if is_study(number)))
+            .then_some((&it.name, label))
+    });
+    let all = (1..=i32::from(u8::MAX)).filter(|number| Specialty::try_from(*number).is_ok());
+    let all = all.map(|number| (context.cell_title(labels::specialty(number)), number));
+    let (studies, mut specialties): (Vec<_>, Vec<_>) =
+        all.partition(|(_, number)| is_study(*number));
+    specialties.sort();
+    Ok(html! { form.card action="study-search" {
+        h2 { (t!(context, "web-care-book-study")) }
+        (forms::hidden_inputs(&frame::query(context)))
+        label { (t!(context, "care-column-study")) select name="kind" required {
+            option value="" { (t!(context, "web-care-choose")) }
+            @for (label, number) in &studies { option value=(number) { (label) } }
+        } }
+        label { (t!(context, "web-care-visit-that-needs")) select name="visit" required {
+            option value="" { (t!(context, "web-care-choose")) }
+            @for (name, label) in visits {
+                option value=(name) { (t!(context, "web-care-booked-visit", label)) }
+            }
+            @for (label, number) in &specialties { option value=(number) { (label) } }
+        } }
+        div.actions { button.main { (t!(context, "web-care-find-slots")) } }
+    } })
+}
+
+pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
+    let body = html! {
+        (options(context).await?)
+        p { a href=(frame::query(context).to_url("studies")) { (t!(context, "web-go-back")) } }
+    };
+    frame::page(context, "studies", t!(context, "web-care-book-study"), body).await
+}
+
+/// Returns the position of the user's facility or, for a citizen, of their usual clinic.
+async fn origin(context: &RequestContext<'_>, person: &Bytes) -> Result<v1::Position, PageError> {
+    let mut name = context.caller.facility.clone();
+    if frame::is_citizen(context) {
+        let found = rpc!(
+            context,
+            Details.get_person_details(GetPersonDetailsRequest { person: reference_by_id(person) })
+        );
+        name =
+            none_if_forbidden(found)?.and_then(|it| it.details).unwrap_or_default().home_facility;
+    }
+    if name.is_empty() {
+        return Err(PageError::InvalidInput(t!(context, "web-care-no-origin").into()));
+    }
+    Ok(context.facility(&name).await?.position.unwrap_or_default())
+}
+
+/// Renders the pairs of slots for the study in the `id` field, or else for the submitted [`form`].
+pub(super) async fn options(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    let (patient, mut search) = (frame::patient(context)?, v1::SearchStudySlotsRequest::default());
+    match (context.fields.has("id"), context.fields.parsed("visit"), &patient) {
+        (true, ..) => search.study = frame::requested_name(context, "studies")?,
+        (_, None, Some(_)) => search.visit = context.required_field("visit")?,
+        (_, Some(specialty), Some(person)) => {
+            let kind =
+                Some(v1::need::Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() }));
+            search.visit_need = Some(v1::Need {
+                kind,
+                near: Some(origin(context, person).await?),
+                ..Default::default()
+            });
+        }
+        _ => return Err(PageError::NotFound),
+    }
+    let found = rpc!(
+        context,
+        Studies.search_study_slots(SearchStudySlotsRequest {
+            specialty: context.fields.parsed("kind").unwrap_or_default(),
+            visit_need: search.visit_need,
+            visit: search.visit,
+            study: search.study,
+            person: patient.as_ref().and_then(reference_by_id),
+            consistency: linearizable(),
+        })
+    );
+    let found = match found {
+        Err(error) if !error.is_retryable() => return Ok(forms::alert(&error.message(context))),
+        found => found?,
+    };
+    let needs_consent =
+        found.exclusions.iter().any(|it| it.reason() == ExclusionReason::NeedsPermission);
+    Ok(html! {
+        (forms::list_with_count(t!(context, "web-care-pairs"),
+            found.options.iter().map(|it| option(context, it))))
+        @if found.options.is_empty() { p { (t!(context, "web-care-no-pairs")) } }
+        @if needs_consent { p.hint { (t!(context, "web-care-more-with-consent")) } }
+    })
+}
+
+fn option(context: &RequestContext<'_>, option: &v1::StudyOption) -> Markup {
+    let (study, visit) =
+        (option.study.clone().unwrap_or_default(), option.visit.clone().unwrap_or_default());
+    let slot = |it: &v1::Candidate, is_kept: bool| {
+        html! { p {
+            strong { (context.kind_label(it.kind)) ": " }
+            (context.date_time(it.start_time, &it.time_zone))
+            @if is_kept { " " span.tag.plain { (t!(context, "web-care-kept")) } }
+            br;
+            (it.facility_display_name) " (" (places::institution_label(&it.institution)) ")"
+            @if let Some(metres) = it.distance_metres {
+                " · " (context.cell_text(Cell::Distance { metres: metres.into() }))
+            }
+        } }
+    };
+    let fields = context.fields.only(&["case", "id"]).with("do", "book");
+    let fields = fields.with("study", &study.place).with("visit", &visit.place);
+    html! {
+        div { (slot(&study, option.keeps_study)) (slot(&visit, option.keeps_visit)) }
+        (forms::button("study", fields, t!(context, "web-care-book-pair")))
+    }
+}

@@ -1,0 +1,209 @@
+//! Conversions for medicines, stock reports and prescription lines.
+
+use super::facility_summary;
+use crate::convert::catalogue::{check_max_count, text};
+use crate::convert::request;
+use crate::input::{FieldError, InputError, Problem};
+use crate::names::numbered_name;
+use crate::{free_text, time, v1};
+use i18n::t;
+use ledger::limits::{
+    FOLIO_BYTES_MAX, LINE_PACKS_MAX, MEDICINES_MAX, MEDICINES_PER_IMPORT_MAX,
+    UNACCOUNTED_DISPENSINGS_MAX,
+};
+use ledger::model::{
+    Clave, Line, LineId, LineStatus, Medicine, MedicineId, Moment, Notice, Pharmacy, Text,
+};
+use ledger::operations::{Counted, StockRow};
+use ledger::{Rejection, View};
+use std::collections::BTreeSet;
+
+/// Parses a catalogue key.
+///
+/// # Errors
+/// Fails if it is malformed.
+pub fn parse_clave(field: &str, input: &str) -> Result<Clave, FieldError> {
+    let problem = || Problem::MalformedValue(t!("care-field-clave").into());
+    Clave::parse(input.trim()).ok_or_else(|| FieldError::new(field, problem()))
+}
+
+/// Resolves a catalogue key. The error does not repeat it, because the request may name a patient.
+///
+/// # Errors
+/// Fails if it is malformed or unknown.
+pub fn resolve_clave(view: &View, input: &str) -> Result<MedicineId, InputError> {
+    let id = view.resolve_clave(parse_clave("clave", input)?);
+    id.ok_or_else(|| InputError::unknown("clave", "clave", Rejection::UnknownMedicine))
+}
+
+/// Parses the medicines of an import.
+///
+/// # Errors
+/// Fails if there are none or too many, or if one is invalid.
+pub fn parse_medicines(input: &[v1::Medicine]) -> Result<Vec<Medicine>, FieldError> {
+    check_max_count("medicines", input.len(), MEDICINES_PER_IMPORT_MAX)?;
+    if input.is_empty() {
+        return Err(FieldError::new("medicines", Problem::Missing));
+    }
+    let parsed = input.iter().map(parse_medicine).enumerate();
+    parsed.map(|(index, it)| it.map_err(|error| error.within_item("medicines", index))).collect()
+}
+
+/// Parses an entry of the catalogue.
+///
+/// # Errors
+/// Fails if its key is malformed, its description is missing or too long, or its group is unknown.
+pub fn parse_medicine(input: &v1::Medicine) -> Result<Medicine, FieldError> {
+    let clave = parse_clave("clave", &input.clave)?;
+    if input.description.trim().is_empty() {
+        return Err(FieldError::new("description", Problem::Missing));
+    }
+    let group = number_within("group", input.group, 0, Medicine::GROUP_MAX.into())? as u8;
+    Ok(Medicine { clave, name: text("description", input.description.trim())?, group })
+}
+
+fn number_within(field: &str, actual: u32, min: u16, max: u16) -> Result<u16, FieldError> {
+    let problem = Problem::OutOfRange { actual: actual.into(), min: min.into(), max: max.into() };
+    let number = u16::try_from(actual).ok().filter(|number| (min..=max).contains(number));
+    number.ok_or_else(|| FieldError::new(field, problem))
+}
+
+/// Parses the packs of a line or a handover.
+///
+/// # Errors
+/// Fails if there are none or too many.
+pub fn parse_packs(actual: u32) -> Result<u16, FieldError> {
+    number_within("packs", actual, 1, LINE_PACKS_MAX)
+}
+
+/// Parses a folio, in upper case and without spaces.
+///
+/// # Errors
+/// Fails if it is missing or too long, or looks like a personal identifier.
+pub fn parse_folio(input: &str) -> Result<Text<FOLIO_BYTES_MAX>, FieldError> {
+    let folio = input.split_whitespace().collect::<String>().to_uppercase();
+    if folio.is_empty() {
+        return Err(FieldError::new("folio", Problem::Missing));
+    }
+    // A folio of digits can have the form of a social security number by chance.
+    let is_number = folio.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
+    if is_number { text("folio", &folio) } else { free_text::read("folio", &folio) }
+}
+
+/// Parses a report's counts. Returns the rows, and the keys that the catalogue lacks.
+///
+/// # Errors
+/// Fails if there are too many, or if a key is malformed or repeated.
+pub fn parse_counts(
+    view: &View,
+    counts: &[v1::StockCount],
+) -> Result<(Vec<StockRow>, Vec<String>), FieldError> {
+    check_max_count("counts", counts.len(), MEDICINES_MAX)?;
+    let (mut rows, mut unknown, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for (index, count) in counts.iter().enumerate() {
+        let within = |error: FieldError| error.within_item("counts", index);
+        let clave = parse_clave("clave", &count.clave).map_err(within)?;
+        if !seen.insert(clave) {
+            let problem = Problem::Inconsistent(t!("care-field-repeated-clave").into());
+            return Err(within(FieldError::new("clave", problem)));
+        }
+        let packs = u16::try_from(count.packs).unwrap_or(u16::MAX);
+        match view.resolve_clave(clave) {
+            Some(medicine) => rows.push(StockRow { medicine, packs }),
+            None => unknown.push(clave.to_string()),
+        }
+    }
+    Ok((rows, unknown))
+}
+
+/// Parses which handovers a report includes. `default` applies if the report does not say.
+///
+/// # Errors
+/// Fails if the time is invalid, or if the fields of both methods are set.
+pub fn parse_counted(
+    input: &v1::ReportStockRequest,
+    default: Moment,
+) -> Result<Counted, FieldError> {
+    let (sequence, accounted_through) = (input.sequence, input.accounted_through);
+    check_max_count("exceptions", input.exceptions.len(), UNACCOUNTED_DISPENSINGS_MAX)?;
+    match (sequence, &input.count_time) {
+        (0, _) if accounted_through > 0 || !input.exceptions.is_empty() => {
+            Err(FieldError::new("sequence", Problem::Missing))
+        }
+        (0, None) => Ok(Counted::AtTime { time: default }),
+        (0, Some(time)) => Ok(Counted::AtTime { time: time::moment("count_time", time)? }),
+        (_, None) => {
+            let exceptions = input.exceptions.clone();
+            Ok(Counted::ByNumber { sequence, accounted_through, exceptions })
+        }
+        _ => Err(FieldError::new("count_time", Problem::MutuallyExclusive { other: "sequence" })),
+    }
+}
+
+/// Converts a medicine to a message.
+#[must_use]
+pub fn message(medicine: &Medicine) -> v1::Medicine {
+    v1::Medicine {
+        clave: medicine.clave.to_string(),
+        description: medicine.name.to_string(),
+        group: medicine.group.into(),
+        controlled: medicine.is_controlled(),
+    }
+}
+
+/// Converts the handovers that no report of a pharmacy has included to messages.
+#[must_use]
+pub fn unaccounted_messages(view: &View, pharmacy: &Pharmacy) -> Vec<v1::Dispensing> {
+    let messages = pharmacy.unaccounted.iter().map(|it| v1::Dispensing {
+        number: it.number,
+        clave: view.medicine(it.medicine).map(|it| it.clave.to_string()).unwrap_or_default(),
+        packs: it.packs.into(),
+    });
+    messages.collect()
+}
+
+/// Returns a line's status.
+#[must_use]
+pub fn line_status(line: &Line, now: Moment) -> v1::LineStatus {
+    match line.status {
+        LineStatus::Supplied => v1::LineStatus::Supplied,
+        LineStatus::Cancelled => v1::LineStatus::Cancelled,
+        _ if !line.is_open(now) => v1::LineStatus::Expired,
+        _ if line.reservation.is_some() => v1::LineStatus::Reserved,
+        _ => v1::LineStatus::Waiting,
+    }
+}
+
+/// Converts a line to a message, without its pickup code.
+#[must_use]
+pub fn line_message(view: &View, id: LineId, line: &Line, now: Moment) -> v1::Line {
+    let supplies = line.supplies.iter().map(|supply| v1::Supply {
+        pharmacy: facility_summary(view, supply.pharmacy),
+        number: supply.number,
+        packs: supply.packs.into(),
+        time: time::timestamp(supply.at),
+    });
+    let is_paused = line.is_waiting() && now < line.paused_until;
+    v1::Line {
+        name: numbered_name(id),
+        person: request::person_bytes(Some(line.person)),
+        medicine: view.medicine(line.medicine).map(message),
+        folio: line.folio.to_string(),
+        packs: line.packs.into(),
+        owed_packs: line.owed().into(),
+        status: line_status(line, now).into(),
+        issuer: facility_summary(view, line.issuer),
+        enter_time: time::timestamp(line.entered),
+        expire_time: time::timestamp(line.expires),
+        reservation: line.reservation.as_ref().map(|reservation| v1::Reservation {
+            pharmacy: facility_summary(view, reservation.pharmacy),
+            packs: reservation.packs.into(),
+            expire_time: time::timestamp(reservation.deadline),
+            basis: reservation.basis.as_ref().map(request::basis_message),
+        }),
+        supplies: supplies.collect(),
+        pickup_code: String::new(),
+        resume_time: time::timestamp(line.paused_until).filter(|_| is_paused),
+        message_failed: line.notice == Notice::Failed,
+    }
+}

@@ -1,0 +1,62 @@
+//! Conversions for studies.
+
+use super::facility_summary;
+use crate::convert::{commitment, request, service};
+use crate::input::{FieldError, Problem};
+use crate::names::numbered_name;
+use crate::{time, v1};
+use i18n::t;
+use ledger::View;
+use ledger::limits::RESULT_SECONDS_MAX;
+use ledger::model::{Moment, Specialty, Study, StudyId};
+
+/// Parses a kind of study.
+///
+/// # Errors
+/// Fails if the value is undefined or is the specialty of a consultation.
+pub fn parse_kind(field: &str, actual: i32) -> Result<Specialty, FieldError> {
+    let specialty = Some(service::parse_specialty(field, actual)?).filter(|it| it.is_study());
+    let problem = || Problem::Inconsistent(t!("care-field-not-a-study").into());
+    specialty.ok_or_else(|| FieldError::new(field, problem()))
+}
+
+/// Parses the time that a result takes, in seconds.
+///
+/// # Errors
+/// Fails if it is malformed or too long.
+pub fn parse_result_seconds(
+    input: Option<&prost_types::Duration>,
+) -> Result<Option<u32>, FieldError> {
+    const FIELD: &str = "result_duration";
+    let Some(input) = input else { return Ok(None) };
+    let seconds = u32::try_from(time::duration(FIELD, input)?.as_secs()).ok();
+    let problem =
+        Problem::OutOfRange { actual: input.seconds, min: 0, max: RESULT_SECONDS_MAX.into() };
+    let seconds = seconds.filter(|seconds| *seconds <= RESULT_SECONDS_MAX);
+    seconds.map(Some).ok_or_else(|| FieldError::new(FIELD, problem))
+}
+
+/// Converts a study to a message.
+#[must_use]
+pub fn message(view: &View, id: StudyId, study: &Study, now: Moment) -> v1::Study {
+    let status = view.study_status(study, now);
+    let [booking, visit] = [study.booking, study.visit].map(|id| view.commitment(id));
+    let planned = booking.filter(|booking| booking.status.is_live());
+    let planned = planned.map(|booking| view.result_ready_at(booking.place, study.result_seconds));
+    let owed = study.result.and_then(|id| view.document_requests().get(id));
+    let visit_service = visit.and_then(|visit| view.service_of(visit.place));
+    v1::Study {
+        name: numbered_name(id),
+        person: request::person_bytes(Some(study.person)),
+        specialty: study.specialty.0.into(),
+        status: status as i32,
+        needs_rebooking: status.needs_rebooking(),
+        booking: booking.map(|it| commitment::message(view, study.booking, it)),
+        visit: visit.map(|it| commitment::message(view, study.visit, it)),
+        performer: facility_summary(view, study.performer),
+        orderer: facility_summary(view, study.orderer),
+        due_time: owed.map(|request| request.due).or(planned).and_then(time::timestamp),
+        result: study.result.filter(|_| owed.is_some()).map(numbered_name).unwrap_or_default(),
+        visit_kind: visit_service.map(|(_, it)| service::kind_message(it.profile.kind)),
+    }
+}

@@ -1,0 +1,281 @@
+//! Generates operations on studies, medicines and documents.
+
+use super::Entry;
+use super::draft::CommandDraft;
+use super::policies::permissive_rule;
+use ledger::model::{
+    AddedField, Author, BasisKind, Channel, Clave, Day, DocumentId, DocumentKind,
+    DocumentRequestId, FacilityId, FeatureLevel, Fingerprint, LineId, LineStatus, Medicine,
+    MedicineId, Moment, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed,
+    ServiceKind, SlotId, Specialty, StudyId, Text,
+};
+use ledger::operations::{
+    AddService, BookStudy, CancelLine, CancelStudy, CloseDocumentRequest, Correct, Counted,
+    DeclineDocument, Dispense, EnterLine, FetchDocument, Fulfil, GrantConsent, PublishAgenda,
+    PublishDocument, PutMedicines, PutPolicy, PutService, RaiseLevel, ReadDocuments,
+    RecordLineNotice, ReleaseLine, RemoveDocument, ReportStock, RequestDocument, ReserveLine,
+    SendDocument, StockRow, UndoDispense,
+};
+use ledger::{Command, Operation};
+use std::collections::BTreeMap;
+
+const LABORATORY: ServiceKind = ServiceKind::Outpatient(Specialty(49));
+const CLINIC: ServiceKind = ServiceKind::Outpatient(Specialty(3));
+
+impl CommandDraft<'_> {
+    /// Generates an entry with one command, or leaves the entry to the other generators.
+    pub fn care_entry(&mut self) -> Option<Entry> {
+        let (role, operation) = match self.rng.below(100) {
+            _ if self.model.level < FeatureLevel::NEWEST => {
+                (Role::Operator, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }))
+            }
+            0..25 => return None,
+            25..35 => self.care_precondition(),
+            35..70 => (Role::Facility, self.medicine_operation()),
+            70..85 => self.study_operation(),
+            _ => (Role::Facility, self.document_operation()),
+        };
+        let role = if self.rng.once_in(40) { Role::Citizen } else { role };
+        let author = Some(Author { principal: 1, role });
+        let command = Command { author, ..Command::without_request_id(operation) };
+        let moment = self.now.plus_seconds(if self.rng.once_in(500) { 8 * 86_400 } else { 0 });
+        Some(Entry { moment, commands: vec![command] })
+    }
+
+    /// Generates a catalogue, a service, an agenda, a key, a consent or a policy.
+    fn care_precondition(&mut self) -> (Role, Operation) {
+        let (code, kind) = self.rng.one_of([("lab", LABORATORY), ("card", CLINIC)]);
+        let operation = match self.rng.below(16) {
+            0 | 1 => {
+                let medicine = Medicine {
+                    clave: Clave(self.rng.below(3).into()),
+                    name: self.reason(),
+                    group: self.rng.one_of([0, 4, 4, 4, 4, 4, 4, 2, 7]),
+                };
+                Operation::PutMedicines(PutMedicines { medicines: vec![medicine] })
+            }
+            2 | 3 => {
+                let service = PutService::new(code, kind);
+                Operation::AddService(AddService { facility: self.nearby_facility(), service })
+            }
+            4..9 => {
+                let service = self.pick_service(|service| service.profile.kind == kind);
+                Operation::PublishAgenda(PublishAgenda {
+                    service,
+                    shape: self.random_agenda_shape(),
+                })
+            }
+            9 | 10 => return (Role::Facility, self.publish_envelope_key()),
+            11 => {
+                let rule = Rule { purposes: Purposes::ALL, ..permissive_rule(BasisKind::Consent) };
+                let replaces = self.model.policies.len().try_into().ok().filter(|count| *count > 0);
+                let policy = Policy { rules: vec![rule], ..self.policy() };
+                Operation::PutPolicy(PutPolicy { replaces: replaces.map(PolicyVersion), policy })
+            }
+            _ => {
+                let until = self.now.plus_seconds(self.rng.one_of([600, 864_000]));
+                let scope = Scope {
+                    purposes: Purposes::ALL,
+                    institutions: Vec::new(),
+                    from: self.now,
+                    until,
+                };
+                let (person, channel, evidence) =
+                    (self.random_person(), Channel::App, AddedField(None));
+                let grant = GrantConsent { person, scope, channel, witness: None, evidence };
+                return (Role::Citizen, Operation::GrantConsent(grant));
+            }
+        };
+        (Role::Operator, operation)
+    }
+
+    /// Picks one of a few facilities, so that they compete for the same patients and packs.
+    fn nearby_facility(&mut self) -> FacilityId {
+        if self.rng.once_in(8) { self.pick_facility() } else { FacilityId(self.rng.below(3)) }
+    }
+
+    /// Picks one of the newest records that match `filter`, or occasionally any ID.
+    fn pick_id<Id: Copy + From<u64>, T>(
+        &mut self,
+        all: &BTreeMap<Id, T>,
+        filter: impl Fn(&T) -> bool,
+    ) -> Id {
+        let newest: Vec<_> =
+            all.iter().rev().filter(|(_, it)| filter(it)).map(|(id, _)| *id).take(6).collect();
+        let picked = self.rng.pick(&newest).filter(|_| !self.rng.once_in(10));
+        picked.unwrap_or_else(|| u64::from(self.rng.below(all.len() as u32 + 2)).into())
+    }
+
+    fn medicine(&mut self) -> MedicineId {
+        MedicineId(if self.rng.once_in(30) { 3 } else { self.rng.below(2) as u16 })
+    }
+
+    fn medicine_operation(&mut self) -> Operation {
+        let (lines, kind) = (&self.model.care.lines, self.rng.below(20));
+        let line: LineId = self.pick_id(lines, |it| match kind {
+            8..11 => it.status == LineStatus::Open,
+            17 | 18 => !it.supplies.is_empty(),
+            _ => it.reservation.is_some(),
+        });
+        let (record, other) = (lines.get(&line), self.nearby_facility());
+        let reserved = record.and_then(|it| it.reservation.as_ref()).map(|it| it.pharmacy);
+        let pharmacy = reserved.filter(|_| !self.rng.once_in(10)).unwrap_or(other);
+        match kind {
+            0..3 => Operation::ReportStock(self.stock_report(other)),
+            3..8 => Operation::EnterLine(EnterLine {
+                person: self.random_person(),
+                issuer: other,
+                folio: Text::new(self.rng.one_of(["A", "B", "C"])).unwrap_or_default(),
+                medicine: self.medicine(),
+                packs: self.rng.below(6) as u16,
+                expires: self.now.plus_seconds(self.rng.one_of([600, 7_200, 864_000])),
+            }),
+            8..11 => {
+                let pharmacies = (0..self.rng.below(4)).map(|_| self.nearby_facility()).collect();
+                Operation::ReserveLine(ReserveLine { line, pharmacies })
+            }
+            11 => Operation::ReleaseLine(ReleaseLine {
+                line,
+                out_of_stock: self.rng.once_in(2).then_some(pharmacy),
+            }),
+            12 => Operation::CancelLine(CancelLine { line }),
+            13..17 => {
+                let collector = self.rng.once_in(6).then(|| self.random_person());
+                Operation::Dispense(Dispense {
+                    line,
+                    pharmacy,
+                    packs: self.rng.below(4) as u16,
+                    collector,
+                })
+            }
+            17 | 18 => {
+                let last = record.and_then(|it| it.supplies.last());
+                let (pharmacy, number) = last.map_or((other, 1), |it| (it.pharmacy, it.number));
+                Operation::UndoDispense(UndoDispense { line, pharmacy, number })
+            }
+            _ => {
+                let number = record.map_or(0, |it| it.notices) + u16::from(self.rng.once_in(4));
+                Operation::RecordLineNotice(RecordLineNotice {
+                    line,
+                    number,
+                    delivered: self.rng.once_in(2),
+                })
+            }
+        }
+    }
+
+    fn stock_report(&mut self, pharmacy: FacilityId) -> ReportStock {
+        let stock = self.model.care.pharmacies.get(&pharmacy).cloned().unwrap_or_default();
+        let counted = if self.rng.once_in(2) {
+            let time = self.now.seconds() + 400 - self.rng.one_of([0, 399, 400, 400, 460, 4_000]);
+            Counted::AtTime { time: Moment::from_seconds(time) }
+        } else {
+            Counted::ByNumber {
+                sequence: stock.sequence + u64::from(self.rng.below(5)),
+                accounted_through: (stock.last_number + 1)
+                    .saturating_sub(self.rng.one_of([0, 1, 1, 1, 2, 3])),
+                exceptions: stock
+                    .unaccounted
+                    .iter()
+                    .map(|it| it.number)
+                    .filter(|_| self.rng.once_in(4))
+                    .collect(),
+            }
+        };
+        let rows = vec![StockRow { medicine: self.medicine(), packs: self.rng.below(12) as u16 }];
+        ReportStock { pharmacy, counted, rows, complete: self.rng.once_in(5) }
+    }
+
+    /// Picks a future slot of this kind of service, or occasionally any place.
+    fn slot_of(&mut self, kind: ServiceKind) -> Place {
+        let agendas = self.model.agendas.iter().filter(|(_, it)| {
+            it.last_start() > self.now && self.model.services[&it.service].profile.kind == kind
+        });
+        let slots = agendas.flat_map(|(&agenda, it)| {
+            (0..it.slot_count().min(4) as u16).map(move |index| SlotId { agenda, index })
+        });
+        let slot = self.rng.pick(&slots.collect::<Vec<_>>()).filter(|_| !self.rng.once_in(12));
+        slot.map_or_else(|| self.pick_place(), Place::Slot)
+    }
+
+    fn study_operation(&mut self) -> (Role, Operation) {
+        let id: StudyId = self.pick_id(&self.model.care.studies, |_| true);
+        let (old, kind) = (self.model.care.studies.get(&id), self.rng.below(12));
+        let operation = match (kind, old) {
+            (0, _) => {
+                Operation::CancelStudy(CancelStudy { study: id, with_visit: self.rng.once_in(2) })
+            }
+            (1 | 2, Some(old)) => Operation::Fulfil(Fulfil { commitment: old.booking }),
+            (3, Some(old)) => {
+                let ended = Some(ledger::model::Ending::Fulfilled);
+                Operation::Correct(Correct {
+                    commitment: old.booking,
+                    ended,
+                    reason: self.reason(),
+                })
+            }
+            _ => {
+                let old = old.filter(|_| kind < 8);
+                let place_of = |id| self.model.commitments.get(&id).map(|it| it.place);
+                let kept = [
+                    old.and_then(|it| place_of(it.booking)),
+                    old.and_then(|it| place_of(it.visit)),
+                ];
+                let [study, visit] = kept.map(|place| place.filter(|_| self.rng.once_in(2)));
+                Operation::BookStudy(BookStudy {
+                    person: old
+                        .map(|it| it.person)
+                        .filter(|_| !self.rng.once_in(10))
+                        .unwrap_or_else(|| self.random_person()),
+                    study: study.unwrap_or_else(|| self.slot_of(LABORATORY)),
+                    visit: visit.unwrap_or_else(|| self.slot_of(CLINIC)),
+                    result_seconds: self.rng.one_of([0, 0, 0, 0, 60, 60, 600, u32::MAX]),
+                    replaces: (kind < 7).then_some(id),
+                })
+            }
+        };
+        (Role::Operator, operation)
+    }
+
+    fn document_operation(&mut self) -> Operation {
+        let care = &self.model.care;
+        let document: DocumentId = self.pick_id(&care.documents, |_| true);
+        let request: DocumentRequestId = self.pick_id(&care.requests, |_| true);
+        let (person, reader, hash) =
+            (self.random_person(), self.nearby_facility(), [self.rng.below(24) as u8; 32]);
+        let record = care.requests.get(&request);
+        match self.rng.below(20) {
+            0..6 => {
+                let (kind, date) =
+                    (self.rng.one_of(DocumentKind::ALL), Day(self.rng.below(9) as u16));
+                Operation::PublishDocument(PublishDocument {
+                    person,
+                    custodian: reader,
+                    kind,
+                    date,
+                    hash,
+                })
+            }
+            6 => Operation::RemoveDocument(RemoveDocument { document }),
+            7 => Operation::ReadDocuments(ReadDocuments { person, reader }),
+            8..12 => {
+                let person = care.documents.get(&document).map_or(person, |it| it.person);
+                Operation::RequestDocument(RequestDocument { document, person, reader })
+            }
+            12..15 => {
+                let key =
+                    record.and_then(|it| self.model.facilities[&it.reader].envelope_keys.last());
+                let key = key.filter(|_| !self.rng.once_in(6));
+                let sealed_to = key.map_or(Fingerprint([99; 8]), |key| key.fingerprint);
+                let sealed = Sealed::new(&hash).expect("the envelope's size is within limits");
+                Operation::SendDocument(SendDocument { request, hash, sealed, sealed_to })
+            }
+            15..18 => {
+                let hash = record.and_then(|it| it.envelope.as_ref()).map_or(hash, |it| it.hash);
+                Operation::FetchDocument(FetchDocument { request, hash })
+            }
+            18 => Operation::DeclineDocument(DeclineDocument { request }),
+            _ => Operation::CloseDocumentRequest(CloseDocumentRequest { request }),
+        }
+    }
+}

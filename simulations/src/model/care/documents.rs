@@ -1,0 +1,162 @@
+//! The document index, and requests for documents.
+
+use crate::model::Model;
+use ledger::limits::{
+    DOCUMENT_DUE_SECONDS, DOCUMENT_READERS_MAX, DOCUMENT_REQUEST_SECONDS,
+    DOCUMENT_REQUESTS_PER_PERSON_MAX, DOCUMENTS_PER_PERSON_MAX,
+};
+use ledger::model::{
+    Action, Document, DocumentId, DocumentReader, DocumentRequest, DocumentRequestId,
+    DocumentSource, Envelope, EnvelopeKey, FacilityId, Purpose,
+};
+use ledger::operations::{
+    FetchDocument, PublishDocument, ReadDocuments, RequestDocument, SendDocument,
+};
+use ledger::{Done, Limit, Rejection};
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+impl Model {
+    pub(super) fn publish_document(&mut self, new: &PublishDocument) -> Result<Done, Rejection> {
+        let PublishDocument { person, custodian, kind, date, hash } = new.clone();
+        self.require_open_facility(custodian)?;
+        self.facility_basis(person, custodian, Action::Disclose, Purpose::Records)?;
+        let person = self.resolve_person(person)?;
+        let mut own = self.care.documents.clone();
+        own.retain(|_, it| self.is_same_person(it.person, person));
+        let same = own.iter().find(|(_, it)| it.custodian == custodian && it.hash == hash);
+        if same.is_none() && own.len() >= DOCUMENTS_PER_PERSON_MAX {
+            let count = |at| own.values().filter(|it| it.custodian == at).count();
+            let order = own.iter().map(|(id, it)| (Reverse(count(it.custodian)), it.date, *id));
+            order.min().map(|(.., id)| self.remove_document(id)).transpose()?;
+        }
+        let (id, readers) = match same {
+            Some((id, old)) => (*id, old.readers.clone()),
+            None => (self.care.next_id(2), Vec::new()),
+        };
+        let published = self.moment;
+        self.care
+            .documents
+            .insert(id, Document { person, custodian, kind, date, hash, published, readers });
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    pub(super) fn remove_document(&mut self, document: DocumentId) -> Result<(), Rejection> {
+        self.care.documents.remove(&document).ok_or(Rejection::UnknownDocument)?;
+        self.care.requests.retain(|_, it| it.source != DocumentSource::Indexed { document });
+        Ok(())
+    }
+
+    pub(super) fn read_documents(&self, read: &ReadDocuments) -> Result<(), Rejection> {
+        self.facility_basis(read.person, read.reader, Action::Disclose, Purpose::Records).map(drop)
+    }
+
+    /// Checks the legal basis of a request. A document leaves its institution only with a consent
+    /// or an order, even if the reader's institution covers the patient.
+    fn check_passing(&self, request: &DocumentRequest) -> Result<(), Rejection> {
+        let (from, to) =
+            (self.institution_of(request.custodian)?, self.institution_of(request.reader)?);
+        let is_result = matches!(request.source, DocumentSource::StudyResult { .. });
+        let purpose = if is_result { Purpose::ReferralDocuments } else { Purpose::Records };
+        if is_result && from == to {
+            return Ok(());
+        }
+        self.facility_basis(request.person, request.reader, Action::Disclose, purpose)?;
+        let person = self.resolve_person(request.person)?;
+        let is_express = |institution| self.has_express_basis(person, institution, purpose);
+        if from == to || is_express(to) || is_result && is_express(from) {
+            return Ok(());
+        }
+        Err(Rejection::DocumentNeedsConsent { institution: to, purpose })
+    }
+
+    fn reader_keys(&self, reader: FacilityId) -> Result<&[EnvelopeKey], Rejection> {
+        let survivor =
+            self.facility_by_clues.get(&self.facilities[&reader].clues).unwrap_or(&reader);
+        let keys = &self.facilities[survivor].envelope_keys;
+        if keys.is_empty() { Err(Rejection::ReaderKeyMissing) } else { Ok(keys) }
+    }
+
+    pub(super) fn request_document(&mut self, new: &RequestDocument) -> Result<Done, Rejection> {
+        let document = self.care.documents.get(&new.document);
+        let document = document.filter(|it| self.is_same_person(it.person, new.person));
+        let document = document.ok_or(Rejection::UnknownDocument)?;
+        let request = DocumentRequest {
+            person: document.person,
+            source: DocumentSource::Indexed { document: new.document },
+            kind: document.kind,
+            custodian: document.custodian,
+            reader: new.reader,
+            requested: self.moment,
+            due: self.moment.plus_seconds(DOCUMENT_DUE_SECONDS),
+            deadline: self.moment.plus_seconds(DOCUMENT_REQUEST_SECONDS),
+            declined: false,
+            envelope: None,
+        };
+        self.check_passing(&request)?;
+        self.reader_keys(new.reader)?;
+        let own =
+            self.care.requests.iter().filter(|(_, it)| self.is_same_person(it.person, new.person));
+        let id = match own
+            .clone()
+            .find(|(_, it)| it.source == request.source && it.reader == new.reader)
+        {
+            Some((id, old)) if !old.declined => return Ok(Done::Recorded { id: id.0 }),
+            Some((id, _)) => *id,
+            None if own.count() < DOCUMENT_REQUESTS_PER_PERSON_MAX => self.care.next_id(3),
+            None => return Err(Rejection::CareLimitReached { bound: Limit::DocumentRequests }),
+        };
+        self.care.requests.insert(id, request);
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    fn permitted_request(&self, id: DocumentRequestId) -> Result<DocumentRequest, Rejection> {
+        let request = self.care.requests.get(&id).ok_or(Rejection::UnknownDocumentRequest)?;
+        self.check_passing(request).map(|()| request.clone())
+    }
+
+    pub(super) fn send_document(&mut self, send: &SendDocument) -> Result<(), Rejection> {
+        let mut request = self.permitted_request(send.request)?;
+        if !self.reader_keys(request.reader)?.iter().any(|key| key.fingerprint == send.sealed_to) {
+            return Err(Rejection::WrongEnvelopeKey);
+        }
+        let (hash, sealed, attached) = (send.hash, send.sealed.clone(), self.moment);
+        request.envelope = Some(Arc::new(Envelope { hash, sealed, attached, releases: 0 }));
+        request.deadline = request.deadline.max(attached.plus_seconds(DOCUMENT_REQUEST_SECONDS));
+        self.care.requests.insert(send.request, DocumentRequest { declined: false, ..request });
+        Ok(())
+    }
+
+    pub(super) fn fetch_document(&mut self, fetch: &FetchDocument) -> Result<(), Rejection> {
+        let (mut request, at) = (self.permitted_request(fetch.request)?, self.moment);
+        let envelope = request.envelope.as_mut().filter(|it| it.hash == fetch.hash);
+        Arc::make_mut(envelope.ok_or(Rejection::DocumentNotSent)?).releases += 1;
+        request.deadline = request.deadline.min(at.plus_seconds(DOCUMENT_REQUEST_SECONDS));
+        if let DocumentSource::Indexed { document } = request.source
+            && let Some(Document { readers, .. }) = self.care.documents.get_mut(&document)
+        {
+            readers.retain(|it| it.facility != request.reader);
+            readers.push(DocumentReader { facility: request.reader, at });
+            if readers.len() > DOCUMENT_READERS_MAX {
+                readers.remove(0);
+            }
+        }
+        self.care.requests.insert(fetch.request, request);
+        Ok(())
+    }
+
+    pub(super) fn decline_document(&mut self, id: DocumentRequestId) -> Result<(), Rejection> {
+        let request = self.care.requests.get_mut(&id).ok_or(Rejection::UnknownDocumentRequest)?;
+        (request.declined, request.envelope) = (true, None);
+        Ok(())
+    }
+
+    pub(super) fn close_document_request(
+        &mut self,
+        id: DocumentRequestId,
+    ) -> Result<(), Rejection> {
+        self.care.requests.remove(&id).ok_or(Rejection::UnknownDocumentRequest)?;
+        self.care.studies.retain(|_, study| study.result != Some(id));
+        Ok(())
+    }
+}

@@ -1,0 +1,265 @@
+//! Prescription lines, their reservations and their handovers.
+
+use super::stock::reserved_at;
+use crate::model::{Model, ModelMutant};
+use ledger::limits::{
+    CANDIDATES_MAX, CORRECTION_WINDOW_SECONDS, LINE_DAYS_MAX, LINE_PACKS_MAX, LINE_PAUSE_SECONDS,
+    LINES_PER_PERSON_MAX, RESERVATION_SECONDS,
+};
+use ledger::model::{
+    Action, Day, Dispensing, FacilityId, Line, LineId, LineStatus, Moment, Notice, PersonId,
+    Purpose, Reservation, Supply,
+};
+use ledger::operations::{
+    Dispense, EnterLine, RecordLineNotice, ReleaseLine, ReserveLine, UndoDispense,
+};
+use ledger::{Done, Limit, Rejection};
+use std::sync::Arc;
+
+impl Model {
+    fn line_mut(&mut self, id: LineId) -> &mut Line {
+        self.care.lines.get_mut(&id).expect("the line exists")
+    }
+
+    fn open_line(&self, id: LineId) -> Result<Line, Rejection> {
+        let line = self.care.lines.get(&id).ok_or(Rejection::UnknownLine)?;
+        self.check_named_person(Some(line.person))?;
+        let is_open = line.status == LineStatus::Open && self.moment < line.expires;
+        if is_open { Ok(line.clone()) } else { Err(Rejection::LineClosed) }
+    }
+
+    fn lines_of(&self, person: PersonId) -> Vec<(LineId, Line)> {
+        let all = self.care.lines.clone().into_iter();
+        all.filter(|(_, line)| self.is_same_person(line.person, person)).collect()
+    }
+
+    pub(super) fn enter_line(&mut self, new: &EnterLine) -> Result<Done, Rejection> {
+        let latest = Day(Day::from_moment(self.moment).0 + LINE_DAYS_MAX + 2).start();
+        let is_timely = self.moment < new.expires && new.expires <= latest;
+        if new.packs == 0 || new.packs > LINE_PACKS_MAX || !is_timely {
+            return Err(Rejection::OutOfBounds { bound: Limit::LineTerms });
+        }
+        let issuer = self.require_open_facility(new.issuer)?.profile.clone();
+        self.check_dispensable(new.medicine)?;
+        let person = self.resolve_person(new.person)?;
+        self.check_alive(Some(person))?;
+        self.facility_basis(person, new.issuer, Action::Book, Purpose::Prescription)?;
+        let own = self.lines_of(person);
+        let same = own.iter().find(|(_, it)| it.medicine == new.medicine && it.folio == new.folio);
+        let (id, supplies, notices) = match same {
+            Some((id, old))
+                if old.status == LineStatus::Cancelled && old.supplied() < new.packs =>
+            {
+                (*id, old.supplies.clone(), old.notices)
+            }
+            Some((id, _)) => return Err(Rejection::LineExists { line: id.0 }),
+            None if own.len() < LINES_PER_PERSON_MAX => (self.care.next_id(1), Vec::new(), 0),
+            None => return Err(Rejection::CareLimitReached { bound: Limit::Lines }),
+        };
+        let line = Line {
+            person,
+            medicine: new.medicine,
+            packs: new.packs,
+            folio: new.folio.clone(),
+            issuer: new.issuer,
+            near: issuer.position,
+            state: (issuer.municipality / 1_000) as u8,
+            entered: self.moment,
+            expires: new.expires,
+            status: LineStatus::Open,
+            reservation: None,
+            supplies,
+            paused_until: Moment::ZERO,
+            notice: Notice::None,
+            notices,
+        };
+        self.care.lines.insert(id, line);
+        self.touch_details(Some(person));
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    /// Moves a line's reservation to a pharmacy, or enlarges the one that it has there.
+    pub(super) fn reserve_packs(
+        &mut self,
+        id: LineId,
+        pharmacy: FacilityId,
+    ) -> Result<(), Rejection> {
+        let line = self.care.lines[&id].clone();
+        let own = reserved_at(&line, pharmacy);
+        let packs =
+            line.owed().min(own.saturating_add(self.available_packs(pharmacy, line.medicine)));
+        if packs == own {
+            return Err(Rejection::NoStock);
+        }
+        let basis =
+            match self.facility_basis(line.person, pharmacy, Action::Book, Purpose::Prescription) {
+                Err(_) if self.has_mutant(ModelMutant::PharmacyNeedsNoBasis) => None,
+                basis => basis?,
+            };
+        let deadline = line.expires.min(self.moment.plus_seconds(RESERVATION_SECONDS));
+        self.release_packs(id);
+        self.set_reservation(id, Some(Reservation { pharmacy, packs, deadline, basis }));
+        self.touch_details(Some(line.person));
+        Ok(())
+    }
+
+    pub(super) fn release_packs(&mut self, id: LineId) {
+        let Line { reservation: Some(old), medicine, .. } = self.care.lines[&id].clone() else {
+            return;
+        };
+        self.care.freed.insert((old.pharmacy, medicine));
+        self.set_reservation(id, None);
+    }
+
+    fn set_reservation(&mut self, id: LineId, reservation: Option<Reservation>) {
+        let line = self.line_mut(id);
+        (line.reservation, line.notice) = (reservation.map(Arc::new), Notice::Pending);
+        line.notices += 1;
+    }
+
+    pub(super) fn reserve_line(&mut self, operation: &ReserveLine) -> Result<Done, Rejection> {
+        if operation.pharmacies.is_empty() || operation.pharmacies.len() > CANDIDATES_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Candidates });
+        }
+        self.check_dispensable(self.open_line(operation.line)?.medicine)?;
+        let mut rejections = Vec::new();
+        for pharmacy in &operation.pharmacies {
+            match self.reserve_packs(operation.line, *pharmacy) {
+                Ok(()) => return Ok(Done::Facility(*pharmacy)),
+                Err(rejection) => rejections.push(rejection),
+            }
+        }
+        Err(rejections
+            .into_iter()
+            .find(|it| *it != Rejection::NoStock)
+            .unwrap_or(Rejection::NoStock))
+    }
+
+    pub(super) fn release_line(&mut self, operation: &ReleaseLine) -> Result<(), Rejection> {
+        let line = self.open_line(operation.line)?;
+        let at = line.reservation.map(|it| it.pharmacy);
+        let at = at.filter(|at| operation.out_of_stock.is_none_or(|named| named == *at));
+        let at = at.ok_or(Rejection::NotReserved)?;
+        self.release_packs(operation.line);
+        if operation.out_of_stock.is_some() {
+            let packs = self.reserved_packs(at, line.medicine);
+            self.care.pharmacies.entry(at).or_default().set_packs(line.medicine, packs);
+        } else {
+            self.line_mut(operation.line).paused_until =
+                self.moment.plus_seconds(LINE_PAUSE_SECONDS);
+        }
+        Ok(())
+    }
+
+    pub(super) fn cancel_line(&mut self, id: LineId) -> Result<(), Rejection> {
+        self.open_line(id)?;
+        self.release_packs(id);
+        self.line_mut(id).status = LineStatus::Cancelled;
+        Ok(())
+    }
+
+    pub(crate) fn cancel_lines_of(&mut self, person: PersonId) {
+        for (id, _) in self.lines_of(person).iter().filter(|(_, it)| it.status == LineStatus::Open)
+        {
+            self.release_packs(*id);
+            self.line_mut(*id).status = LineStatus::Cancelled;
+        }
+    }
+
+    pub(super) fn dispense(&mut self, operation: &Dispense) -> Result<(), Rejection> {
+        let (Dispense { line: id, pharmacy, packs, collector }, at) =
+            (operation.clone(), self.moment);
+        if packs == 0 {
+            return Err(Rejection::OutOfBounds { bound: Limit::LineTerms });
+        }
+        let line = self.open_line(id)?;
+        let reservation =
+            line.reservation.as_deref().filter(|it| it.pharmacy == pharmacy && at < it.deadline);
+        let reservation = *reservation.ok_or(Rejection::NotReserved)?;
+        let too_many = Rejection::TooManyPacks { packs: reservation.packs.into() };
+        let beyond = self.has_mutant(ModelMutant::SuppliedBeyondReservation).then_some(0);
+        let rest = reservation.packs.checked_sub(packs).or(beyond).ok_or(too_many)?;
+        self.check_dispensable(line.medicine)?;
+        let represents = |id| {
+            self.valid_representations().iter().any(|it| {
+                self.is_same_person(it.person, line.person)
+                    && self.is_same_person(it.representative, id)
+            })
+        };
+        if collector.is_some_and(|id| !self.is_same_person(id, line.person) && !represents(id)) {
+            return Err(Rejection::NotRepresented);
+        }
+        self.facility_basis(line.person, pharmacy, Action::Receive, Purpose::Prescription)?;
+
+        let (stock, medicine) = (self.care.pharmacies.entry(pharmacy).or_default(), line.medicine);
+        stock.last_number += 1;
+        let number = stock.last_number;
+        stock.set_packs(medicine, stock.packs(medicine).saturating_sub(packs));
+        stock.unaccounted.push(Dispensing { number, medicine, packs, at });
+        let line = self.line_mut(id);
+        line.supplies.push(Supply { pharmacy, number, packs, at });
+        line.reservation = (rest > 0).then(|| Arc::new(Reservation { packs: rest, ..reservation }));
+        line.notice = Notice::None;
+        line.status = if line.owed() == 0 { LineStatus::Supplied } else { LineStatus::Open };
+        Ok(())
+    }
+
+    pub(super) fn undo_dispense(&mut self, operation: &UndoDispense) -> Result<(), Rejection> {
+        let (UndoDispense { line: id, pharmacy, number }, now) = (operation.clone(), self.moment);
+        let line = self.care.lines.get_mut(&id).ok_or(Rejection::UnknownLine)?;
+        let supply = line.supplies.pop_if(|it| {
+            (it.pharmacy, it.number) == (pharmacy, number)
+                && now < it.at.plus_seconds(CORRECTION_WINDOW_SECONDS)
+        });
+        let supply = supply.ok_or(Rejection::NothingToUndo)?;
+        if line.status == LineStatus::Supplied {
+            line.status = LineStatus::Open;
+        }
+        let stock = self.care.pharmacies.entry(pharmacy).or_default();
+        stock.unaccounted.retain(|it| it.number != number);
+        if stock.reported < supply.at {
+            stock.set_packs(line.medicine, stock.packs(line.medicine).saturating_add(supply.packs));
+        }
+        let is_elsewhere = line.reservation.as_ref().is_some_and(|it| it.pharmacy != pharmacy);
+        if !is_elsewhere && self.open_line(id).is_ok() {
+            drop(self.reserve_packs(id, pharmacy));
+        }
+        Ok(())
+    }
+
+    pub(super) fn record_line_notice(
+        &mut self,
+        result: &RecordLineNotice,
+    ) -> Result<(), Rejection> {
+        let line = self.care.lines.get_mut(&result.line).ok_or(Rejection::UnknownLine)?;
+        if line.notice == Notice::Pending && line.notices == result.number {
+            line.notice = if result.delivered { Notice::Delivered } else { Notice::Failed };
+        }
+        Ok(())
+    }
+
+    /// After one of a person's legal bases ends, moves their reservations to another, or ends them.
+    pub(crate) fn recheck_reservations(&mut self, person: PersonId) {
+        for (id, line) in self.lines_of(person) {
+            let Some(old) = line.reservation.filter(|it| it.basis.is_some()) else { continue };
+            match self.facility_basis(person, old.pharmacy, Action::Book, Purpose::Prescription) {
+                Ok(basis) => {
+                    self.line_mut(id).reservation = Some(Arc::new(Reservation { basis, ..*old }))
+                }
+                Err(_) => self.release_packs(id),
+            }
+        }
+    }
+
+    pub(super) fn on_line_due(&mut self, id: LineId) {
+        let line = &self.care.lines[&id];
+        if line.reservation.is_some() && !self.has_mutant(ModelMutant::ReservationNeverLapses) {
+            self.release_packs(id);
+            self.line_mut(id).paused_until = self.moment.plus_seconds(LINE_PAUSE_SECONDS);
+        } else if line.status == LineStatus::Open {
+            self.line_mut(id).status = LineStatus::Expired;
+        } else {
+            self.care.lines.remove(&id);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! Studies, booked together with their consultations.
+
+use crate::model::{Commitment, Model};
+use ledger::limits::{
+    RESULT_RETENTION_SECONDS, RESULT_SECONDS_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
+};
+use ledger::model::{
+    CommitmentId, DocumentRequest, DocumentSource, Moment, PersonId, Place, ServiceKind, Status,
+    Study, StudyId,
+};
+use ledger::operations::{BookStudy, Cancel, CancelStudy, Hold, Terms, Transfer};
+use ledger::{Done, Limit, Rejection};
+
+impl Model {
+    fn live(&self, id: CommitmentId) -> Option<&Commitment> {
+        self.commitments.get(&id).filter(|it| it.status.is_live())
+    }
+
+    fn booking_at(&self, person: PersonId, place: Place) -> Option<CommitmentId> {
+        let mut own = self.commitments.iter().filter(|(_, it)| {
+            it.place == place
+                && matches!(it.status, Status::Booked | Status::Arrived)
+                && it.person.is_some_and(|it| self.is_same_person(it, person))
+        });
+        own.next().map(|(id, _)| *id)
+    }
+
+    fn slot_end(&self, place: Place) -> Moment {
+        let Place::Slot(slot) = place else { return Moment::MAX };
+        self.agendas.get(&slot.agenda).map_or(Moment::MAX, |it| it.shape.slot_end(slot.index))
+    }
+
+    pub(super) fn book_study(&mut self, new: &BookStudy) -> Result<Done, Rejection> {
+        if new.result_seconds > RESULT_SECONDS_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Studies });
+        }
+        let person = self.resolve_person(new.person)?;
+        let old = new
+            .replaces
+            .map(|id| self.care.studies.get(&id).cloned().ok_or(Rejection::UnknownStudy));
+        let old = old.transpose()?;
+        let own = self.care.studies.iter().filter(|(_, it)| self.is_same_person(it.person, person));
+        match &old {
+            Some(old) if !self.is_same_person(old.person, person) => {
+                return Err(Rejection::OtherPerson);
+            }
+            Some(old) if old.result.is_some() => return Err(Rejection::StudyCompleted),
+            None if own.clone().count() >= STUDIES_PER_PERSON_MAX => {
+                return Err(Rejection::CareLimitReached { bound: Limit::Studies });
+            }
+            _ => {}
+        }
+        let service = |place| {
+            if let Place::Slot(slot) = place
+                && self.agendas.get(&slot.agenda).is_some_and(|it| !it.has_slot(slot.index))
+            {
+                return Err(Rejection::UnknownSlot);
+            }
+            let unknown = if matches!(place, Place::Bed(_)) {
+                Rejection::UnknownService
+            } else {
+                Rejection::UnknownAgenda
+            };
+            self.service_of(place).and_then(|id| self.services.get(&id)).ok_or(unknown)
+        };
+        let (lab, clinic) = (service(new.study)?, service(new.visit)?);
+        let specialty = study_kind(new, lab.profile.kind, clinic.profile.kind)?;
+        let ready = self.slot_end(new.study).plus_seconds(new.result_seconds.into());
+        if ready > self.slot_start_or_zero(new.visit) {
+            return Err(Rejection::StudyTooLate { ready });
+        }
+        let booked = self.booking_at(person, new.study);
+        if own.clone().any(|(id, it)| Some(it.booking) == booked && Some(*id) != new.replaces) {
+            return Err(Rejection::SlotTwice { booking: booked.into_iter().collect() });
+        }
+
+        let (performer, orderer, mut after) = (lab.facility, clinic.facility, self.clone());
+        let visit = after.secure_slot(person, new.visit, old.as_ref().map(|it| it.visit))?;
+        let booking = after.secure_slot(person, new.study, old.as_ref().map(|it| it.booking))?;
+        *self = after;
+        let id = new.replaces.unwrap_or_else(|| self.care.next_id(0));
+        let (author, origin) =
+            old.map_or((self.author, self.caller.facility.0), |it| (it.author, it.origin));
+        let (result_seconds, deadline) =
+            (new.result_seconds, self.moment.plus_seconds(STUDY_REVIEW_SECONDS));
+        let study = Study {
+            person,
+            specialty,
+            booking,
+            performer,
+            visit,
+            orderer,
+            result_seconds,
+            author,
+            origin,
+            result: None,
+            deadline,
+        };
+        self.care.studies.insert(id, study);
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    fn secure_slot(
+        &mut self,
+        person: PersonId,
+        place: Place,
+        previous: Option<CommitmentId>,
+    ) -> Result<CommitmentId, Rejection> {
+        match (
+            self.booking_at(person, place),
+            previous.and_then(|id| Some((id, self.live(id)?.status))),
+        ) {
+            (Some(id), _) => {
+                let is_closed = self.commitments[&id].status == Status::Booked
+                    && self.is_blocked(place)
+                    && self.moment < self.slot_end(place);
+                return if is_closed { Err(Rejection::Blocked) } else { Ok(id) };
+            }
+            (None, Some((_, Status::Arrived))) => return Err(Rejection::AlreadyArrived),
+            (None, Some((commitment, _))) => self.transfer(&Transfer {
+                commitment,
+                candidates: vec![place],
+                arrival_seconds: 0,
+            })?,
+            (None, None) => {
+                self.hold(&Hold::with_defaults(vec![place], Terms::Book, Some(person)))?
+            }
+        };
+        self.booking_at(person, place).ok_or(Rejection::Internal)
+    }
+
+    pub(super) fn cancel_study(&mut self, operation: &CancelStudy) -> Result<(), Rejection> {
+        let mut after = self.clone();
+        let study = after.care.studies.remove(&operation.study).ok_or(Rejection::UnknownStudy)?;
+        if study.result.is_some() {
+            return Err(Rejection::StudyCompleted);
+        }
+        for commitment in
+            [Some(study.booking), operation.with_visit.then_some(study.visit)].into_iter().flatten()
+        {
+            if after.live(commitment).is_some() {
+                after.cancel(&Cancel { commitment })?;
+            }
+        }
+        *self = after;
+        Ok(())
+    }
+
+    /// Links the studies of a moved booking to the booking that replaces it.
+    pub(crate) fn move_studies(&mut self, old: CommitmentId, new: CommitmentId) {
+        let Some(service) = self.service_of(self.commitments[&new].place) else { return };
+        let facility = self.services[&service].facility;
+        for study in self.care.studies.values_mut() {
+            if study.booking == old {
+                (study.booking, study.performer) = (new, facility);
+            } else if study.visit == old {
+                (study.visit, study.orderer) = (new, facility);
+            }
+        }
+    }
+
+    fn study_performed_by(&self, booking: CommitmentId) -> Option<(StudyId, Study)> {
+        self.care
+            .studies
+            .iter()
+            .find(|(_, it)| it.booking == booking)
+            .map(|(id, it)| (*id, it.clone()))
+    }
+
+    /// If the fulfilled booking is a study, makes its result due.
+    pub(crate) fn owe_result(&mut self, booking: CommitmentId) {
+        let Some((id, study)) =
+            self.study_performed_by(booking).filter(|(_, it)| it.result.is_none())
+        else {
+            return;
+        };
+        let due = self.moment.plus_seconds(study.result_seconds.into());
+        let visit = self.live(study.visit).map_or(due, |it| self.slot_start_or_zero(it.place));
+        let request = DocumentRequest {
+            person: study.person,
+            source: DocumentSource::StudyResult { study: id },
+            kind: study.specialty.result_kind(),
+            custodian: study.performer,
+            reader: study.orderer,
+            requested: self.moment,
+            due,
+            deadline: due.max(visit).plus_seconds(RESULT_RETENTION_SECONDS),
+            declined: false,
+            envelope: None,
+        };
+        let result = self.care.next_id(3);
+        self.care.requests.insert(result, request);
+        self.care.studies.insert(id, Study { result: Some(result), ..study });
+    }
+
+    /// If a study's completion is undone, forgets the request for its result, unless that was sent.
+    pub(crate) fn forget_unsent_result(&mut self, booking: CommitmentId) {
+        if let Some((id, study)) = self.study_performed_by(booking)
+            && let Some(result) =
+                study.result.filter(|id| self.care.requests[id].envelope.is_none())
+        {
+            self.care.requests.remove(&result);
+            self.care.studies.insert(id, Study { result: None, ..study });
+        }
+    }
+
+    pub(super) fn on_study_due(&mut self, id: StudyId) {
+        let Some(study) = self.care.studies.remove(&id) else { return };
+        if study.result.is_some() || self.live(study.booking).or(self.live(study.visit)).is_some() {
+            let deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
+            self.care.studies.insert(id, Study { deadline, ..study });
+        }
+    }
+}
+
+/// Returns the kind of study, if the two places are the slots of a study and of a consultation.
+fn study_kind(
+    new: &BookStudy,
+    lab: ServiceKind,
+    clinic: ServiceKind,
+) -> Result<ledger::model::Specialty, Rejection> {
+    let are_slots = matches!((new.study, new.visit), (Place::Slot(_), Place::Slot(_)));
+    match (lab, clinic) {
+        (
+            ServiceKind::Outpatient(kind),
+            ServiceKind::Outpatient(other) | ServiceKind::Teleconsultation(other),
+        ) if kind.is_study() && !other.is_study() && are_slots => Ok(kind),
+        _ => Err(Rejection::NotAStudy),
+    }
+}
