@@ -4,6 +4,7 @@ mod support;
 
 mod agent;
 mod browser;
+mod care;
 mod cli;
 mod compatibility;
 mod faults;

@@ -7,6 +7,7 @@ import { absenceTasks } from "./absences.js";
 import { accountTasks } from "./accounts.js";
 import { auditorTasks } from "./auditor.js";
 import { bedBoardTasks } from "./bed-board.js";
+import { followPatient } from "./care.js";
 import { citizenTasks } from "./citizen.js";
 import { clinicTasks } from "./clinics.js";
 import { consentTasks } from "./consents.js";
@@ -31,7 +32,10 @@ for (const script of only ? [true] : [true, false]) {
   test(script ? "with JavaScript" : "without JavaScript", async (context) => {
     /** @param {string} portal */
     async function signIn(portal, viewport = DESKTOP) {
-      const user = await createVisitor(browser, demo.address, { script, viewport });
+      const user = await createVisitor(browser, demo.address, {
+        script,
+        viewport,
+      });
       context.after(user.close);
       await user.open("/");
       await user.expectText("Encuentra una cama o una cita", "front");
@@ -77,6 +81,7 @@ const stories = {
   "a patient's whole day, with JavaScript": (context) => liveWholeDay(context, browser, true),
   "a patient's whole day, without JavaScript": (context) => liveWholeDay(context, browser, false),
   "a new demo shows a country at work": (context) => visitSamples(context, browser),
+  "studies, medicines and documents follow a patient": (context) => followPatient(context, browser),
 };
 for (const [name, story] of Object.entries(stories)) {
   if (!only || name.match(only)) test(name, story);

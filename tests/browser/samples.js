@@ -12,7 +12,7 @@ const SAMPLE_NAME = /\p{Lu}\p{Ll}+ (Ejemplo|Muestra|Prueba)/u.source;
  * Reloads a page until it has a text, because the cases are still being created.
  * @param {Visitor} user @param {RegExp} text
  */
-async function reloadUntil(user, text, name = "") {
+export async function reloadUntil(user, text, name = "") {
   const found = user.page.locator("main").filter({ hasText: text });
   for (const until = Date.now() + 60_000; !(await found.count()) && Date.now() < until; ) {
     await user.page.waitForTimeout(300);

@@ -5,14 +5,15 @@
 
 mod appointments;
 mod beds;
+mod care;
 mod catalogue;
 mod examples;
-mod http;
+pub mod http;
 mod interop;
 mod publishing;
 mod referrals;
 mod requests;
-mod world;
+pub mod world;
 
 macro_rules! scenarios {
     ($($module:ident::$name:ident,)*) => {
@@ -39,4 +40,5 @@ scenarios! {
     beds::bed_reports_never_offer_a_missing_bed,
     referrals::referral_is_offered_answered_and_withdrawn,
     publishing::only_public_free_slots_are_published,
+    care::studies_medicines_and_documents_are_written_and_found,
 }

@@ -14,7 +14,7 @@ pub fn capability_statement_matches_what_is_served(world: &World) {
     let statement = world.anonymous().get("metadata").ok();
     assert_eq!(statement["fhirVersion"], "4.0.1");
     let (rest, caller) = (&statement["rest"][0], &world.operator);
-    assert_eq!(items(&rest["resource"]).len(), 12);
+    assert_eq!(items(&rest["resource"]).len(), 15);
     let unlisted = [json!({ "type": "Practitioner" }), json!({ "type": "Encounter" })];
     for resource in items(&rest["resource"]).iter().chain(&unlisted) {
         let kind = text(&resource["type"]);
@@ -74,8 +74,7 @@ fn assert_search_parameters(caller: &Caller, resource: &Value) {
             ("Consent", "status") => format!("patient={}", uuid::Uuid::max()),
             _ => String::new(),
         };
-        let expected = if name.ends_with("identifier")
-            && ["Patient", "Appointment", "Consent"].contains(&kind)
+        let expected = if name == "patient.identifier" || (kind, name) == ("Patient", "identifier")
         {
             "CURP"
         } else {

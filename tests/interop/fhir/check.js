@@ -65,7 +65,7 @@ async function bookAndCancel() {
   for await (const page of client.searchResourcePages("Location", { _count: 2 })) {
     locations.push(...page);
   }
-  assert.equal(locations.length, 5);
+  assert.equal(locations.length, 8);
   console.log("ok: Medplum's client found, held, booked and cancelled");
 }
 

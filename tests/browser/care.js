@@ -1,0 +1,224 @@
+// One patient's journeys with a medicine, a study and a document, in a demo with its sample cases.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { binary, startDemo } from "./demo.js";
+import { readMessage } from "./messages.js";
+import { reloadUntil } from "./samples.js";
+import { CURP } from "./steps.js";
+import { createVisitor, DESKTOP, PHONE } from "./visitor.js";
+
+/**
+ * @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./demo.js").Demo} Demo
+ * @typedef {Record<"citizen" | "desk" | "ward" | "operator", Visitor> & {demo: Demo}} Journey
+ */
+
+/** @param {Visitor} user @param {string} text */
+const upload = (user, text) =>
+  user.page.setInputFiles("[name=file]:visible", {
+    name: "a.csv",
+    mimeType: "text/plain",
+    buffer: Buffer.from(text),
+  });
+
+/** Opens one of the sample citizen's lists. @param {Visitor} staff @param {string} path */
+async function openPatient(staff, path) {
+  await staff.open(path);
+  await staff.page.locator("#patient").focus();
+  await staff.submit(CURP);
+}
+
+/**
+ * Downloads a sealed document, and opens it with the command that the page shows.
+ * @param {Visitor} staff @param {Demo} demo
+ */
+async function fetchAndOpen(staff, demo) {
+  await staff.tabTo("Descargar cifrado");
+  const [file] = await Promise.all([
+    staff.page.waitForEvent("download"),
+    staff.page.keyboard.press("Enter"),
+  ]);
+  await file.saveAs(join(demo.data, file.suggestedFilename()));
+  const shown = await staff.page.locator("code").first().innerText();
+  const [, ...words] = shown.replace("KEY", "logins/envelope.key").split(" ");
+  const flags = ["--cluster", "cluster.toml", "--author", "facility:2"];
+  execFileSync(binary, [...words, ...flags], { cwd: demo.data });
+  return readFileSync(join(demo.data, "FILE"), "utf8");
+}
+
+/** @param {Journey} journey */
+async function collectMedicine({ citizen, ward, operator, demo }) {
+  await operator.activate("Desabasto");
+  await operator.expectText(/Insulina de muestra.*6\s*12/, "operator-shortages");
+  await ward.activate("Farmacia y estudios");
+  await ward.expectText(/Apartados aquí 1.*aún pendientes 6/, "ward-counter");
+  await openPatient(ward, "/web/ward/medicines");
+  await ward.page.fill("[name=folio]", "R-100");
+  await ward.page.fill("[name=packs]", "3");
+  await ward.page.fill("[name=medicine]", "sedante");
+  await ward.activate("Registrar y buscar existencias");
+  await ward.expectText(/controlado/, "ward-medicines");
+  await ward.page.fill("[name=medicine]", "ejemplol");
+  await ward.activate("Registrar y buscar existencias");
+  await ward.expectText(/En espera de existencias.*Envases pendientes: 3 de 3/);
+  const title = `Medicamento n.º ${ward.id()}`;
+
+  await ward.open("/web/ward/stock");
+  await upload(ward, "clave,existencia\n999.000.0002.00,dos\n");
+  await ward.activate("Reportar existencias");
+  await ward.expectText(/línea 2/i, "ward-stock");
+  await upload(ward, "clave,existencia\n999.000.0002.00,2\n");
+  await ward.activate("Reportar existencias");
+  await ward.expectText("Se reportaron las existencias");
+  const message = await readMessage(
+    demo,
+    new RegExp(`n.º ${title.split(" ").pop()} está apartado`),
+  );
+  assert.doesNotMatch(message, /Ejemplol|999\.000/);
+  const code = message.match(/código: (\d{6})/)?.[1] ?? assert.fail(message);
+
+  await citizen.activate("Medicamentos");
+  await citizen.expectText("Ejemplol", "citizen-medicines");
+  await citizen.activate(title);
+  await citizen.activate("Liberar el apartado");
+  await citizen.activate("Apartar aquí");
+  await citizen.expectText(new RegExp(`Envases apartados: 2.*${code}`), "citizen-line");
+
+  await ward.open("/web/ward/medicines");
+  await ward.submit(code);
+  await ward.activate("Entregar");
+  await ward.expectText("Envases pendientes: 1 de 3", "ward-line");
+  await ward.activate("Deshacer");
+  await ward.page.fill("[name=proof]", CURP);
+  await ward.page.fill("[name=packs]", "1");
+  await ward.activate("Entregar");
+  await citizen.page.reload();
+  await citizen.expectText(/Envases pendientes: 2 de 3.*Envases apartados: 1/);
+}
+
+/** @param {Journey} journey */
+async function bookStudy({ citizen, desk, ward, demo }) {
+  // Open the laboratory around the clock, so that the patient can arrive for its first slots.
+  const service = `${(await demo.call("ward", "caller")).facility}/services/laboratory`;
+  const shifts = [{ weekdays: [1, 2, 3, 4, 5, 6, 7], slotMinutes: 60, onHolidays: true }];
+  await demo.call("ward", `${service}/schedule:publish`, {
+    shifts,
+    horizonDays: 30,
+    strand: true,
+  });
+  await citizen.open("/web/citizen/");
+  await citizen.activate("Estudios");
+  await citizen.page.selectOption("[name=kind]", "49");
+  await citizen.page.selectOption("[name=visit]", {
+    label: "Medicina familiar",
+  });
+  await citizen.expectText("No hay estudios", "citizen-studies");
+  await citizen.activate("Buscar horarios");
+  await citizen.expectText("Horarios con tiempo para el resultado", "citizen-study-search");
+  await citizen.activate("Agendar estos horarios");
+  await citizen.expectText("agendado", "citizen-study");
+  const path = `studies/${citizen.id()}?consistency.linearizable=true`;
+  const title = `estudio n.º ${citizen.id()}`;
+
+  const { slotStartTime, slotEndTime } = (await demo.call("ward", path)).study.booking;
+  await demo.call("ward", "slots:block", {
+    window: {
+      service,
+      startTime: slotStartTime,
+      endTime: slotEndTime,
+      blocked: true,
+    },
+  });
+  await desk.open("/web/desk/studies");
+  await desk.expectText(new RegExp(`Por reagendar.*${title}.*Se cerró un horario`), "desk-studies");
+  await desk.activate(title);
+  await desk.activate("Agendar estos horarios");
+  await desk.expectText("agendado");
+
+  const { name } = (await demo.call("ward", path)).study.booking;
+  for (const step of ["recordArrival", "recordFulfilment"])
+    await demo.call("ward", `${name}:${step}`, {});
+  await ward.open("/web/ward/studies");
+  await ward.activate(title);
+  await ward.expectText("resultado pendiente", "ward-study");
+  await upload(ward, "Resultado de muestra");
+  await ward.activate("Cifrar y enviar");
+  await desk.page.reload();
+  assert.equal(await fetchAndOpen(desk, demo), "Resultado de muestra");
+  await desk.expand("Cerrar la solicitud");
+  await citizen.page.reload();
+  await citizen.expectText("resultado recibido");
+  await desk.activate("Sí, ya no lo necesitamos");
+}
+
+/** @param {Journey} journey */
+async function shareDocument({ citizen, desk, demo }) {
+  await openPatient(desk, "/web/desk/documents");
+  await desk.expectText(/nota de egreso.*solo.*consentimiento/i, "desk-documents");
+  await desk.activate("Solicitar", '.rows > li:has-text("nota de egreso")');
+  await reloadUntil(desk, /Descargar cifrado/);
+  assert.match(await fetchAndOpen(desk, demo), /^Nota de egreso de muestra/);
+  await desk.expand("Agregar un documento al índice");
+  await upload(desk, "Resumen de muestra");
+  await desk.activate(/^Agregar$/);
+  await desk.expectText("Índice de documentos 3");
+
+  await citizen.open("/web/citizen/");
+  await citizen.activate("Documentos");
+  await citizen.expectText(/Índice de documentos 3.*Lo descargó el/, "citizen-documents");
+  await citizen.expand("Retirar del índice", '.rows > li:has-text("resumen clínico")');
+  await citizen.activate("Sí, retirarlo");
+  await citizen.expectText("Índice de documentos 2");
+
+  const { institutionCode } = await demo.call("desk", "caller");
+  const { facilities } = await demo.call("operator", "facilities?page_size=200");
+  const clues = facilities
+    .map((/** @type {{name: string}} */ it) => it.name.split("/")[1])
+    .find((/** @type {string} */ it) => it.slice(2, 5) !== institutionCode);
+  const list = () =>
+    fetch(`${demo.address}/v1/documents:get`, {
+      method: "POST",
+      headers: { authorization: `Bearer ${demo.issueToken("desk:81", clues)}` },
+      body: JSON.stringify({ person: { curp: CURP.replaceAll("-", "") } }),
+    });
+  assert.equal((await list()).status, 403);
+  await citizen.expand("Consentimiento para otra institución");
+  await citizen.page.selectOption("[name=institution]", clues.slice(2, 5));
+  await citizen.activate(/./, "details[open] .actions");
+  await citizen.expectText("Se registró el consentimiento");
+  assert.equal((await (await list()).json()).documents.length, 2);
+}
+
+/**
+ * @param {import("node:test").TestContext} context
+ * @param {import("playwright-core").Browser} browser
+ */
+export async function followPatient(context, browser) {
+  const demo = await startDemo({ sampleCases: true });
+  context.after(demo.stop);
+  /** @param {string} portal */
+  async function signIn(portal, viewport = DESKTOP) {
+    const user = await createVisitor(browser, demo.address, { viewport });
+    context.after(user.close);
+    await user.open("/");
+    await user.activate(portal);
+    return user;
+  }
+  const citizen = await signIn("Mis citas", PHONE);
+  // The documents are the last samples that the demo creates.
+  await citizen.open("/web/citizen/documents");
+  await reloadUntil(citizen, /Índice de documentos 2/);
+  await citizen.open("/web/citizen/");
+  const journey = {
+    demo,
+    citizen,
+    desk: await signIn("Mesa de referencia"),
+    ward: await signIn("Camas del hospital"),
+    operator: await signIn("Sala de situación"),
+  };
+  await context.test("a medicine is reserved and collected", () => collectMedicine(journey));
+  await context.test("a study is rebooked and its result arrives", () => bookStudy(journey));
+  await context.test("a document is fetched and shared", () => shareDocument(journey));
+}

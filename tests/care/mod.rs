@@ -1,0 +1,6 @@
+//! Studies, medicines and documents, against real servers with token authentication.
+
+mod documents;
+mod medicines;
+pub mod network;
+mod studies;

@@ -1,0 +1,124 @@
+//! A study and the consultation that needs it, from the search to the result.
+
+use super::network::{
+    FOREIGN, HOME, OWN, act, assert_rejected, cli, consent, facility, publish_key, read, received,
+    revoke, start, sync, write,
+};
+use crate::fhir::http::{Caller, Response, items, text};
+use crate::support::wait::wait_until;
+use serde_json::{Value, json};
+
+fn pairs(caller: &Caller, mut search: Value) -> Vec<Value> {
+    search["consistency"] = json!({ "linearizable": true });
+    items(&caller.post("/v1/studies:search", &search).ok()["options"]).to_vec()
+}
+
+/// Returns the pairs of a scan and a cardiology consultation.
+fn new_pairs(caller: &Caller, person: &str, result: &str) -> Vec<Value> {
+    let near = json!({ "latitude": 18.0, "longitude": -96.0 });
+    let visit = json!({ "specialty": "SPECIALTY_CARDIOLOGY" });
+    let need = json!({ "outpatient": visit, "near": near, "radiusMetres": 30_000 });
+    let search = json!({
+        "specialty": "SPECIALTY_CT", "visitNeed": need, "person": { "number": person },
+        "resultDuration": result,
+    });
+    pairs(caller, search)
+}
+
+fn book(caller: &Caller, person: &str, pair: &Value, mut more: Value) -> Response {
+    more["person"] = json!({ "number": person });
+    more["studyPlace"] = pair["study"]["place"].clone();
+    more["visitPlace"] = pair["visit"]["place"].clone();
+    caller.post("/v1/studies:book", &more)
+}
+
+fn status(caller: &Caller, study: &Value) -> String {
+    text(&read(caller, study).ok()["study"]["status"]).replace("STUDY_STATUS_", "")
+}
+
+#[tokio::test]
+async fn both_slots_are_booked_or_neither_and_a_broken_scanner_gets_a_new_pair() {
+    let world = start().await;
+    let (desk, (person, citizen)) = (world.staff("desk:1", HOME), world.citizen(1));
+    let ((other, neighbour), day) = (world.citizen(2), json!({ "resultDuration": "86400s" }));
+    let found = new_pairs(&citizen, &person, "86400s");
+    assert!(found.iter().all(|it| it["study"]["facility"] == facility(OWN)), "{found:?}");
+    assert!(found.iter().all(|it| text(&it["readyTime"]) <= text(&it["visit"]["startTime"])));
+    let slow = json!({ "resultDuration": "864000s" });
+    assert_rejected(&book(&citizen, &person, &found[0], slow), "STUDY_TOO_LATE");
+    let swapped = json!({ "study": found[0]["visit"], "visit": found[0]["study"] });
+    assert_eq!(book(&citizen, &person, &swapped, day.clone()).status, 400);
+    let study = book(&citizen, &person, &found[0], day.clone()).ok()["study"].clone();
+    assert_eq!(read(&neighbour, &study).status, 403);
+
+    // The scan is taken, so the free consultation must stay free.
+    let mut late = new_pairs(&desk, &other, "86400s").remove(0);
+    let free = std::mem::replace(&mut late["study"], found[0]["study"].clone());
+    assert_rejected(&book(&desk, &other, &late, day), "TAKEN");
+    let again = &new_pairs(&desk, &other, "86400s")[0];
+    assert_eq!(
+        [&again["study"]["place"], &again["visit"]["place"]],
+        [&free["place"], &late["visit"]["place"]]
+    );
+
+    let scan = &found[0]["study"];
+    let window = json!({
+        "service": scan["service"], "startTime": scan["startTime"], "endTime": scan["endTime"],
+        "blocked": true,
+    });
+    world.staff("facility:2", OWN).post("/v1/slots:block", &json!({ "window": window })).ok();
+    assert_eq!(status(&desk, &study), "SLOT_CLOSED");
+    for booking in [&study["booking"], &study["visit"]] {
+        assert_eq!(read(&citizen, booking).ok()["commitment"]["studyNeedsRebooking"], true);
+    }
+    // A desk changes a booking that it did not make only while it names the patient.
+    let desk = desk.with("x-cupo-person", &person);
+    let offered = pairs(&desk, json!({ "study": study["name"] })).remove(0);
+    let moved = book(&desk, &person, &offered, json!({ "replaces": study["name"] })).ok();
+    assert_eq!(status(&citizen, &study), "BOOKED");
+    assert_eq!(moved["study"]["booking"]["slotStartTime"], free["startTime"]);
+    assert_ne!(
+        read(&citizen, &study["visit"]).ok()["commitment"]["status"],
+        study["visit"]["status"]
+    );
+
+    act(&citizen, &study, "cancel", &json!({})).ok();
+    let visit = read(&citizen, &moved["study"]["visit"]).ok();
+    assert_eq!(visit["commitment"]["status"], "COMMITMENT_STATUS_BOOKED");
+}
+
+#[tokio::test]
+async fn overdue_result_is_listed_and_crosses_institutions_only_with_consent() {
+    let world = start().await;
+    let (desk, (person, citizen)) = (world.staff("desk:1", HOME), world.citizen(1));
+    consent(&citizen, &person, &["AVAILABILITY", "BOOKING"]);
+    let found = new_pairs(&desk, &person, "1s");
+    let pair = found.iter().find(|it| it["study"]["facility"] == facility(FOREIGN));
+    let terms = json!({ "resultDuration": "1s" });
+    let study = book(&desk, &person, pair.expect("it is offered"), terms).ok()["study"].clone();
+    let scan = wire::names::last_segment(text(&study["booking"]["name"]));
+    for step in ["arrive", "fulfil"] {
+        cli(&world, &format!("booking {step} {scan} --author facility:3")).expect_success();
+    }
+    assert_rejected(&act(&desk, &study, "cancel", &json!({})), "STUDY_COMPLETED");
+    let overdue = json!({ "statuses": ["STUDY_STATUS_RESULT_OVERDUE"] });
+    for staff in [&desk, &world.staff("facility:3", FOREIGN)] {
+        let listed = || staff.post("/v1/studies:list", &overdue).ok();
+        wait_until("it is overdue", async || listed()["studies"][0]["name"] == study["name"]).await;
+    }
+
+    publish_key(&world, HOME);
+    let number = wire::names::last_segment(text(&study["name"]));
+    write(&world, &format!("{FOREIGN}/study-{number}.txt"), "Informe de muestra");
+    sync(&world, FOREIGN).expect_success();
+    assert_eq!(status(&desk, &study), "RESULT_OVERDUE", "a consent to book does not cover results");
+    let given = consent(&citizen, &person, &["REFERRAL_DOCUMENTS"]);
+    sync(&world, FOREIGN).expect_success();
+    assert_eq!(status(&desk, &study), "RESULT_READY");
+    sync(&world, HOME).expect_success();
+    assert_eq!(received(&world, HOME), ["Informe de muestra"]);
+    assert_eq!(status(&citizen, &study), "RESULT_RECEIVED");
+    revoke(&citizen, &given);
+    let request = json!({ "name": read(&desk, &study).ok()["study"]["result"] });
+    assert_eq!(act(&desk, &request, "fetch", &json!({})).status / 100, 4);
+}
