@@ -42,7 +42,7 @@ pub enum CareChange {
     StockReported = 2,
     /// A facility listed a person's documents.
     DocumentsListed = 3,
-    /// A study was booked with its consultation, or they were booked anew.
+    /// A study was booked with its consultation, or both were rebooked.
     StudyBooked = 10,
     /// A study was cancelled.
     StudyCancelled = 11,

@@ -212,7 +212,7 @@ macro_rules! each_operation {
     118 CancelSeries: ANY, LinkedSeries;
     /// Move a visit and the following visits of its series.
     119 TransferSeries: ANY, LinkedSeries;
-    /// Book a study together with the consultation that needs its result, or book both anew.
+    /// Book a study together with the consultation that needs its result, or rebook both.
     170 BookStudy: STAFF_AND_PATIENTS, Care;
     /// Cancel a study.
     171 CancelStudy: STAFF_AND_PATIENTS, Care;

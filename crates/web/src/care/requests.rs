@@ -118,7 +118,7 @@ pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
             let sealed = sealed
                 .map_err(|it| PageError::InvalidInput(it.into_language(context.language)))?
                 .into();
-            // Each attempt seals anew, so it cannot reuse the form's request ID. Sending twice only
+            // Each attempt has a new envelope, so it needs a new request ID. Sending twice only
             // replaces the envelope.
             let request_id = Uuid::now_v7().to_string();
             rpc!(
