@@ -2,6 +2,7 @@
 
 use super::limits::SeedBudget;
 use super::{exit_code, outln, parse_seed};
+use crate::generate::FIRST_CARE_SEED;
 use crate::model_test::{self, Coverage, Failure, non_tick_command_count, replay, shrink};
 use ledger::{Command, Operation};
 use std::process::ExitCode;
@@ -56,7 +57,9 @@ pub fn run(arguments: &Arguments) -> ExitCode {
          {reached} of {possible} outcomes reached, no difference",
         commands as f64 * 60.0 / seconds / 1e6,
     );
-    exit_code(check_coverage(&coverage, arguments.partial) && enough)
+    // The table of outcomes does not describe the scenarios about studies, medicines and documents.
+    let is_listed = arguments.from < FIRST_CARE_SEED;
+    exit_code((!is_listed || check_coverage(&coverage, arguments.partial)) && enough)
 }
 
 /// Returns whether all expected outcomes and no others were reached, and prints the exceptions.

@@ -5,8 +5,8 @@ use ledger::limits::{
     RESULT_RETENTION_SECONDS, RESULT_SECONDS_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
 };
 use ledger::model::{
-    CommitmentId, DocumentRequest, DocumentSource, Moment, PersonId, Place, ServiceKind, Status,
-    Study, StudyId,
+    CommitmentId, DocumentRequest, DocumentSource, Moment, PersonId, Place, ServiceKind, Specialty,
+    Status, Study, StudyId,
 };
 use ledger::operations::{BookStudy, Cancel, CancelStudy, Hold, Terms, Transfer};
 use ledger::{Done, Limit, Rejection};
@@ -218,7 +218,7 @@ fn study_kind(
     new: &BookStudy,
     lab: ServiceKind,
     clinic: ServiceKind,
-) -> Result<ledger::model::Specialty, Rejection> {
+) -> Result<Specialty, Rejection> {
     let are_slots = matches!((new.study, new.visit), (Place::Slot(_), Place::Slot(_)));
     match (lab, clinic) {
         (
