@@ -50,6 +50,7 @@ async function fetchAndOpen(staff, demo) {
 
 /** @param {Journey} journey */
 async function collectMedicine({ citizen, ward, operator, demo }) {
+  await operator.expectText(/DesabastoInsulina de muestra.* 6/);
   await operator.activate("Desabasto");
   await operator.expectText(/Insulina de muestra.*6\s*12/, "operator-shortages");
   await ward.activate("Farmacia y estudios");

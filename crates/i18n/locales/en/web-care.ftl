@@ -114,5 +114,6 @@ web-care-confirm-close = Yes, we no longer need it
 web-care-open-hint = Only your facility's secret key opens the file:
 web-care-document-too-large = The document has { $bytes } bytes, and the limit is { $max }. Send it as plain text.
 web-care-shortages = Medicine shortages
+web-care-no-shortages = None affects { $min } or more prescriptions
 web-care-waiting-prescriptions = Prescriptions that wait for stock
 web-care-see-study = See the study and its consultation

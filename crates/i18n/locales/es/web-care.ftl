@@ -114,5 +114,6 @@ web-care-confirm-close = Sí, ya no lo necesitamos
 web-care-open-hint = El archivo solo se abre con la llave privada de tu unidad:
 web-care-document-too-large = El documento pesa { $bytes } bytes y el límite es { $max }. Envíalo como texto simple.
 web-care-shortages = Desabasto
+web-care-no-shortages = Ninguno afecta a { $min } recetas o más
 web-care-waiting-prescriptions = Recetas en espera de existencias
 web-care-see-study = Ver el estudio y su consulta

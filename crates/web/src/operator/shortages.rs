@@ -1,19 +1,41 @@
 //! The medicines that patients wait for, by state.
 
 use crate::components::forms;
+use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
+use wire::v1;
 
-/// Renders the dashboard's link, with the number of prescriptions in the largest shortages.
-pub async fn link(context: &RequestContext<'_>) -> Markup {
-    let found = rpc!(context, Medicines.get_shortages(GetShortagesRequest {}));
-    let lines: u32 = found.iter().flat_map(|it| &it.shortages).map(|it| it.lines).sum();
-    html! { a id="shortages" data-live href="shortages" {
-        (t!(context, "web-care-shortages")) @if lines > 0 { " " span.count { (lines) } }
-    } }
+/// The number of shortages that fit on the national dashboard.
+const DASHBOARD_ROWS_MAX: i32 = 2;
+
+fn state_name(shortage: &v1::Shortage) -> &'static str {
+    let index = (shortage.state as usize).checked_sub(1);
+    index.and_then(|index| STATES.get(index)).map_or("", |state| state.name)
+}
+
+/// Renders the country's largest shortages, one line each.
+pub async fn summary(context: &RequestContext<'_>) -> Markup {
+    let (limit, consistency) = (DASHBOARD_ROWS_MAX, allow_stale());
+    let found = rpc!(context, Medicines.get_shortages(GetShortagesRequest { limit, consistency }));
+    // A busy node rejects searches first, and the dashboard must then still show the beds.
+    html! {
+        h2 { a href="shortages" { (t!(context, "web-care-shortages")) } }
+        @if let Ok(found) = found {
+            @if found.shortages.is_empty() {
+                p.hint { (t!(context, "web-care-no-shortages", min = found.min_lines)) }
+            } @else {
+                ul { @for it in &found.shortages { li {
+                    span { (it.medicine.as_ref().map_or("", |it| &it.description)) } " "
+                    span.hint { (state_name(it)) } " "
+                    b title=(t!(context, "web-care-waiting-prescriptions")) { (it.lines) }
+                } } }
+            }
+        }
+    }
 }
 
 /// Renders the largest shortages.
@@ -28,10 +50,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     ];
     let rows = html! { @for it in &found.shortages {
         @let medicine = it.medicine.clone().unwrap_or_default();
-        @let state = (it.state as usize).checked_sub(1).and_then(|index| STATES.get(index));
         tr {
             th scope="row" { (medicine.description) }
-            td { (medicine.clave) } td { (state.map_or("", |it| it.name)) }
+            td { (medicine.clave) } td { (state_name(it)) }
             td { (it.lines) } td { (it.packs) }
         }
     } };

@@ -3,7 +3,7 @@
 use super::chart::{self, Period};
 use super::figures::{self, count, percent};
 use super::selection::{RegionSelection, area_label, region_url};
-use super::{health, overdue};
+use super::{health, overdue, shortages};
 use crate::components::layout::Layout;
 use crate::components::map::{self, percent_text};
 use crate::components::{datetime, occupancy, places};
@@ -36,6 +36,7 @@ pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> 
         }
         section.card id="curve" data-live { (chart::render(context, Period::Day, &history.recent)) }
         section.card id="fullest" data-live { (fullest_states(context, &country.states)) }
+        section.card id="shortages" data-live { (shortages::summary(context).await) }
         section.card id="late" data-live { (overdue) }
         div.row id="status" {
             div id="health" data-live { (health) }
@@ -44,7 +45,6 @@ pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> 
                     (t!(context, "web-operator-stale-count", stale = count(context, stale)))
                 }
             }
-            (super::shortages::link(context).await)
             a.end href="holidays" { (t!(context, "web-operator-holidays")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
             @if context.caller.manages_accounts {
