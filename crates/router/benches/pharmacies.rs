@@ -145,8 +145,9 @@ fn add_medicines(ledger: &mut Ledger, lines: u32, rng: &mut SeededRng) {
 
 /// Returns the time of a batch of bookings, which it then cancels.
 fn book(ledger: &mut Ledger, people: u32, rng: &mut SeededRng) -> Duration {
-    let holds = (0..BATCH).map(|_| {
-        let (number, index) = (rng.below(people), rng.below(SLOTS.into()) as u16);
+    let first = rng.below(SLOTS.into()) as u16;
+    let holds = (first..).take(BATCH).map(|nth| {
+        let (number, index) = (rng.below(people), nth % SLOTS);
         let slot = SlotId { agenda: AgendaId(number % PHARMACIES), index };
         Operation::Hold(Hold {
             items: vec![HoldItem { candidates: vec![Place::Slot(slot)] }],
@@ -194,19 +195,24 @@ fn main() {
     add_medicines(&mut with, lines, &mut rng);
     println!("{lines} lines and the stock: {} MB", resident_megabytes() - before);
 
-    for (title, step, radius_metres) in [("in the city", 5, 100_000), ("nationwide", 1, 2_000_000)]
-    {
+    let searches = [
+        ("in the city", 5, 100_000, 0..STOCKED),
+        ("in the city, for a medicine that none has", 5, 100_000, STOCKED..STOCKED + SHORT),
+        ("nationwide", 1, 2_000_000, 0..STOCKED),
+        ("nationwide, for a medicine that none has", 1, 2_000_000, STOCKED..STOCKED + SHORT),
+    ];
+    for (title, step, radius_metres, medicines) in searches {
         let search = |_| {
             let number = rng.below(lines / step) * step;
             let query = PharmacyQuery {
-                medicine: MedicineId(rng.below(STOCKED) as u16),
+                medicine: MedicineId((medicines.start + rng.below(medicines.len() as u32)) as u16),
                 person: Some(person(number)),
                 near: position(number % PHARMACIES),
                 radius_metres,
                 limit: 8,
             };
             let started = Instant::now();
-            assert!(!find_pharmacies(&with, &query, NOW).is_empty());
+            assert_eq!(find_pharmacies(&with, &query, NOW).is_empty(), medicines.start == STOCKED);
             started.elapsed()
         };
         print_times(&format!("search {title}"), (0..2_000).map(search).collect());

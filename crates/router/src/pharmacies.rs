@@ -5,6 +5,8 @@ use ledger::model::{
     Action, BasisKind, FacilityId, MedicineId, Moment, PersonId, Position, Purpose,
 };
 use ledger::{Rejection, View};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 
 /// A search for pharmacies.
 #[derive(Clone, Copy, Debug)]
@@ -38,14 +40,6 @@ pub struct PharmacyCandidate {
 /// distance.
 #[must_use]
 pub fn find_pharmacies(view: &View, query: &PharmacyQuery, now: Moment) -> Vec<PharmacyCandidate> {
-    let mut stocked: Vec<_> = view
-        .pharmacies()
-        .filter(|(_, it)| query.near.is_within(it.position, query.radius_metres.into()))
-        .filter(|(_, it)| it.packs(query.medicine) > 0)
-        .map(|(id, it)| (distance_metres(query.near, it.position), id))
-        .collect();
-    stocked.sort_unstable();
-
     let covering = query.person.and_then(|id| view.covering_institutions(id, now).ok());
     let covering = covering.unwrap_or_default();
     // Before this date a consent would not help, so staff should not be sent to ask for one.
@@ -57,7 +51,7 @@ pub fn find_pharmacies(view: &View, query: &PharmacyQuery, now: Moment) -> Vec<P
         .map(|rule| rule.from)
         .min();
     let (mut own, mut others) = (Vec::new(), Vec::new());
-    for (distance_metres, pharmacy) in stocked {
+    for (pharmacy, position) in stocked_nearest_first(view, query) {
         if others.len() == query.limit && (own.len() == query.limit || covering.is_empty()) {
             break;
         }
@@ -72,9 +66,26 @@ pub fn find_pharmacies(view: &View, query: &PharmacyQuery, now: Moment) -> Vec<P
                 Some(from) if from > now => Rejection::NotYetLawful { from },
                 _ => denial,
             });
+            let distance_metres = distance_metres(query.near, position);
             class.push(PharmacyCandidate { pharmacy, distance_metres, packs, denial });
         }
     }
+    for class in [&mut own, &mut others] {
+        class.sort_unstable_by_key(|it| (it.distance_metres, it.pharmacy));
+    }
     own.extend(others);
     own
+}
+
+/// Iterates over the pharmacies within the radius that have the medicine, by approximate distance.
+/// It reads a pharmacy's stock only when its turn comes, because each read misses the CPU cache.
+fn stocked_nearest_first(
+    view: &View,
+    query: &PharmacyQuery,
+) -> impl Iterator<Item = (FacilityId, Position)> {
+    let (all, limit) = (view.pharmacy_positions(), u64::from(query.radius_metres).pow(2));
+    let distances = all.iter().map(|(_, at)| query.near.squared_metres_to(*at)).zip(0..);
+    let mut nearby: BinaryHeap<_> = distances.filter(|(it, _)| *it <= limit).map(Reverse).collect();
+    std::iter::from_fn(move || nearby.pop().map(|Reverse((_, index))| all[index]))
+        .filter(|(id, _)| view.pharmacy(*id).is_some_and(|it| it.packs(query.medicine) > 0))
 }

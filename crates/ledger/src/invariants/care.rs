@@ -16,7 +16,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::StockOvercommitted(id));
         }
     }
-    (!are_lines_indexed(care) || !are_documents_linked(care))
+    (!are_lines_indexed(care) || !are_pharmacies_indexed(care) || !are_documents_linked(care))
         .then_some(Violation::CareIndexMismatch)
 }
 
@@ -36,6 +36,11 @@ fn are_lines_indexed(care: &Care) -> bool {
     care.lines.is_consistent()
         && (&rebuilt.reserved, &rebuilt.waiting) == (&care.reserved, &care.waiting)
         && (&rebuilt.shortages, &rebuilt.unsent) == (&care.shortages, &care.unsent)
+}
+
+fn are_pharmacies_indexed(care: &Care) -> bool {
+    let indexed = care.positions.iter().map(|(id, position)| (u64::from(id.0), *position));
+    indexed.eq(care.pharmacies.iter_from(0).map(|(id, it)| (id, it.position)))
 }
 
 fn are_documents_linked(care: &Care) -> bool {

@@ -3,7 +3,7 @@
 use crate::model::{
     Action, Basis, CareRecord, Clave, CommitmentId, Document, DocumentRequest, EnvelopeKey,
     FacilityId, InstitutionCode, Line, LineId, Medicine, MedicineId, Moment, PersonId, Pharmacy,
-    Place, Purpose, Study, StudyId, StudyStatus,
+    Place, Position, Purpose, Study, StudyId, StudyStatus,
 };
 use crate::{Ledger, Rejection, Row, Shortage, Table};
 use alloc::vec::Vec;
@@ -79,9 +79,10 @@ impl Ledger {
         self.state().care.pharmacies.get(id.0.into())
     }
 
-    /// Iterates over all pharmacies.
-    pub fn pharmacies(&self) -> impl Iterator<Item = (FacilityId, &Pharmacy)> {
-        self.state().care.pharmacies.iter_from(0).map(|(id, it)| (FacilityId(id as u32), it))
+    /// Returns the positions of all pharmacies.
+    #[must_use]
+    pub fn pharmacy_positions(&self) -> &[(FacilityId, Position)] {
+        &self.state().care.positions
     }
 
     /// Returns the packs of a medicine that are reserved at a pharmacy.

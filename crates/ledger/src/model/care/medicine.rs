@@ -67,8 +67,7 @@ impl Medicine {
 /// A facility's stock of medicines.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Pharmacy {
-    /// The facility's position at its last report. With this copy, a search skips a distant
-    /// pharmacy without reading another record.
+    /// The facility's position at its last report.
     pub position: Position,
     /// The packs on the shelf, including reserved ones, by [`MedicineId`].
     pub shelf: Vec<u16>,

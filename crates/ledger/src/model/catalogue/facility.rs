@@ -66,10 +66,18 @@ impl Position {
             && self.longitude_e6.unsigned_abs() <= 180_000_000
     }
 
-    /// Whether another position is at most this far away. It uses a flat projection in integers,
-    /// which is within 2% of the great-circle distance up to 300 km in Mexico's latitudes.
+    /// Whether another position is at most this far away, by [`Position::squared_metres_to`].
     #[must_use]
     pub const fn is_within(self, other: Self, metres: u64) -> bool {
+        self.squared_metres_to(other) <= metres.saturating_mul(metres)
+    }
+
+    /// Returns the square of the distance to another position. It uses a flat projection in
+    /// integers, which is within 2% of the great-circle distance up to 300 km in Mexico's
+    /// latitudes.
+    #[inline]
+    #[must_use]
+    pub const fn squared_metres_to(self, other: Self) -> u64 {
         const MILLION: i64 = 1_000_000;
         const METRES_PER_DEGREE: i64 = 111_195;
         const MICRORADIANS_PER_DEGREE: i64 = 17_453;
@@ -80,7 +88,7 @@ impl Position {
         let east = (self.longitude_e6 as i64 - other.longitude_e6 as i64) * cosine / MILLION;
         let (north, east) =
             (north * METRES_PER_DEGREE / MILLION, east * METRES_PER_DEGREE / MILLION);
-        (north * north + east * east).unsigned_abs() <= metres.saturating_mul(metres)
+        (north * north + east * east).unsigned_abs()
     }
 }
 

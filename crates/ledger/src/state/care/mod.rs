@@ -12,7 +12,7 @@ use crate::events::EventKind;
 use crate::limits::EXPIRIES_PER_ENTRY_MAX;
 use crate::model::{
     CareRecord, Clave, Document, DocumentRequest, FacilityId, InstitutionCode, Line, LineId,
-    Medicine, MedicineId, Moment, PersonId, Pharmacy, Study,
+    Medicine, MedicineId, Moment, PersonId, Pharmacy, Position, Study,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareEvent, Rejection};
@@ -33,6 +33,9 @@ pub(crate) struct Care {
     pub medicines: PersistentArray<Medicine>,
     /// Pharmacies by facility ID.
     pub pharmacies: PersistentArray<Pharmacy, 1>,
+    /// The position of each pharmacy, in ID order and contiguous, because a search scans them all.
+    /// Derived from `pharmacies`.
+    pub positions: Arc<Vec<(FacilityId, Position)>>,
     /// The stock that has yet to be offered to the waiting lines.
     pub offers_due: OrdSet<(FacilityId, MedicineId)>,
     /// Derived from `medicines`.

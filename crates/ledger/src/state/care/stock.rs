@@ -8,6 +8,7 @@ use crate::model::{
     Purpose,
 };
 use crate::state::{ApplyContext, State};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// A cell of the map, by row and column. Anywhere in Mexico it is wider than
@@ -31,6 +32,12 @@ impl Care {
 
     /// Adds or replaces a pharmacy.
     pub fn put_pharmacy(&mut self, id: FacilityId, pharmacy: Pharmacy) {
+        let entry = (id, pharmacy.position);
+        match self.positions.binary_search_by_key(&id, |(id, _)| *id) {
+            Ok(index) if self.positions[index] == entry => {}
+            Ok(index) => Arc::make_mut(&mut self.positions)[index] = entry,
+            Err(index) => Arc::make_mut(&mut self.positions).insert(index, entry),
+        }
         self.pharmacies.remove(id.0.into());
         self.pharmacies.insert(id.0.into(), pharmacy);
     }
@@ -104,6 +111,10 @@ impl State {
         now: Moment,
     ) -> (Vec<(LineId, u16, Option<Basis>)>, usize) {
         let (mut offers, mut examined) = (Vec::new(), 0);
+        let next_shortage = self.care.shortages.get_next(&(medicine, 0));
+        if next_shortage.is_none_or(|((short, _), _)| *short != medicine) {
+            return (offers, 0);
+        }
         let mut left = self.available_packs(pharmacy, medicine, now);
         let record = self.care.pharmacies.get(pharmacy.0.into());
         let Some(at) = record.map(|record| record.position) else { return (offers, 0) };
