@@ -184,6 +184,23 @@ async fn streamed_stock_goes_to_the_oldest_lines_and_small_shortages_are_hidden(
 }
 
 #[tokio::test]
+async fn merging_two_records_leaves_one_line_per_prescription() {
+    let world = start().await;
+    let ([home, own, _], (person, _)) = (counters(&world), world.citizen(1));
+    let (duplicate, _) = world.citizen(2);
+    let enter = |person: &str| home.post("/v1/lines:enter", &entry(person, 2));
+    let [older, begun] = [&person, &duplicate].map(|it| enter(it).ok()["line"].clone());
+    report(&own, 4);
+    let collector = json!({ "packs": 1, "collector": { "number": duplicate } });
+    act(&own, &begun, "dispense", &collector).ok();
+
+    let merge = format!("person merge --number {duplicate} --into {person} --author operator:1");
+    cli(&world, &merge).expect_success();
+    assert_eq!([status(&home, &older), status(&home, &begun)], ["CANCELLED", "RESERVED"]);
+    assert_rejected(&enter(&person), "LINE_EXISTS");
+}
+
+#[tokio::test]
 async fn bad_lines_and_tables_are_rejected_and_change_nothing() {
     let world = start().await;
     let (home, (person, citizen)) = (world.staff("facility:1", HOME), world.citizen(1));

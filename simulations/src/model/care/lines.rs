@@ -14,6 +14,7 @@ use ledger::operations::{
     Dispense, EnterLine, RecordLineNotice, ReleaseLine, ReserveLine, UndoDispense,
 };
 use ledger::{Done, Limit, Rejection};
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 impl Model {
@@ -44,7 +45,8 @@ impl Model {
         let person = self.resolve_person(new.person)?;
         self.check_alive(Some(person))?;
         self.facility_basis(person, new.issuer, Action::Book, Purpose::Prescription)?;
-        let own = self.lines_of(person);
+        let mut own = self.lines_of(person);
+        own.sort_by_key(|(_, it)| (it.status == LineStatus::Cancelled, Reverse(it.supplied())));
         let same = own.iter().find(|(_, it)| it.medicine == new.medicine && it.folio == new.folio);
         let (id, supplies, notices) = match same {
             Some((id, old))
@@ -163,6 +165,20 @@ impl Model {
         {
             self.release_packs(*id);
             self.line_mut(*id).status = LineStatus::Cancelled;
+        }
+    }
+
+    /// Cancels each open line of which the person has an older or further supplied duplicate.
+    pub(crate) fn cancel_duplicate_lines(&mut self, person: PersonId) {
+        let mut own = self.lines_of(person);
+        own.retain(|(_, it)| it.status != LineStatus::Cancelled);
+        own.sort_by_key(|(id, it)| (Reverse(it.supplied()), *id));
+        for (index, (id, line)) in own.iter().enumerate() {
+            let is_same = |it: &Line| (it.medicine, &it.folio) == (line.medicine, &line.folio);
+            if line.status == LineStatus::Open && own[..index].iter().any(|(_, it)| is_same(it)) {
+                self.release_packs(*id);
+                self.line_mut(*id).status = LineStatus::Cancelled;
+            }
         }
     }
 

@@ -201,6 +201,7 @@ impl Model {
         for referral in own {
             self.change_referral(referral, |existing| existing.person = Some(into));
         }
+        self.cancel_duplicate_lines(into);
         Ok(Done::Person(into))
     }
 

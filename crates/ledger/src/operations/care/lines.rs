@@ -7,7 +7,7 @@ use crate::model::{
     Action, Basis, Day, FacilityId, Line, LineId, LineStatus, MedicineId, Moment, Notice, PersonId,
     Text,
 };
-use crate::state::ApplyContext;
+use crate::state::{ApplyContext, find_line};
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
 use alloc::vec::Vec;
 
@@ -51,8 +51,7 @@ impl EnterLine {
         state.check_alive(Some(person))?;
         let basis = state.prescription_basis(person, self.issuer, Action::Book, now)?;
         let own = state.rows_of(&state.care.lines, person);
-        let same =
-            own.iter().find(|(_, it)| (it.medicine, &it.folio) == (self.medicine, &self.folio));
+        let same = find_line(&own, self.medicine, &self.folio);
         match same {
             Some((id, old))
                 if old.status != LineStatus::Cancelled || old.supplied() >= self.packs =>

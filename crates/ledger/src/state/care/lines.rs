@@ -6,12 +6,13 @@ use super::table::Row;
 use super::{Care, Shortage};
 use crate::limits::{LINE_PAUSE_SECONDS, RESERVATION_SECONDS, UNACCOUNTED_DISPENSINGS_MAX};
 use crate::model::{
-    Action, Basis, BasisKind, Dispensing, FacilityId, Line, LineId, LineStatus, Moment, Notice,
-    PersonId, Reservation, Supply,
+    Action, Basis, BasisKind, Dispensing, FacilityId, Line, LineId, LineStatus, MedicineId, Moment,
+    Notice, PersonId, Reservation, Supply,
 };
 use crate::state::ApplyContext;
 use crate::{CareChange, CareEvent};
 use alloc::sync::Arc;
+use core::cmp::Reverse;
 
 impl Row for Line {
     type Id = LineId;
@@ -28,6 +29,17 @@ impl Row for Line {
         let reserved = self.reservation.as_ref().map(|reservation| reservation.pharmacy);
         [Some(self.issuer), reserved, self.supplies.last().map(|supply| supply.pharmacy)]
     }
+}
+
+/// Returns the line for a medicine of a prescription. Merged records may have several: then one
+/// that is not cancelled counts, then the one with the most packs handed over, then the oldest.
+pub(crate) fn find_line<'a>(
+    lines: &'a [(LineId, Line)],
+    medicine: MedicineId,
+    folio: &str,
+) -> Option<&'a (LineId, Line)> {
+    let same = lines.iter().filter(|(_, it)| (it.medicine, &*it.folio) == (medicine, folio));
+    same.min_by_key(|(id, it)| (it.status == LineStatus::Cancelled, Reverse(it.supplied()), *id))
 }
 
 impl Care {
@@ -193,6 +205,17 @@ impl ApplyContext<'_> {
         for (id, line) in self.state.rows_of(&self.state.care.lines, person) {
             if line.status == LineStatus::Open {
                 self.close_line(id, LineStatus::Cancelled);
+            }
+        }
+        self.offer_due_stock();
+    }
+
+    /// After two records of a person are merged, cancels each line that repeats another.
+    pub fn cancel_duplicate_lines(&mut self, person: PersonId) {
+        let own = self.state.rows_of(&self.state.care.lines, person);
+        for (id, line) in own.iter().filter(|(_, line)| line.status == LineStatus::Open) {
+            if find_line(&own, line.medicine, &line.folio).is_some_and(|(kept, _)| kept != id) {
+                self.close_line(*id, LineStatus::Cancelled);
             }
         }
         self.offer_due_stock();

@@ -6,6 +6,8 @@ mod stock;
 mod studies;
 pub(crate) mod table;
 
+pub(crate) use lines::find_line;
+
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::EventKind;
