@@ -67,6 +67,7 @@ async fn line_is_collected_in_parts_and_never_beyond_its_quantity() {
     for outsider in [&foreign, &neighbour, &world.operator] {
         assert_eq!(read(outsider, &line).status, 403);
     }
+    assert_eq!(world.operator.get(&format!("/v1/{}/stock", facility(OWN))).status, 403);
 
     let dispense = |by: &Caller, packs: u32, code: &str| {
         act(by, &line, "dispense", &json!({ "packs": packs, "pickupCode": code }))

@@ -203,7 +203,8 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (PUBLIC, &["ListMedicines", "GetShortages"]),
         (OPERATORS, &["ImportMedicines"]),
         (FACILITY_REPORTS, &["ReportStock", "StreamStock"]),
-        (STAFF_READS, &["ListStock"]),
+        // Beside the journal, changes of stock would reveal which medicine a patient got.
+        (CLINICAL_STAFF, &["ListStock"]),
         (CLINICAL, &["GetLine", "ListLines", "SearchPharmacies", "ReserveLine", "ReleaseLine"]),
         (CLINICAL_STAFF, &["EnterLine", "CancelLine"]),
         (row([N, N, O, N, N, N]), &["DispenseLine", "UndoDispense"]),
