@@ -62,16 +62,27 @@ fn line_is_reserved_and_dispensed(world: &World, person: &str) {
     body["dispenseRequest"]["quantity"] = packs(2);
     let mut line = home.post("MedicationRequest", &body).ok();
     line["dispenseRequest"]["performer"] = organization(OWN);
+    let mut fewer = line.clone();
+    fewer["dispenseRequest"]["quantity"] = packs(1);
+    home.put_status(&fewer, "active").assert_error(400, "dispenseRequest.quantity differs");
     assert_eq!(home.put_status(&line, "active").ok()["dispenseRequest"], line["dispenseRequest"]);
     let seen = own.get(&format!("MedicationRequest?organization={OWN}")).only();
     assert_eq!((&seen["id"], &seen["identifier"]), (&line["id"], &Value::Null));
 
     let dispense = json!({
         "resourceType": "MedicationDispense", "status": "completed",
-        "identifier": line["identifier"],
+        "identifier": line["identifier"], "subject": line["subject"],
         "authorizingPrescription": [reference(&line)], "quantity": packs(1),
         "performer": [{ "actor": organization(OWN) }],
     });
+    let other = json!({ "reference": format!("Patient/{}", world.citizen(81).0) });
+    for (field, value) in
+        [("subject", other), ("medicationCodeableConcept", concept("clave", CLAVES[0]))]
+    {
+        let mut wrong = dispense.clone();
+        wrong[field] = value;
+        own.post("MedicationDispense", &wrong).assert_error(400, &format!("{field} differs"));
+    }
     let create = || own.with("idempotency-key", "pack-1").post("MedicationDispense", &dispense);
     let first = create().ok();
     assert_eq!(create().ok(), first, "a retry hands over nothing more");

@@ -11,6 +11,8 @@ use crate::terminology::{
     reference, reference_text, system,
 };
 use crate::{ids, time};
+use i18n::t;
+use ledger::model::Clave;
 use serde_json::{Value, json};
 use wire::names::last_segment;
 use wire::v1::{self, LineStatus as Status};
@@ -103,13 +105,14 @@ pub async fn create_request(context: &Context) -> Result<Reply> {
 
 /// Cancels a line, or reserves its packs at the pharmacy in `dispenseRequest.performer`.
 pub async fn update_request(context: &Context) -> Result<Reply> {
-    let name = format!("lines/{}", context.parse_id(ids::number)?);
-    let request_id = context.request_id().await?;
+    let id = context.parse_id(ids::number)?;
+    let (name, request_id) = (format!("lines/{id}"), context.request_id().await?);
     let response = match context.body["status"].as_str() {
         Some("cancelled") => {
             rpc!(context, Medicines.cancel_line(CancelLineRequest { name, request_id }))?
         }
         Some("active") => {
+            check_matches_line(context, id).await?;
             let field = "MedicationRequest.dispenseRequest.performer";
             let performer = &context.body["dispenseRequest"]["performer"];
             let pharmacies = vec![parse_facility(context, field, performer)?];
@@ -131,6 +134,7 @@ pub async fn create_dispense(context: &Context) -> Result<Reply> {
     let line = context.referenced_id("MedicationRequest", &line).and_then(ids::number);
     let field = "MedicationDispense.authorizingPrescription";
     let line = line.ok_or_else(|| Error::required(field, "MedicationRequest/ID"))?;
+    check_matches_line(context, line).await?;
     let receiver = items(&body["receiver"]).first();
     let receiver =
         receiver.map(|it| Patient::from_reference(context, "MedicationDispense.receiver", it));
@@ -148,6 +152,32 @@ pub async fn create_dispense(context: &Context) -> Result<Reply> {
     )?;
     let last = dispenses(&response.line.unwrap_or_default()).pop();
     Ok(reply::created(context, last.ok_or_else(|| Error::not_found("MedicationDispense"))?))
+}
+
+/// Rejects a body whose patient, medicine or prescribed quantity contradicts the line.
+async fn check_matches_line(context: &Context, id: u64) -> Result<()> {
+    let (line, body) = (fetch(context, id).await?, &context.body);
+    let differs = |field: &str| {
+        let field = format!("{}.{field}", context.resource_type);
+        Err(Error::bad_request(&field, t!("fhir-differs-from-line", field = &field[..], id)))
+    };
+    if !body["subject"].is_null() {
+        let field = format!("{}.subject", context.resource_type);
+        let patient = Patient::from_reference(context, &field, &body["subject"])?;
+        if patient.look_up(context).await?.as_bytes()[..] != line.person {
+            return differs("subject");
+        }
+    }
+    let clave = code_in(&body["medicationCodeableConcept"], &system(CLAVE)).map(Clave::parse);
+    if clave.is_some_and(|it| it != line.medicine.as_ref().and_then(|it| Clave::parse(&it.clave))) {
+        return differs("medicationCodeableConcept");
+    }
+    let packs = &body["dispenseRequest"]["quantity"]["value"];
+    if packs.is_null() || *packs == line.packs {
+        Ok(())
+    } else {
+        differs("dispenseRequest.quantity")
+    }
 }
 
 fn parse_facility(context: &Context, field: &str, reference: &Value) -> Result<String> {
