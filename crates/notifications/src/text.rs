@@ -209,10 +209,7 @@ impl TemplateValues<'_> {
             true => (t!("reminder-attend"), t!("reminder-before")),
             false => (t!("reminder-go"), t!("reminder-before-go")),
         };
-        let call = match self.telephone {
-            "" => t!(language, "reminder-call-clinic").to_owned(),
-            number => t!(language, "reminder-call-telephone", telephone = number),
-        };
+        let call = call_prompt(self.telephone, language);
         let cost = self
             .no_show_cost
             .map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
@@ -235,11 +232,7 @@ impl TemplateValues<'_> {
 
     /// Formats the day, time and visit number in `facts`.
     fn format_time_and_number(&self, facts: &VisitDetails, language: Language) -> Option<String> {
-        let (day, time) = (facts.start.get(..10)?, facts.start.get(11..16)?);
-        let day = match language {
-            Language::Es => day.rsplit('-').collect::<Vec<_>>().join("/"),
-            Language::En => day.to_owned(),
-        };
+        let (day, time) = day_and_time(&facts.start, language)?;
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
         let clocks = match facts.mode.is_unfetched() || facts.mode == AttendanceMode::Clinic {
@@ -250,5 +243,24 @@ impl TemplateValues<'_> {
         };
         let number = if facts.number == 0 { self.facts.number } else { facts.number };
         Some(t!(language, "reminder-day-time-clocks", day, time, clocks, number))
+    }
+}
+
+/// Formats the day and the time of day of an RFC 3339 timestamp, without converting its zone.
+#[must_use]
+pub fn day_and_time(timestamp: &str, language: Language) -> Option<(String, &str)> {
+    let (day, time) = (timestamp.get(..10)?, timestamp.get(11..16)?);
+    match language {
+        Language::Es => Some((day.rsplit('-').collect::<Vec<_>>().join("/"), time)),
+        Language::En => Some((day.to_owned(), time)),
+    }
+}
+
+/// Returns the words that ask a patient to call a facility, whose number may be empty.
+#[must_use]
+pub fn call_prompt(telephone: &str, language: Language) -> String {
+    match telephone {
+        "" => t!(language, "reminder-call-clinic").to_owned(),
+        _ => t!(language, "reminder-call-telephone", telephone),
     }
 }

@@ -1,17 +1,19 @@
-//! Tells patients where their medicine waits, or that it no longer does. A message names the
-//! pharmacy and the pickup code, but never the medicine.
+//! Tells patients that their medicine is reserved, or no longer is. Like an appointment's, the
+//! message names neither the medicine nor the facility, because either can reveal an illness.
 
 use super::Messages;
 use super::recipient::Recipient;
 use super::sender::{report_failure, send_blocking};
 use crate::limits::{MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGES_IN_FLIGHT_MAX};
 use crate::state::GatewayState;
+use calendar::rfc3339;
 use i18n::t;
 use ledger::model::{Line, LineId, Medium};
 use ledger::operations::RecordLineNotice;
 use ledger::{Operation, View};
 use notifications::channels::DeliveryError;
 use notifications::outbox::backoff::Backoff;
+use notifications::text::{call_prompt, day_and_time};
 use notifications::timing::parse_zone_or_default;
 use notifications::{Messenger, OutgoingMessage};
 use replica::{Consistency, Instant};
@@ -92,9 +94,12 @@ fn compose(
     let reserved = line.reservation.as_ref().and_then(|it| Some((it, view.facility(it.pharmacy)?)));
     let mut text = match reserved {
         Some((reservation, pharmacy)) => {
-            let until = parse_zone_or_default(&pharmacy.profile.zone).display(reservation.deadline);
-            let (code, pharmacy) = (keys.pickup_code(id, line.person), &*pharmacy.profile.name);
-            t!(language, "care-message-reserved", number, pharmacy, until, code)
+            let zone = parse_zone_or_default(&pharmacy.profile.zone);
+            let until = rfc3339::format_local(reservation.deadline, zone);
+            let (day, time) = day_and_time(&until, language).unwrap_or_default();
+            let call = call_prompt(pharmacy.profile.telephone.0.as_deref().unwrap_or(""), language);
+            let (code, packs) = (keys.pickup_code(id, line.person), reservation.packs);
+            t!(language, "care-message-reserved", number, packs, day, time, call, code)
         }
         None if line.is_waiting() => t!(language, "care-message-released", number),
         None => t!(language, "care-message-closed", number),
