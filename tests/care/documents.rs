@@ -48,6 +48,11 @@ async fn document_is_released_only_while_the_consent_lasts() {
     assert!(wrong.code != Some(0) && wrong.err.contains("hash differs"), "{wrong:?}");
     sync(&world, OWN).expect_success();
     assert_eq!(act(&world.staff("desk:2", HOME), &request, "fetch", &json!({})).status, 403);
+    cli(&world, &format!("envelope key new --facility {FOREIGN} --to new.key")).expect_success();
+    let fetch = format!("document fetch {} --key new.key --to note.txt", text(&request["name"]));
+    let wrong = cli(&world, &format!("{fetch} --author facility:1"));
+    assert!(wrong.code != Some(0) && wrong.err.contains("send it again"), "{wrong:?}");
+    assert_eq!(read(&reader, &request).ok()["request"]["status"], "DOCUMENT_REQUEST_STATUS_SENT");
     sync(&world, FOREIGN).expect_success();
     assert_eq!(received(&world, FOREIGN), [NOTE]);
     assert_eq!(

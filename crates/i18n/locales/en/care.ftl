@@ -239,3 +239,5 @@ care-shortages-suppressed = Totals of fewer than { $min } prescriptions are not 
 care-documents-incomplete = Documents of other institutions are shown only with the patient's consent to see their records.
 care-sync-sent = { $name }: sent
 care-sync-received = { $name }: saved as { $file }
+care-document-other-key = the document is sealed to key { $sealed_to }, not { $held }; use that key, or ask the sender to send it again with cupo document send
+care-document-too-large = the document has more than { $max } bytes; save it as plain text, without scans or images

@@ -239,3 +239,5 @@ care-shortages-suppressed = No se muestran los totales de menos de { $min } rece
 care-documents-incomplete = Los documentos de otras instituciones solo se muestran si el paciente da su consentimiento para ver su expediente.
 care-sync-sent = { $name }: enviado
 care-sync-received = { $name }: guardado como { $file }
+care-document-other-key = el documento se cifró para la llave { $sealed_to } y esta es { $held }; usa aquella, o pide que lo envíen de nuevo con cupo document send
+care-document-too-large = el documento pesa más de { $max } bytes; guárdalo como texto simple, sin escaneos ni imágenes

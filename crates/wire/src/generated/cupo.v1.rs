@@ -20987,6 +20987,8 @@ pub struct DocumentRequest {
     pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(bool, tag = "12")]
     pub permitted: bool,
+    #[prost(string, tag = "13")]
+    pub sealed_to: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct PublishDocumentRequest {

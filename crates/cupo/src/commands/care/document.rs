@@ -1,6 +1,6 @@
 //! `cupo document`.
 
-use super::document_sync::{self, SyncArgs, fetch_and_open, seal_and_send};
+use super::document_sync::{self, SyncArgs, fetch_and_open, read_document, seal_and_send};
 use super::{LATEST, OwnFacility, optional_person};
 use crate::commands::context::PageArgs;
 use crate::commands::envelope::read_secret_key;
@@ -10,7 +10,7 @@ use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
-use identity::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
+use identity::limits::ENVELOPE_BYTES_MAX;
 use input::files;
 use input::values::{self, choices};
 use ledger::model::{DocumentId, DocumentRequestId};
@@ -184,10 +184,7 @@ pub async fn run(context: &Context, command: DocumentCommand) -> Result<Exit, Co
 }
 
 async fn publish(context: &Context, args: PublishArgs) -> Result<Exit, CommandError> {
-    let document = files::read_bytes(&args.file, ENVELOPE_PLAINTEXT_BYTES_MAX)?;
-    if document.is_empty() {
-        return Err(files::invalid_file_error(&args.file, t!("care-document-empty").into()).into());
-    }
+    let document = read_document(&args.file)?;
     let (author, request_id) = context.author_and_request_id();
     let request = v1::PublishDocumentRequest {
         person: optional_person(&args.custodian.person)?,
@@ -220,7 +217,8 @@ async fn run_request_command(
             seal_and_send(context, &get(request.name).await?, &file, request_id).await?
         }
         RequestCommand::Fetch { request, key, to, sealed: None } => {
-            fetch_and_open(context, request.name, &read_secret_key(&key)?, &to).await?
+            let key = read_secret_key(&key)?;
+            fetch_and_open(context, &get(request.name).await?, &key, &to).await?
         }
         RequestCommand::Fetch { request, key, to, sealed: Some(file) } => {
             let (key, bytes) =

@@ -37,6 +37,18 @@ pub struct SyncArgs {
     every: Option<Duration>,
 }
 
+/// Reads a document that is to be published or sent.
+pub(super) fn read_document(file: &Path) -> Result<Zeroizing<Vec<u8>>, LocalError> {
+    let problem = match files::read_bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX) {
+        Ok(document) if document.is_empty() => t!("care-document-empty").into(),
+        Err(LocalError::TooLong { bytes_max, .. }) => {
+            t!("care-document-too-large", max = bytes_max)
+        }
+        result => return result.map(Zeroizing::new),
+    };
+    Err(files::invalid_file_error(file, problem))
+}
+
 /// Seals a file to a request's reader, and sends it.
 pub(super) async fn seal_and_send(
     context: &Context,
@@ -44,7 +56,7 @@ pub(super) async fn seal_and_send(
     file: &Path,
     request_id: String,
 ) -> Result<Option<v1::DocumentRequest>, CommandError> {
-    let document = Zeroizing::new(files::read_bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?);
+    let document = read_document(file)?;
     let sealed =
         sealed::seal(request, &document, random_bytes()?).map_err(LocalError::impossible)?;
     let (name, author) = (request.name.clone(), context.session.author());
@@ -61,10 +73,16 @@ pub(super) async fn seal_and_send(
 /// Fetches the answer to a request, and writes its plaintext to an owner-only file.
 pub(super) async fn fetch_and_open(
     context: &Context,
-    name: String,
+    request: &v1::DocumentRequest,
     key: &FacilityKey,
     to: &Path,
 ) -> Result<Option<v1::DocumentRequest>, CommandError> {
+    // Check the key first, because a fetch marks the document as received.
+    let (name, sealed_to) = (request.name.clone(), &request.sealed_to);
+    let held = key.public().fingerprint().to_string();
+    if !sealed_to.is_empty() && *sealed_to != held {
+        return Err(LocalError::impossible(t!("care-document-other-key", sealed_to, held)).into());
+    }
     let (author, request_id) = (context.session.author(), Uuid::now_v7().to_string());
     let fetch = v1::FetchDocumentRequest { name, policy_version: None, author, request_id };
     let response = request!(context, send, Documents::fetch_document, fetch)?;
@@ -118,7 +136,7 @@ async fn sync(
                 let folder = args.folder.join("received");
                 std::fs::create_dir_all(&folder)
                     .map_err(|error| files::unreadable_error(&folder, error))?;
-                let fetched = fetch_and_open(context, name.to_owned(), key, &received).await;
+                let fetched = fetch_and_open(context, request, key, &received).await;
                 fetched.map(|_| t!("care-sync-received", name, file = received.display()))
             }
             _ => continue,

@@ -8,7 +8,8 @@ use crate::errors::ApiError;
 use crate::ownership::care::request_parties;
 use crate::services::envelopes::parse_envelope;
 use crate::state::{AppliedChange, GatewayState};
-use ledger::model::{Day, DocumentRequestId, Purpose};
+use identity::Envelope;
+use ledger::model::{Day, DocumentRequest, DocumentRequestId, Moment, Purpose};
 use ledger::operations::{
     CloseDocumentRequest, DeclineDocument, FetchDocument, PublishDocument, ReadDocuments,
     RemoveDocument, RequestDocument, SendDocument,
@@ -160,10 +161,22 @@ pub(super) async fn fetch(
         sealed: envelope.sealed.bytes().to_vec().into(),
         request: Some(v1::DocumentRequest {
             status: v1::DocumentRequestStatus::Fetched.into(),
-            ..document::request_message(&view, request, record, gateway.now(&view))
+            ..request_message(&view, request, record, gateway.now(&view))
         }),
         revision: revision.0,
     })
+}
+
+fn request_message(
+    view: &View,
+    id: DocumentRequestId,
+    record: &DocumentRequest,
+    now: Moment,
+) -> v1::DocumentRequest {
+    let envelope = record.envelope.as_ref().map(|it| Envelope::from_bytes(it.sealed.bytes()));
+    let sealed_to = envelope.and_then(Result::ok).map(|it| it.sealed_to().to_string());
+    let sealed_to = sealed_to.unwrap_or_default();
+    v1::DocumentRequest { sealed_to, ..document::request_message(view, id, record, now) }
 }
 
 /// Responds with the request that a change concerned or, without `id`, created.
@@ -176,7 +189,7 @@ async fn respond(
     let (view, created) = view_after(gateway, call, changed).await?;
     let id = id.unwrap_or(created);
     let record = view.document_requests().get(id).ok_or(Rejection::UnknownDocumentRequest)?;
-    let request = Some(document::request_message(&view, id, record, gateway.now(&view)));
+    let request = Some(request_message(&view, id, record, gateway.now(&view)));
     Ok(v1::DocumentRequestResponse { request, revision: changed.revision.0 })
 }
 
@@ -191,7 +204,7 @@ pub(super) async fn get_request(
     let record = view.document_requests().get(id).ok_or(Rejection::UnknownDocumentRequest)?;
     gateway.check_ownership(call, &view, &request_parties(record))?;
     gateway.record_listed_people(call, [record.person]);
-    let request = Some(document::request_message(&view, id, record, gateway.now(&view)));
+    let request = Some(request_message(&view, id, record, gateway.now(&view)));
     Ok(v1::DocumentRequestResponse { request, revision: view.revision().0 })
 }
 
@@ -213,7 +226,7 @@ pub(super) async fn list_requests(
     let (requests, next_page_token) =
         listing.page(gateway, call, view.document_requests(), |id, it| {
             is_wanted(&input.statuses, document::request_status(it, now).into())
-                .then(|| document::request_message(view, id, it, now))
+                .then(|| request_message(view, id, it, now))
         });
     Ok(v1::ListDocumentRequestsResponse { requests, next_page_token, revision: view.revision().0 })
 }

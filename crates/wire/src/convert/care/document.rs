@@ -74,7 +74,7 @@ pub fn request_status(request: &DocumentRequest, now: Moment) -> v1::DocumentReq
     }
 }
 
-/// Converts a request to a message, without its envelope.
+/// Converts a request to a message, without its envelope or the key that it is sealed to.
 #[must_use]
 pub fn request_message(
     view: &View,
@@ -102,5 +102,6 @@ pub fn request_message(
         due_time: time::timestamp(entry.due),
         expire_time: time::timestamp(entry.deadline),
         permitted: view.document_basis(entry.person, parties, entry.source.purpose(), now).is_ok(),
+        sealed_to: String::new(),
     }
 }
