@@ -43,12 +43,7 @@ pub fn open(world: &World) {
         (FOREIGN, "ct", 0, DAY, 1),
     ];
     for (clues, code, first, step, rows) in agendas {
-        let shape = json!({
-            "startTime": time_text((now() / 3_600 + 2) * 3_600 + first), "stepSeconds": 1_200,
-            "lengthSeconds": 1_200, "columns": 1, "rowSeconds": step, "rows": rows, "capacity": 1,
-        });
-        let path = format!("/v1/facilities/{clues}/services/{code}/agendas");
-        world.operator.post(&path, &json!({ "shape": shape })).ok();
+        publish_slots(world, clues, code, [first, step, rows]);
     }
     let medicines = [("Muestrina", 4), ("Ejemplol", 4), ("Sedante de muestra", 2)];
     let medicines = CLAVES.iter().zip(medicines).map(|(clave, (description, group))| {
@@ -56,6 +51,16 @@ pub fn open(world: &World) {
     });
     let body = json!({ "medicines": medicines.collect::<Vec<_>>() });
     world.operator.post("/v1/medicines:import", &body).ok();
+}
+
+/// Publishes `rows` slots, `step` seconds apart, from about two hours plus `first` seconds on.
+pub fn publish_slots(world: &World, clues: &str, code: &str, [first, step, rows]: [i64; 3]) {
+    let shape = json!({
+        "startTime": time_text((now() / 3_600 + 2) * 3_600 + first), "stepSeconds": 1_200,
+        "lengthSeconds": 1_200, "columns": 1, "rowSeconds": step, "rows": rows, "capacity": 1,
+    });
+    let path = format!("/v1/facilities/{clues}/services/{code}/agendas");
+    world.operator.post(&path, &json!({ "shape": shape })).ok();
 }
 
 pub async fn start() -> World {

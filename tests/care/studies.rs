@@ -1,12 +1,14 @@
 //! A study and the consultation that needs it, from the search to the result.
 
 use super::network::{
-    FOREIGN, HOME, OWN, act, assert_rejected, cli, consent, facility, publish_key, read, received,
-    revoke, start, sync, write,
+    DAY, FOREIGN, HOME, OWN, act, assert_rejected, cli, consent, facility, publish_key,
+    publish_slots, read, received, revoke, start, sync, write,
 };
 use crate::fhir::http::{Caller, Response, items, text};
+use crate::fhir::world::World;
 use crate::support::wait::wait_until;
 use serde_json::{Value, json};
+use wire::names::last_segment;
 
 fn pairs(caller: &Caller, mut search: Value) -> Vec<Value> {
     search["consistency"] = json!({ "linearizable": true });
@@ -88,6 +90,55 @@ async fn both_slots_are_booked_or_neither_and_a_broken_scanner_gets_a_new_pair()
 }
 
 #[tokio::test]
+async fn completed_study_gets_a_new_consultation_and_its_result_follows_it() {
+    let world = start().await;
+    let (desk, (person, citizen)) = (world.staff("desk:1", HOME), world.citizen(1));
+    let search = "study search --study ct --specialty cardiology --near 18,-96 --result-within 4d";
+    let found = cli(&world, &format!("{search} --number {person} --author desk:1")).json();
+    let [scan, visit] = ["study_place", "visit_place"].map(|key| text(&found[0][key]));
+    let terms = format!("--number {person} --result-within 4d --author desk:1");
+    let study = cli(&world, &format!("study book {scan} {visit} {terms}")).json();
+    let run = |line: String| cli(&world, &format!("{line} --author operator:1")).expect_success();
+    for step in ["arrive", "fulfil"] {
+        run(format!("booking {step} {}", text(&study["booking"])));
+    }
+    assert_eq!(status(&citizen, &study), "RESULT_OWED");
+
+    run(format!("booking cancel {}", text(&study["visit"])));
+    assert_eq!(status(&citizen, &study), "VISIT_MISSING");
+    let replaces = json!({ "replaces": study["name"] });
+    let early = json!({ "visit": new_pairs(&citizen, &person, "1s")[0]["visit"] });
+    assert_rejected(&book(&citizen, &person, &early, replaces.clone()), "STUDY_TOO_LATE");
+    let offered = pairs(&citizen, json!({ "study": study["name"] })).remove(0);
+    let (name, slot) = (text(&study["name"]), text(&offered["visit"]["place"]));
+    run(format!("study book {slot} --replaces {name}"));
+    assert_eq!(status(&citizen, &study), "RESULT_OWED");
+
+    publish_key(&world, HOME);
+    write(&world, &format!("{OWN}/study-{}.txt", last_segment(name)), "Informe de muestra");
+    sync(&world, OWN).expect_success();
+    assert_eq!(status(&citizen, &study), "RESULT_READY");
+    let current = read(&citizen, &study).ok()["study"].clone();
+    let elsewhere = add_cardiology(&world, OWN);
+    run(format!("booking transfer {} {elsewhere}", text(&current["visit"]["name"])));
+    assert_eq!(status(&citizen, &study), "RESULT_OWED");
+    assert_eq!(read(&desk, &json!({ "name": current["result"] })).status, 403);
+    publish_key(&world, OWN);
+    (0..2).for_each(|_| drop(sync(&world, OWN).expect_success()));
+    assert_eq!(received(&world, OWN), ["Informe de muestra"]);
+}
+
+/// Gives a facility one slot for cardiology in 20 days, and returns it.
+fn add_cardiology(world: &World, clues: &str) -> String {
+    let add = format!("facility add {clues} cardiology --specialty cardiology --author operator:1");
+    cli(world, &add).expect_success();
+    publish_slots(world, clues, "cardiology", [20 * DAY, DAY, 1]);
+    let path = format!("/v1/{}/services/cardiology/slots", facility(clues));
+    let slots = world.operator.get(&format!("{path}?consistency.linearizable=true")).ok();
+    text(&slots["slots"][0]["name"]).to_owned()
+}
+
+#[tokio::test]
 async fn overdue_result_is_listed_and_crosses_institutions_only_with_consent() {
     let world = start().await;
     let (desk, (person, citizen)) = (world.staff("desk:1", HOME), world.citizen(1));
@@ -96,7 +147,7 @@ async fn overdue_result_is_listed_and_crosses_institutions_only_with_consent() {
     let pair = found.iter().find(|it| it["study"]["facility"] == facility(FOREIGN));
     let terms = json!({ "resultDuration": "1s" });
     let study = book(&desk, &person, pair.expect("it is offered"), terms).ok()["study"].clone();
-    let scan = wire::names::last_segment(text(&study["booking"]["name"]));
+    let scan = last_segment(text(&study["booking"]["name"]));
     for step in ["arrive", "fulfil"] {
         cli(&world, &format!("booking {step} {scan} --author facility:3")).expect_success();
     }
@@ -108,7 +159,7 @@ async fn overdue_result_is_listed_and_crosses_institutions_only_with_consent() {
     }
 
     publish_key(&world, HOME);
-    let number = wire::names::last_segment(text(&study["name"]));
+    let number = last_segment(text(&study["name"]));
     write(&world, &format!("{FOREIGN}/study-{number}.txt"), "Informe de muestra");
     sync(&world, FOREIGN).expect_success();
     assert_eq!(status(&desk, &study), "RESULT_OVERDUE", "a consent to book does not cover results");

@@ -222,12 +222,15 @@ impl CommandDraft<'_> {
                     old.and_then(|it| place_of(it.visit)),
                 ];
                 let [study, visit] = kept.map(|place| place.filter(|_| self.rng.once_in(2)));
+                let is_complete = old.is_some_and(|it| it.result.is_some());
+                let omits_study = is_complete != self.rng.once_in(if is_complete { 3 } else { 30 });
                 Operation::BookStudy(BookStudy {
                     person: old
                         .map(|it| it.person)
                         .filter(|_| !self.rng.once_in(10))
                         .unwrap_or_else(|| self.random_person()),
-                    study: study.unwrap_or_else(|| self.slot_of(LABORATORY)),
+                    study: (!omits_study)
+                        .then(|| study.unwrap_or_else(|| self.slot_of(LABORATORY))),
                     visit: visit.unwrap_or_else(|| self.slot_of(CLINIC)),
                     result_seconds: self.rng.one_of([0, 0, 0, 0, 60, 60, 600, u32::MAX]),
                     replaces: (kind < 7).then_some(id),

@@ -1,7 +1,7 @@
 //! The resources that studies, prescription lines and documents stand for.
 
 use super::check::{CareParties, Resource};
-use ledger::model::{DocumentRequest, Line, Place, Study};
+use ledger::model::{DocumentRequest, Line, Study};
 use ledger::operations::BookStudy;
 use ledger::{Operation, Rejection, Row, View};
 
@@ -66,9 +66,8 @@ fn booked_resources(view: &View, op: &BookStudy) -> Result<Vec<Resource>, Reject
     let old = old.transpose()?;
     let mut resources = vec![Resource::Patient(op.person)];
     resources.extend(old.map(study_parties));
-    let slots: [(Place, _); 2] =
-        [(op.study, old.map(|it| it.booking)), (op.visit, old.map(|it| it.visit))];
-    for (slot, previous) in slots {
+    let study = op.study.map(|slot| (slot, old.map(|it| it.booking)));
+    for (slot, previous) in study.into_iter().chain([(op.visit, old.map(|it| it.visit))]) {
         let existing = view.booking_at(op.person, slot);
         if existing.is_none() {
             let (_, service) = view.service_of(slot).ok_or(Rejection::UnknownAgenda)?;

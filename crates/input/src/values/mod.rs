@@ -44,6 +44,16 @@ pub fn parse_duration(text: &str) -> Result<Duration, ValueError> {
     }
 }
 
+/// Parses the time that a study's result takes, such as `48h` or `5d`.
+pub fn parse_result_time(text: &str) -> Result<Duration, ValueError> {
+    let in_unit = |(suffix, seconds): (char, u32)| {
+        text.strip_suffix(suffix)?.parse::<u32>().ok()?.checked_mul(seconds)
+    };
+    let seconds = [('m', 60), ('h', 3_600), ('d', 86_400)].into_iter().find_map(in_unit);
+    let seconds = seconds.filter(|seconds| *seconds <= ledger::limits::RESULT_SECONDS_MAX);
+    seconds.map(|it| Duration::from_secs(it.into())).ok_or(invalid(t!("care-input-result-time")))
+}
+
 /// Parses a request ID, which must be a UUIDv7.
 pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {

@@ -70,7 +70,8 @@ sheet! {
             commitment.undecided_time.as_ref().map_or(Cell::Empty, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
             });
-        "stranded" t!("column-commitment-stranded") => Cell::Flag(commitment.stranded);
+        "stranded" t!("column-commitment-stranded") =>
+            Cell::Flag(commitment.stranded || commitment.study_needs_rebooking);
         "attending_time" t!("column-commitment-attending-time") =>
             time(&commitment.attending_time);
         "modality" t!("column-commitment-modality") =>

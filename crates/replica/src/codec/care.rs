@@ -16,7 +16,7 @@ use ledger::{CareChange, CareEvent};
 
 // Operations.
 messages! {
-    BookStudy { 1 one person, 2 one study, 3 one visit, 4 one result_seconds, 5 maybe replaces }
+    BookStudy { 1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces }
     CancelStudy { 1 one study, 2 one with_visit }
     PutMedicines { 1 many medicines }
     ReportStock { 1 one pharmacy, 2 one counted, 3 many rows, 4 one complete }

@@ -144,7 +144,10 @@ fn option(context: &RequestContext<'_>, option: &v1::StudyOption) -> Markup {
     let fields = context.fields.only(&["case", "id"]).with("do", "book");
     let fields = fields.with("study", &study.place).with("visit", &visit.place);
     html! {
-        div { (slot(&study, option.keeps_study)) (slot(&visit, option.keeps_visit)) }
+        div {
+            @if option.study.is_some() { (slot(&study, option.keeps_study)) }
+            (slot(&visit, option.keeps_visit))
+        }
         (forms::button("study", fields, t!(context, "web-care-book-pair")))
     }
 }

@@ -5,8 +5,8 @@ use ledger::limits::{
     RESULT_RETENTION_SECONDS, RESULT_SECONDS_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
 };
 use ledger::model::{
-    CommitmentId, DocumentRequest, DocumentSource, Moment, PersonId, Place, ServiceKind, Specialty,
-    Status, Study, StudyId,
+    CommitmentId, DocumentRequest, DocumentSource, FacilityId, Moment, PersonId, Place,
+    ServiceKind, Status, Study, StudyId,
 };
 use ledger::operations::{BookStudy, Cancel, CancelStudy, Hold, Terms, Transfer};
 use ledger::{Done, Limit, Rejection};
@@ -44,39 +44,35 @@ impl Model {
             Some(old) if !self.is_same_person(old.person, person) => {
                 return Err(Rejection::OtherPerson);
             }
+            Some(old) if old.result.is_some() && new.study.is_none() => {
+                return self.move_visit(new, person, old.clone());
+            }
             Some(old) if old.result.is_some() => return Err(Rejection::StudyCompleted),
+            _ if new.study.is_none() => return Err(Rejection::NotAStudy),
             None if own.clone().count() >= STUDIES_PER_PERSON_MAX => {
                 return Err(Rejection::CareLimitReached { bound: Limit::Studies });
             }
             _ => {}
         }
-        let service = |place| {
-            if let Place::Slot(slot) = place
-                && self.agendas.get(&slot.agenda).is_some_and(|it| !it.has_slot(slot.index))
-            {
-                return Err(Rejection::UnknownSlot);
-            }
-            let unknown = if matches!(place, Place::Bed(_)) {
-                Rejection::UnknownService
-            } else {
-                Rejection::UnknownAgenda
-            };
-            self.service_of(place).and_then(|id| self.services.get(&id)).ok_or(unknown)
+        let place = new.study.expect("a missing slot was handled above");
+        let ((kind, performer), orderer) =
+            (self.service_at(place)?, self.consultation_at(new.visit)?);
+        let specialty = match (kind, place) {
+            (ServiceKind::Outpatient(it), Place::Slot(_)) if it.is_study() => it,
+            _ => return Err(Rejection::NotAStudy),
         };
-        let (lab, clinic) = (service(new.study)?, service(new.visit)?);
-        let specialty = study_kind(new, lab.profile.kind, clinic.profile.kind)?;
-        let ready = self.slot_end(new.study).plus_seconds(new.result_seconds.into());
+        let ready = self.slot_end(place).plus_seconds(new.result_seconds.into());
         if ready > self.slot_start_or_zero(new.visit) {
             return Err(Rejection::StudyTooLate { ready });
         }
-        let booked = self.booking_at(person, new.study);
+        let booked = self.booking_at(person, place);
         if own.clone().any(|(id, it)| Some(it.booking) == booked && Some(*id) != new.replaces) {
             return Err(Rejection::SlotTwice { booking: booked.into_iter().collect() });
         }
 
-        let (performer, orderer, mut after) = (lab.facility, clinic.facility, self.clone());
+        let mut after = self.clone();
         let visit = after.secure_slot(person, new.visit, old.as_ref().map(|it| it.visit))?;
-        let booking = after.secure_slot(person, new.study, old.as_ref().map(|it| it.booking))?;
+        let booking = after.secure_slot(person, place, old.as_ref().map(|it| it.booking))?;
         *self = after;
         let id = new.replaces.unwrap_or_else(|| self.care.next_id(0));
         let (author, origin) =
@@ -98,6 +94,64 @@ impl Model {
         };
         self.care.studies.insert(id, study);
         Ok(Done::Recorded { id: id.0 })
+    }
+
+    fn service_at(&self, place: Place) -> Result<(ServiceKind, FacilityId), Rejection> {
+        if let Place::Slot(slot) = place
+            && self.agendas.get(&slot.agenda).is_some_and(|it| !it.has_slot(slot.index))
+        {
+            return Err(Rejection::UnknownSlot);
+        }
+        let is_bed = matches!(place, Place::Bed(_));
+        let unknown = if is_bed { Rejection::UnknownService } else { Rejection::UnknownAgenda };
+        let service = self.service_of(place).and_then(|id| self.services.get(&id));
+        service.map(|it| (it.profile.kind, it.facility)).ok_or(unknown)
+    }
+
+    /// Returns the facility of a consultation's slot.
+    fn consultation_at(&self, place: Place) -> Result<FacilityId, Rejection> {
+        match (self.service_at(place)?, place) {
+            (
+                (ServiceKind::Outpatient(it) | ServiceKind::Teleconsultation(it), at),
+                Place::Slot(_),
+            ) if !it.is_study() => Ok(at),
+            _ => Err(Rejection::NotAStudy),
+        }
+    }
+
+    /// Moves or replaces the consultation of a completed study.
+    fn move_visit(
+        &mut self,
+        new: &BookStudy,
+        person: PersonId,
+        old: Study,
+    ) -> Result<Done, Rejection> {
+        let (id, orderer) =
+            (new.replaces.expect("it is replaced"), self.consultation_at(new.visit)?);
+        let result = &self.care.requests[&old.result.expect("it is complete")];
+        if result.is_owed() && result.due > self.slot_start_or_zero(new.visit) {
+            return Err(Rejection::StudyTooLate { ready: result.due });
+        }
+        let visit = self.secure_slot(person, new.visit, Some(old.visit))?;
+        self.care.studies.insert(id, Study { visit, orderer, ..old });
+        self.redirect_results(visit);
+        Ok(Done::Recorded { id: id.0 })
+    }
+
+    /// Addresses the results for a consultation to its facility, and keeps them until it.
+    fn redirect_results(&mut self, visit: CommitmentId) {
+        let start = self.slot_start_or_zero(self.commitments[&visit].place);
+        for study in self.care.studies.values().filter(|it| it.visit == visit) {
+            let Some(result) = study.result.and_then(|id| self.care.requests.get_mut(&id)) else {
+                continue;
+            };
+            if result.reader != study.orderer {
+                (result.reader, result.envelope) = (study.orderer, None);
+            }
+            if !result.is_fetched() {
+                result.deadline = result.deadline.max(start.plus_seconds(RESULT_RETENTION_SECONDS));
+            }
+        }
     }
 
     fn secure_slot(
@@ -157,6 +211,7 @@ impl Model {
                 (study.visit, study.orderer) = (new, facility);
             }
         }
+        self.redirect_results(new);
     }
 
     fn study_performed_by(&self, booking: CommitmentId) -> Option<(StudyId, Study)> {
@@ -210,21 +265,5 @@ impl Model {
             let deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
             self.care.studies.insert(id, Study { deadline, ..study });
         }
-    }
-}
-
-/// Returns the kind of study, if the two places are the slots of a study and of a consultation.
-fn study_kind(
-    new: &BookStudy,
-    lab: ServiceKind,
-    clinic: ServiceKind,
-) -> Result<Specialty, Rejection> {
-    let are_slots = matches!((new.study, new.visit), (Place::Slot(_), Place::Slot(_)));
-    match (lab, clinic) {
-        (
-            ServiceKind::Outpatient(kind),
-            ServiceKind::Outpatient(other) | ServiceKind::Teleconsultation(other),
-        ) if kind.is_study() && !other.is_study() && are_slots => Ok(kind),
-        _ => Err(Rejection::NotAStudy),
     }
 }

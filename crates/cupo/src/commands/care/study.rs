@@ -20,7 +20,7 @@ pub enum StudyCommand {
     #[command(about = localize(t!("care-help-study-search")),
         mut_group("named", |group| group.required(false)))]
     Search(SearchArgs),
-    #[command(about = localize(t!("care-help-study-book")),
+    #[command(about = localize(t!("care-help-study-book")), allow_missing_positional = true,
         mut_group("named", |group| group.required(false)))]
     Book(BookArgs),
     #[command(about = localize(t!("care-help-study-get")))]
@@ -68,7 +68,7 @@ pub struct StudyTerms {
     #[arg(long, value_parser = values::parse_numbered::<StudyId>, value_name = "STUDY",
         help = localize(t!("care-help-replaces")))]
     replaces: Option<String>,
-    #[arg(long, value_parser = values::parse_duration, value_name = "48h",
+    #[arg(long, value_parser = values::parse_result_time, value_name = "48h|5d",
         help = localize(t!("care-help-result-within")))]
     result_within: Option<Duration>,
 }
@@ -98,7 +98,7 @@ pub struct SearchArgs {
 #[derive(Debug, Args)]
 pub struct BookArgs {
     #[arg(value_name = "STUDY_PLACE", help = localize(t!("care-help-study-place")))]
-    study_place: String,
+    study_place: Option<String>,
     #[arg(value_name = "VISIT_PLACE", help = localize(t!("care-help-visit-place")))]
     visit_place: String,
     /// The patient and the study's terms.
@@ -115,7 +115,7 @@ pub async fn run(context: &Context, command: StudyCommand) -> Result<Exit, Comma
         StudyCommand::Book(BookArgs { study_place, visit_place, terms }) => {
             let request = v1::BookStudyRequest {
                 person: optional_person(&terms.person)?,
-                study_place,
+                study_place: study_place.unwrap_or_default(),
                 visit_place,
                 result_duration: terms.result_within.and_then(|it| it.try_into().ok()),
                 replaces: terms.replaces.unwrap_or_default(),

@@ -30,8 +30,13 @@ pub(super) async fn book(
             (None, Some(old)) => old.person,
             (None, None) => return Err(FieldError::new("person", Problem::Missing).into()),
         };
-        let study = names::place(view, "study_place", &input.study_place)?;
         let visit = names::place(view, "visit_place", &input.visit_place)?;
+        if let Some(old) = old.filter(|it| it.result.is_some() && input.study_place.is_empty()) {
+            let (study, result_seconds) = (None, old.result_seconds);
+            let book = BookStudy { person, study, visit, result_seconds, replaces };
+            return Ok(Operation::BookStudy(book));
+        }
+        let study = names::place(view, "study_place", &input.study_place)?;
         let usual = match view.service_of(study).map(|(_, service)| service.profile.kind) {
             Some(ServiceKind::Outpatient(kind)) => kind.result_seconds(),
             Some(_) => None,
@@ -42,6 +47,7 @@ pub(super) async fn book(
         };
         let result_seconds =
             result_seconds.or(old.map(|old| old.result_seconds)).or(usual).unwrap_or_default();
+        let study = Some(study);
         Ok(Operation::BookStudy(BookStudy { person, study, visit, result_seconds, replaces }))
     };
     let changed = gateway.change(call, input, operation).await?;

@@ -7,6 +7,7 @@ use crate::limits::{CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX};
 use crate::ownership::check::{CareParties, Resource};
 use crate::search::{place_candidate, slots};
 use crate::state::GatewayState;
+use i18n::t;
 use ledger::model::{
     Booker, Commitment, CommitmentId, Moment, NeedKind, PersonId, Place, ServiceKind, Specialty,
     Status,
@@ -29,6 +30,8 @@ struct Wanted {
     visit_slot: Option<Place>,
     /// Whether the consultation must stay in its slot.
     is_visit_fixed: bool,
+    /// If the study is complete, the time from which its result is available.
+    result_ready: Option<Moment>,
 }
 
 pub(super) async fn search(
@@ -69,7 +72,7 @@ fn parse_wanted(
         (Some(visit_need), "", "") => {
             match need::read(visit_need, now).map_err(|error| error.within("visit_need"))?.kind {
                 NeedKind::Slot { specialty, .. } if !specialty.is_study() => {}
-                _ => return Err(Rejection::NotAStudy.into()),
+                _ => return Err(not_a_consultation("visit_need").into()),
             }
             let person = person_or_self(gateway, call, input.person.as_ref())?;
             let person = person.map(|it| it.find("person", view)).transpose()?;
@@ -84,14 +87,12 @@ fn parse_wanted(
             let parties = Resource::CareParties(CareParties::for_booking(view, visit));
             gateway.check_ownership(call, view, &parties)?;
             let wanted = new(visit.person, need_like(view, visit)?)?;
-            let visit_slot = Some(usable(id).ok_or(Rejection::NotAStudy)?);
+            let visit_slot = Some(usable(id).ok_or_else(|| not_a_consultation("visit"))?);
             Ok(Wanted { visit_slot, is_visit_fixed: true, ..wanted })
         }
         (None, "", name) if !name.is_empty() => {
             let record = studies::authorized(gateway, call, view, names::numbered("study", name)?)?;
-            if record.result.is_some() {
-                return Err(Rejection::StudyCompleted.into());
-            }
+            let result = record.result.and_then(|id| view.document_requests().get(id));
             let visit = view.commitment(record.visit);
             let visit = visit.ok_or_else(|| view.missing_commitment_error(record.visit))?;
             Ok(Wanted {
@@ -102,6 +103,7 @@ fn parse_wanted(
                 study_slot: usable(record.booking),
                 visit_slot: usable(record.visit),
                 is_visit_fixed: false,
+                result_ready: result.map(|it| if it.is_owed() { it.due.max(now) } else { now }),
             })
         }
         (None, "", _) => Err(FieldError::new("visit_need", Problem::Missing).into()),
@@ -113,14 +115,18 @@ fn parse_wanted(
     }
 }
 
+fn not_a_consultation(field: &str) -> FieldError {
+    FieldError::new(field, Problem::Inconsistent(t!("care-field-not-a-consultation").into()))
+}
+
 /// Returns the need for another consultation like this one, near its facility.
-fn need_like(view: &View, visit: &Commitment) -> Result<v1::Need, Rejection> {
+fn need_like(view: &View, visit: &Commitment) -> Result<v1::Need, ApiError> {
     let (_, service) = view.service_of(visit.place).ok_or(Rejection::UnknownAgenda)?;
     let slot = |it: Specialty| v1::SlotNeed { specialty: it.0.into(), ..Default::default() };
     let kind = match service.profile.kind {
         ServiceKind::Outpatient(it) if !it.is_study() => Kind::Outpatient(slot(it)),
         ServiceKind::Teleconsultation(it) => Kind::Teleconsultation(slot(it)),
-        _ => return Err(Rejection::NotAStudy),
+        _ => return Err(not_a_consultation("visit").into()),
     };
     let near =
         view.facility(service.facility).map(|it| place::position_message(it.profile.position));
@@ -139,6 +145,9 @@ struct PairSearch<'a> {
 impl PairSearch<'_> {
     /// Returns the pairs that keep the consultation, then those that keep the study, then the rest.
     async fn run(&self) -> Result<v1::SearchStudySlotsResponse, ApiError> {
+        if let Some(ready) = self.wanted.result_ready {
+            return self.visits_only(ready).await;
+        }
         let (mut options, mut exclusions) = (Vec::new(), Vec::new());
         let kept = |place| Some(place_candidate(self.view, place));
         if let Some(slot) = self.wanted.visit_slot {
@@ -164,7 +173,7 @@ impl PairSearch<'_> {
                 let is_offered = options.iter().any(|it| it.study.as_ref() == Some(&study));
                 if options.len() < self.limit && !is_offered {
                     let (ready, option) = self.option(study);
-                    let visit = self.visit_after(ready).await?;
+                    let visit = self.visits_after(ready, 1).await?.candidates.pop();
                     options.extend(visit.map(|it| v1::StudyOption {
                         visit: Some(it),
                         keeps_study,
@@ -174,6 +183,19 @@ impl PairSearch<'_> {
             }
         }
         Ok(v1::SearchStudySlotsResponse { options, exclusions, revision: self.view.revision().0 })
+    }
+
+    /// Returns the consultations for a completed study.
+    async fn visits_only(&self, ready: Moment) -> Result<v1::SearchStudySlotsResponse, ApiError> {
+        let found = self.visits_after(ready, self.limit).await?;
+        let options = found.candidates.into_iter().map(|visit| v1::StudyOption {
+            visit: Some(visit),
+            ready_time: time::timestamp(ready),
+            keeps_study: true,
+            ..Default::default()
+        });
+        let (options, revision) = (options.collect(), found.revision);
+        Ok(v1::SearchStudySlotsResponse { options, exclusions: found.exclusions, revision })
     }
 
     /// Returns the time at which a study's result is ready, and an option without a consultation.
@@ -201,14 +223,18 @@ impl PairSearch<'_> {
         self.places(v1::Need { kind, level: 0, ..self.wanted.visit_need.clone() }, self.limit).await
     }
 
-    /// Finds the best consultation that starts at or after `ready`.
-    async fn visit_after(&self, ready: Moment) -> Result<Option<v1::Candidate>, ApiError> {
+    /// Finds the best consultations that start at or after `ready`.
+    async fn visits_after(
+        &self,
+        ready: Moment,
+        limit: usize,
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let mut need = self.wanted.visit_need.clone();
         if let Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot)) = &mut need.kind {
             let asked = slot.earliest_time.and_then(|it| time::moment("", &it).ok());
             slot.earliest_time = time::timestamp(ready.max(asked.unwrap_or(ready)));
         }
-        Ok(self.places(need, 1).await?.candidates.into_iter().next())
+        self.places(need, limit).await
     }
 
     async fn places(
@@ -242,5 +268,6 @@ fn new_study(
         study_slot: None,
         visit_slot: None,
         is_visit_fixed: false,
+        result_ready: None,
     })
 }

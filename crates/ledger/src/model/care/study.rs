@@ -73,11 +73,11 @@ pub enum StudyStatus {
     TooLate = 3,
     /// The study was cancelled or missed, but the consultation is still booked.
     StudyMissing = 4,
-    /// The consultation has ended or was cancelled, but the study is still booked.
+    /// The consultation has ended or was cancelled, but the study or its result is still to come.
     VisitMissing = 5,
     /// Neither booking is live, and the study did not take place.
     Cancelled = 6,
-    /// The study is complete, and its result is owed.
+    /// The study is complete, and its result is owed and due before the consultation.
     ResultOwed = 7,
     /// The result is owed and past its due time.
     ResultOverdue = 8,

@@ -4,7 +4,8 @@ use crate::limits::{
     RESULT_SECONDS_MAX, STUDIES_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
 };
 use crate::model::{
-    CommitmentId, FacilityId, PersonId, Place, ServiceKind, Specialty, Status, Study, StudyId,
+    CommitmentId, FacilityId, Moment, PersonId, Place, ServiceKind, Specialty, Status, Study,
+    StudyId,
 };
 use crate::operations::{Cancel, Hold, Terms, Transfer};
 use crate::state::{ApplyContext, State};
@@ -17,8 +18,8 @@ use alloc::vec;
 pub struct BookStudy {
     /// The patient.
     pub person: PersonId,
-    /// The study's slot.
-    pub study: Place,
+    /// The study's slot, or `None` to move only the consultation of a completed study.
+    pub study: Option<Place>,
     /// The consultation's slot.
     pub visit: Place,
     /// The time that the result takes, from the end of the study.
@@ -39,22 +40,29 @@ impl BookStudy {
         }
         let state = &*context.state;
         let (person, _) = state.people.person(self.person)?;
-        let old = self.replaces.map(|id| state.pending_study(id, Some(person))).transpose()?;
+        let old = self.replaces.map(|id| state.study_of(id, person)).transpose()?;
+        let completed = self.replaces.zip(old.clone()).filter(|(_, old)| old.result.is_some());
+        let place = match (self.study, completed) {
+            (Some(place), None) => place,
+            (None, Some((id, old))) => return self.move_visit(context, person, id, old),
+            (Some(_), Some(_)) => return Err(Rejection::StudyCompleted),
+            (None, None) => return Err(Rejection::NotAStudy),
+        };
         let others = state.rows_of(&state.care.studies, person);
         let is_full =
             others.len() >= STUDIES_PER_PERSON_MAX || state.care.studies.count() >= STUDIES_MAX;
         if old.is_none() && is_full {
             return Err(Rejection::CareLimitReached { bound: Limit::Studies });
         }
-        let (specialty, [performer, orderer]) = self.check_places(state)?;
-        let booked = state.booking_at(person, self.study);
+        let (specialty, [performer, orderer]) = self.check_places(state, place)?;
+        let booked = state.booking_at(person, place);
         if others.iter().any(|(id, it)| Some(it.booking) == booked && Some(*id) != self.replaces) {
             return Err(Rejection::SlotTwice { booking: booked.into_iter().collect() });
         }
 
         let (visit, booking) = context.atomically(|context| {
             let visit = context.secure_slot(person, self.visit, old.as_ref().map(|it| it.visit))?;
-            Ok((visit, context.secure_slot(person, self.study, old.as_ref().map(|it| it.booking))?))
+            Ok((visit, context.secure_slot(person, place, old.as_ref().map(|it| it.booking))?))
         })?;
         let id = self.replaces.unwrap_or_else(|| context.state.care_mut().studies.next_id());
         let (author, origin) =
@@ -78,22 +86,58 @@ impl BookStudy {
     }
 
     /// Returns the kind of study, and the facilities of the study and the consultation.
-    fn check_places(&self, state: &State) -> Result<(Specialty, [FacilityId; 2]), Rejection> {
-        let (study, visit) = (state.service_of(self.study)?.1, state.service_of(self.visit)?.1);
-        let specialty = match (study.profile.kind, visit.profile.kind, self.study, self.visit) {
-            (
-                ServiceKind::Outpatient(specialty),
-                ServiceKind::Outpatient(other) | ServiceKind::Teleconsultation(other),
-                Place::Slot(_),
-                Place::Slot(_),
-            ) if specialty.is_study() && !other.is_study() => specialty,
+    fn check_places(
+        &self,
+        state: &State,
+        place: Place,
+    ) -> Result<(Specialty, [FacilityId; 2]), Rejection> {
+        let (service, orderer) = (state.service_of(place)?.1, self.check_visit(state)?);
+        let specialty = match (service.profile.kind, place) {
+            (ServiceKind::Outpatient(specialty), Place::Slot(_)) if specialty.is_study() => {
+                specialty
+            }
             _ => return Err(Rejection::NotAStudy),
         };
-        let ready = state.result_ready_at(self.study, self.result_seconds);
-        if ready > state.slot_start_of(self.visit) {
-            return Err(Rejection::StudyTooLate { ready });
+        self.check_ready(state, state.result_ready_at(place, self.result_seconds))?;
+        Ok((specialty, [service.facility, orderer]))
+    }
+
+    /// Checks that the second slot is for a consultation, and returns its facility.
+    fn check_visit(&self, state: &State) -> Result<FacilityId, Rejection> {
+        let (_, service) = state.service_of(self.visit)?;
+        match (service.profile.kind, self.visit) {
+            (ServiceKind::Outpatient(it) | ServiceKind::Teleconsultation(it), Place::Slot(_))
+                if !it.is_study() =>
+            {
+                Ok(service.facility)
+            }
+            _ => Err(Rejection::NotAStudy),
         }
-        Ok((specialty, [study.facility, visit.facility]))
+    }
+
+    fn check_ready(&self, state: &State, ready: Moment) -> Result<(), Rejection> {
+        let is_late = ready > state.slot_start_of(self.visit);
+        if is_late { Err(Rejection::StudyTooLate { ready }) } else { Ok(()) }
+    }
+
+    /// Moves or replaces the consultation of a completed study.
+    fn move_visit(
+        &self,
+        context: &mut ApplyContext<'_>,
+        person: PersonId,
+        id: StudyId,
+        old: Study,
+    ) -> Result<Done, Rejection> {
+        let orderer = self.check_visit(context.state)?;
+        let result = old.result.and_then(|id| context.state.care.requests.get(id));
+        if let Some(result) = result.filter(|it| it.is_owed()) {
+            self.check_ready(context.state, result.due)?;
+        }
+
+        let visit = context.secure_slot(person, self.visit, Some(old.visit))?;
+        context.store_moved_visit(id, Study { visit, orderer, ..old }, self.visit);
+        context.emit_care(Some(orderer), CareEvent::new(CareChange::StudyBooked, id, Some(person)));
+        Ok(Done::Recorded { id: id.0 })
     }
 }
 
@@ -110,7 +154,11 @@ impl CancelStudy {
     /// Rejections, in order: [`Rejection::UnknownStudy`], [`Rejection::StudyCompleted`], those of
     /// [`Cancel`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let study = context.state.pending_study(self.study, None)?;
+        let study = context.state.care.studies.get(self.study).cloned();
+        let study = study.ok_or(Rejection::UnknownStudy)?;
+        if study.result.is_some() {
+            return Err(Rejection::StudyCompleted);
+        }
         context.atomically(|context| {
             for commitment in
                 [study.booking].into_iter().chain(self.with_visit.then_some(study.visit))
@@ -129,13 +177,11 @@ impl CancelStudy {
 }
 
 impl State {
-    /// Returns a study that has not taken place, and checks that it belongs to `person`, if given.
-    fn pending_study(&self, id: StudyId, person: Option<PersonId>) -> Result<Study, Rejection> {
+    /// Returns a study, and checks that it belongs to `person`.
+    fn study_of(&self, id: StudyId, person: PersonId) -> Result<Study, Rejection> {
         let study = self.care.studies.get(id).ok_or(Rejection::UnknownStudy)?;
-        if person.is_some_and(|person| !self.is_same_person(person, study.person)) {
-            return Err(Rejection::OtherPerson);
-        }
-        if study.result.is_some() { Err(Rejection::StudyCompleted) } else { Ok(study.clone()) }
+        let is_own = self.is_same_person(person, study.person);
+        if is_own { Ok(study.clone()) } else { Err(Rejection::OtherPerson) }
     }
 }
 

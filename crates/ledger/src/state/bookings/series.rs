@@ -54,7 +54,6 @@ impl State {
         if let Some(series) = series {
             self.join_series(new, series);
         }
-        self.move_studies(old, new);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Keeps each study linked to its bookings, and makes its result due when it is complete.
 
 use super::table::Row;
+use crate::CareChange;
 use crate::limits::{RESULT_RETENTION_SECONDS, STUDY_REVIEW_SECONDS};
 use crate::model::{
     Commitment, CommitmentId, DocumentRequest, DocumentSource, FacilityId, Moment, PersonId, Place,
@@ -53,7 +54,12 @@ impl State {
                 Some(_) => StudyStatus::ResultReady,
                 None if result.declined => StudyStatus::ResultDeclined,
                 None if result.due <= now => StudyStatus::ResultOverdue,
-                None => StudyStatus::ResultOwed,
+                None => match self.live_commitment(study.visit) {
+                    None => StudyStatus::VisitMissing,
+                    Some(_) if self.is_stranded(study.visit) => StudyStatus::SlotClosed,
+                    Some(it) if result.due > self.slot_start_of(it.place) => StudyStatus::TooLate,
+                    Some(_) => StudyStatus::ResultOwed,
+                },
             };
         }
         match [study.booking, study.visit].map(|id| self.live_commitment(id)) {
@@ -71,32 +77,47 @@ impl State {
         }
     }
 
-    /// Links the studies of a moved booking to the booking that replaces it.
-    pub fn move_studies(&mut self, old: CommitmentId, new: CommitmentId) {
-        let Some(booking) = self.commitments.get(new.0) else { return };
-        let (Some(person), Ok((_, service))) = (booking.person, self.service_of(booking.place))
-        else {
-            return;
-        };
-        let facility = service.facility;
-        for (id, mut study) in self.rows_of(&self.care.studies, person) {
-            if study.booking == old {
-                (study.booking, study.performer) = (new, facility);
-            } else if study.visit == old {
-                (study.visit, study.orderer) = (new, facility);
-            } else {
-                continue;
-            }
-            self.care_mut().studies.put(id, Some(study));
-        }
-    }
-
     fn study_performed_by(&self, id: CommitmentId, person: PersonId) -> Option<(StudyId, Study)> {
         self.rows_of(&self.care.studies, person).into_iter().find(|(_, study)| study.booking == id)
     }
 }
 
 impl ApplyContext<'_> {
+    /// Links the studies of a moved booking to the booking that replaces it.
+    pub fn move_studies(&mut self, old: CommitmentId, new: CommitmentId) {
+        let Some(&Commitment { person: Some(person), place, .. }) =
+            self.state.commitments.get(new.0)
+        else {
+            return;
+        };
+        let Ok(facility) = self.state.service_of(place).map(|(_, it)| it.facility) else { return };
+        for (id, study) in self.state.rows_of(&self.state.care.studies, person) {
+            if study.booking == old {
+                let moved = Study { booking: new, performer: facility, ..study };
+                self.state.care_mut().studies.put(id, Some(moved));
+            } else if study.visit == old {
+                self.store_moved_visit(id, Study { visit: new, orderer: facility, ..study }, place);
+            }
+        }
+    }
+
+    /// Stores a study whose consultation is now at `place`, and keeps its result until then. A
+    /// result that was sealed to another facility is owed again.
+    pub fn store_moved_visit(&mut self, id: StudyId, study: Study, place: Place) {
+        let (reader, result) = (study.orderer, study.result);
+        self.state.care_mut().studies.put(id, Some(study));
+        let result = result.and_then(|id| Some((id, self.state.care.requests.get(id)?.clone())));
+        let Some((id, old)) = result else { return };
+        let needed = self.state.slot_start_of(place).plus_seconds(RESULT_RETENTION_SECONDS);
+        let deadline = old.deadline.max(needed);
+        if old.reader != reader {
+            let request = DocumentRequest { reader, deadline, envelope: None, ..old };
+            self.change_request(CareChange::DocumentRequested, id, request, None);
+        } else if !old.is_fetched() {
+            self.state.care_mut().put_request(id, Some(DocumentRequest { deadline, ..old }));
+        }
+    }
+
     /// If the fulfilled booking is a study, makes its result due.
     pub fn on_visit_fulfilled(&mut self, booking: CommitmentId, person: Option<PersonId>) {
         let study = person.and_then(|person| self.state.study_performed_by(booking, person));

@@ -81,6 +81,7 @@ impl ApplyContext<'_> {
             }
             ScheduleEvent::Replaced { commitment, successor } => {
                 self.state.link_successor(*commitment, *successor);
+                self.move_studies(*commitment, *successor);
                 self.facility_of(*commitment)
             }
         };
