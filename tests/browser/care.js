@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { binary, startDemo } from "./demo.js";
 import { readMessage } from "./messages.js";
 import { reloadUntil } from "./samples.js";
-import { CURP } from "./steps.js";
+import { CURP, HOUR, LAST_DAY } from "./steps.js";
 import { createVisitor, DESKTOP, PHONE } from "./visitor.js";
 
 /**
@@ -89,6 +89,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
 
   await ward.open("/web/ward/medicines");
   await ward.submit(code);
+  await ward.expectText(/José Ejemplo.*Ejemplol/);
   await ward.activate("Entregar");
   await ward.expectText("Envases pendientes: 1 de 3", "ward-line");
   await ward.activate("Deshacer");
@@ -120,8 +121,16 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.expectText("Horarios con tiempo para el resultado", "citizen-study-search");
   await citizen.activate("Agendar estos horarios");
   await citizen.expectText("agendado", "citizen-study");
-  const path = `studies/${citizen.id()}?consistency.linearizable=true`;
-  const title = `estudio n.º ${citizen.id()}`;
+  const id = citizen.id();
+  const [path, title] = [`studies/${id}?consistency.linearizable=true`, `estudio n.º ${id}`];
+
+  await citizen.activate("Abrir la cita del estudio");
+  await citizen.activate("Reprogramar la cita");
+  await citizen.activate("Más días");
+  await citizen.activate(/lugar/, LAST_DAY);
+  await citizen.activate(HOUR, ".hours li:last-child");
+  await citizen.expectText("el resultado del estudio no estará listo antes de la consulta");
+  await citizen.open(`/web/citizen/study?id=${id}`);
 
   const { slotStartTime, slotEndTime } = (await demo.call("ward", path)).study.booking;
   await demo.call("ward", "slots:block", {
@@ -133,7 +142,10 @@ async function bookStudy({ citizen, desk, ward, demo }) {
     },
   });
   await desk.open("/web/desk/studies");
-  await desk.expectText(new RegExp(`Por reagendar.*${title}.*Se cerró un horario`), "desk-studies");
+  await desk.expectText(
+    new RegExp(`Por reprogramar.*${title}.*Se cerró un horario`),
+    "desk-studies",
+  );
   await desk.activate(title);
   await desk.activate("Agendar estos horarios");
   await desk.expectText("agendado");
@@ -143,7 +155,7 @@ async function bookStudy({ citizen, desk, ward, demo }) {
     await demo.call("ward", `${name}:${step}`, {});
   await ward.open("/web/ward/studies");
   await ward.activate(title);
-  await ward.expectText("resultado pendiente", "ward-study");
+  await ward.expectText(/José Ejemplo.*Resultado pendiente/, "ward-study");
   await upload(ward, "Resultado de muestra");
   await ward.activate("Cifrar y enviar");
   await desk.page.reload();

@@ -148,6 +148,15 @@ pub(super) fn patient_button(context: &RequestContext<'_>, person: &[u8], page: 
     } }
 }
 
+/// Returns the name of a patient who is present, if the user may see it.
+pub(super) async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
+    context.present_patient.get_or_init(|| Uuid::from_slice(person).unwrap_or_default());
+    let (person, consistency) = (reference_by_id(person), linearizable());
+    let found =
+        rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }));
+    found.ok()?.details.map(|it| it.full_name).filter(|it| !it.is_empty())
+}
+
 /// Renders a page under the links to the three lists and, for staff, the chosen patient.
 pub(super) async fn page(
     context: &RequestContext<'_>,
@@ -157,13 +166,7 @@ pub(super) async fn page(
 ) -> PageResult {
     let mut header = html! {};
     if let Some(case) = Case::from_request(context).filter(|_| !is_citizen(context)) {
-        let (person, consistency) = (reference_by_id(&case.person()), linearizable());
-        let found = rpc!(
-            context,
-            Details.get_person_details(GetPersonDetailsRequest { person, consistency })
-        );
-        let name =
-            found.ok().and_then(|it| it.details).map(|it| it.full_name).filter(|it| !it.is_empty());
+        let name = full_name(context, &case.person()).await;
         header = html! { div.card.row {
             h2 { (name.as_deref().unwrap_or(case.0.text("mark"))) }
             a.button.end href=(section) { (t!(context, "web-care-other-patient")) }

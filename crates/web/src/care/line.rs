@@ -12,11 +12,16 @@ use ledger::limits::CORRECTION_WINDOW_SECONDS;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
+use prost_types::Timestamp;
 use wire::names::last_segment;
 use wire::v1::{self, ErrorReason, LineStatus};
 
 pub(super) fn title(context: &RequestContext<'_>, line: &v1::Line) -> String {
     t!(context, "web-care-line-number", number = last_segment(&line.name))
+}
+
+pub(super) fn is_open(line: &v1::Line) -> bool {
+    matches!(line.status(), LineStatus::Waiting | LineStatus::Reserved)
 }
 
 pub(super) fn is_reserved_here(context: &RequestContext<'_>, line: &v1::Line) -> bool {
@@ -33,8 +38,12 @@ pub(super) fn summary(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
                 (context.cell_title(labels::line_status(line.status)))
             }
             br;
-            small { (t!(context, "web-care-line-facts", clave = medicine.clave, folio = line.folio,
-                owed = line.owed_packs, packs = line.packs)) }
+            small {
+                (t!(context, "web-care-line-facts", clave = medicine.clave, folio = line.folio))
+                @if is_open(line) {
+                    " · " (t!(context, "web-care-owed", owed = line.owed_packs, packs = line.packs))
+                }
+            }
         }
         @if let Some(it) = &line.reservation {
             @let until = frame::time_at(context, it.expire_time, it.pharmacy.as_ref());
@@ -80,7 +89,9 @@ pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
     let line = rpc!(context, Medicines.get_line(GetLineRequest { name, consistency }))?
         .line
         .unwrap_or_default();
-    let is_open = matches!(line.status(), LineStatus::Waiting | LineStatus::Reserved);
+    let is_open = is_open(&line);
+    // A prescription expires at midnight, which would be displayed with the next day's date.
+    let last_minute = line.expire_time.map(|it| Timestamp { seconds: it.seconds - 60, ..it });
     let at_issuer = |time| frame::time_at(context, time, line.issuer.as_ref());
     let body = html! {
         div.card {
@@ -94,7 +105,7 @@ pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
             }
             @if is_open {
                 p.hint {
-                    (t!(context, "web-care-valid-until", until = at_issuer(line.expire_time)))
+                    (t!(context, "web-care-valid-until", until = at_issuer(last_minute)))
                 }
             }
             @if line.resume_time.is_some() {

@@ -89,6 +89,7 @@ pub(super) async fn find_medicine(
 
 /// Renders the `medicine` field: a choice among `matches` or, without any, a text input.
 pub(super) fn medicine_input(context: &RequestContext<'_>, matches: &[v1::Medicine]) -> Markup {
+    let retype = frame::query(context).to_url(&context.page);
     html! { label {
         (t!(context, "web-care-medicine-input"))
         @if matches.is_empty() {
@@ -100,7 +101,8 @@ pub(super) fn medicine_input(context: &RequestContext<'_>, matches: &[v1::Medici
                 @for it in matches { option value=(it.clave) { (it.description) " · " (it.clave) } }
             }
         }
-    } }
+    }
+    @if !matches.is_empty() { p { a href=(retype) { (t!(context, "web-care-type-another")) } } } }
 }
 
 async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError> {
@@ -113,9 +115,11 @@ async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError>
     );
     Ok(html! {
         @if lines.is_empty() { (forms::alert(t!(context, "web-care-no-such-code"))) }
-        @for it in &lines {
-            div.card { (line::summary(context, it)) (line::handover_form(context, it, &code)) }
-        }
+        @for it in &lines { div.card {
+            @if let Some(name) = frame::full_name(context, &it.person).await { h2 { (name) } }
+            (line::summary(context, it))
+            (line::handover_form(context, it, &code))
+        } }
     })
 }
 
@@ -175,7 +179,10 @@ async fn patient_page(
 ) -> PageResult {
     let (person, consistency) = (reference_by_id(person), linearizable());
     let listed = rpc!(context, Medicines.list_lines(ListLinesRequest { person, consistency }));
-    let listed = frame::or_denial(context, listed)?;
+    let listed = frame::or_denial(context, listed)?.map(|mut listed| {
+        listed.lines.sort_by_key(line::is_open);
+        listed
+    });
     let typed = |name| context.fields.text(name);
     let entry = html! {
         h2 { (t!(context, "web-care-enter")) }

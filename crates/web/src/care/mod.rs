@@ -11,6 +11,8 @@ mod stock;
 mod studies;
 mod study_search;
 
+pub use studies::move_warning;
+
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::portal::Portal;

@@ -72,7 +72,9 @@ pub(super) fn render(context: &RequestContext<'_>, request: &v1::DocumentRequest
                     (button("close", t!("web-care-confirm-close")))
                 }
             }
-            (frame::patient_button(context, &request.person, "documents"))
+            @if context.page != "study" {
+                (frame::patient_button(context, &request.person, "documents"))
+            }
         }
         @if is_sent && frame::is_own(context, reader) { p.hint {
             (t!(context, "web-care-open-hint")) " "

@@ -1,13 +1,17 @@
 //! The studies of a patient or a facility, and one study's page.
 
 use super::{consent, frame, requests, study_search};
-use crate::components::{booking, forms, layout};
+use crate::components::patients::PatientsByCase;
+use crate::components::{booking, datetime, forms, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
+use crate::request::fields::with;
 use i18n::t;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables::labels;
+use prost_types::Timestamp;
 use wire::names::last_segment;
 use wire::v1::{self, StudyStatus};
 
@@ -27,6 +31,7 @@ fn summary(context: &RequestContext<'_>, study: &v1::Study) -> Markup {
             (frame::facility(at))
         } } }
     };
+    let institution = |at: &Option<v1::FacilitySummary>| at.clone().map(|it| it.institution);
     let visit = study
         .visit_kind
         .map_or_else(|| t!(context, "web-care-visit").into(), |it| context.kind_label(Some(it)));
@@ -38,9 +43,53 @@ fn summary(context: &RequestContext<'_>, study: &v1::Study) -> Markup {
             p.hint {
                 (t!(context, "web-care-result-due",
                     time = frame::time_at(context, study.due_time, study.orderer.as_ref())))
+                @if institution(&study.performer) != institution(&study.orderer) {
+                    " " (t!(context, "web-care-result-needs-consent"))
+                }
             }
         }
     }
+}
+
+/// Fetches the patients of these studies for staff, unless the page is already about one patient.
+async fn fetch_patients(context: &RequestContext<'_>, studies: &[v1::Study]) -> PatientsByCase {
+    let is_worklist = !frame::is_citizen(context) && !context.fields.has("case");
+    let bookings = studies.iter().filter(|_| is_worklist).flat_map(|it| [&it.booking, &it.visit]);
+    context.fetch_patients(bookings.flatten().map(|it| &it.name).collect()).await
+}
+
+fn patient_name(patients: &PatientsByCase, study: &v1::Study) -> Markup {
+    let mut bookings = [&study.booking, &study.visit].into_iter().flatten();
+    let name = bookings.find_map(|it| patients.name(&it.name));
+    html! { @if let Some(name) = name { p { strong { (name) } } } }
+}
+
+/// Renders a warning if moving a booking to `start` would leave no time for its study's result.
+pub async fn move_warning(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    start: Moment,
+) -> Result<Markup, PageError> {
+    if booking.study.is_empty() {
+        return Ok(html! {});
+    }
+    let (name, consistency) = (booking.study.clone(), linearizable());
+    let found = rpc!(context, Studies.get_study(GetStudyRequest { name, consistency }));
+    let study = none_if_forbidden(found)?.and_then(|it| it.study).unwrap_or_default();
+    let seconds = |time: Option<Timestamp>| time.map(|it| it.seconds);
+    let visit = study.visit.as_ref().filter(|it| it.end_time.is_none());
+    let advance =
+        datetime::moment(booking.slot_start_time).seconds() as i64 - start.seconds() as i64;
+    // Moving the consultation earlier uses up the slack, and so does moving the study later.
+    let used = if visit.is_some_and(|it| it.id == booking.id) { advance } else { -advance };
+    let times = seconds(visit.and_then(|it| it.slot_start_time)).zip(seconds(study.due_time));
+    let is_late = study.status() < StudyStatus::ResultDeclined
+        && times.is_some_and(|(visit, due)| visit - due < used);
+    let url = with("id", last_segment(&study.name)).to_url("study-search");
+    Ok(html! { @if is_late {
+        (forms::alert(t!(context, "web-care-move-too-late")))
+        p { a href=(url) { (t!(context, "web-care-pairs")) } }
+    } })
 }
 
 fn link(context: &RequestContext<'_>, study: &v1::Study) -> Markup {
@@ -62,11 +111,13 @@ pub(super) async fn list(context: &RequestContext<'_>) -> PageResult {
             .studies
     );
     all.retain(|study| study.status() != StudyStatus::Cancelled);
+    let patients = fetch_patients(context, &all).await;
     let worklist = |title, is_listed: fn(&v1::Study) -> bool| {
         let listed: Vec<_> = all.iter().filter(|it| is_listed(it)).collect();
-        let rows = listed
-            .into_iter()
-            .map(|it| html! { div { h3 { (link(context, it)) } (summary(context, it)) } });
+        let rows = listed.into_iter().map(|it| {
+            let name = patient_name(&patients, it);
+            html! { div { h3 { (link(context, it)) } (name) (summary(context, it)) } }
+        });
         forms::list_with_count(context.translate(title), rows)
     };
     let body = html! { @if let Some(person) = &patient {
@@ -110,8 +161,10 @@ pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
         study.booking.as_ref().filter(|it| it.end_time.is_none()).filter(|_| {
             frame::is_citizen(context) || frame::is_own(context, study.performer.as_ref())
         });
+    let patients = fetch_patients(context, std::slice::from_ref(&study)).await;
     let body = html! {
         div.card {
+            (patient_name(&patients, &study))
             (summary(context, &study))
             @if let Some(it) = own_slot {
                 p { a href=(booking::url(it.id)) { (t!(context, "web-care-study-booking")) } }

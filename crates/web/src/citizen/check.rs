@@ -57,6 +57,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 (t!(context, "web-citizen-replaces-appointment", was,
                     clocks = context.zone_label(old.zone())))
             }
+            (crate::care::move_warning(context, &old.commitment, start).await?)
         } @else {
             dl.slip {
                 (booking::slip_lines(context, &facility, &slot.service, slot.start_time))
