@@ -22,6 +22,15 @@ fn slot_start(booking: Option<&v1::Commitment>) -> Cell {
     live.map_or(Cell::Empty, |it| times::time(it.slot_start_time.as_ref(), &it.time_zone))
 }
 
+fn denial(reason: v1::ErrorReason) -> Cell {
+    let code = reason.as_str_name().trim_start_matches("ERROR_REASON_");
+    match reason {
+        v1::ErrorReason::Unspecified => Cell::Empty,
+        v1::ErrorReason::NotYetLawful => Cell::Label { code, names: t!("care-denial-not-yet") },
+        _ => Cell::Label { code, names: t!("care-denial-needs-consent") },
+    }
+}
+
 fn count(number: u32) -> Cell {
     Cell::Count(number.into())
 }
@@ -114,7 +123,6 @@ sheet! {
     /// A pharmacy that has a medicine.
     pub PHARMACY pharmacy(it: &v1::PharmacyCandidate) {
         let facility = it.pharmacy.clone().unwrap_or_default();
-        let denial = (it.denial != 0).then(|| it.denial().as_str_name());
         "pharmacy" t!("care-column-pharmacy") => clues(Some(&facility));
         "display_name" t!("care-column-facility") => Cell::text(&facility.display_name);
         "institution" t!("care-column-institution") =>
@@ -123,8 +131,7 @@ sheet! {
             Cell::Distance { metres: it.distance_metres.into() };
         "available_packs" t!("care-column-available") => count(it.available_packs);
         "report_time" t!("care-column-reported") => time_at(it.report_time, Some(&facility));
-        "denial" t!("care-column-denial") =>
-            Cell::text(denial.unwrap_or_default().trim_start_matches("ERROR_REASON_"));
+        "denial" t!("care-column-denial") => denial(it.denial());
     }
 }
 

@@ -63,7 +63,7 @@ rows! {
     130 NEEDS_PERMISSION: PermissionDenied, Denied,
         t!("reason-needs-permission"),
         t!("reason-needs-permission-hint"),
-        "cupo hold create --ask-person, cupo consent grant";
+        "cupo consent grant, cupo hold create --ask-person";
     131 PERMISSION_TOO_SHORT: PermissionDenied, Denied,
         t!("reason-permission-too-short"),
         t!("reason-permission-too-short-hint"), "cupo consent grant --until TIME";

@@ -1,7 +1,7 @@
 //! Enters, reserves, hands over and reads prescription lines.
 
 use super::listing::{ListRequest, is_wanted};
-use super::{facility_or_own, is_citizen, person_or_self, view_after};
+use super::{facility_or_own, is_citizen, person_or_self, resolve_clave, view_after};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
@@ -28,6 +28,8 @@ pub(super) async fn enter(
 ) -> Result<v1::LineResponse, ApiError> {
     let patient = gateway.person_ref("person", input.person.as_ref())?;
     let sent = request::creation_time(request::parse_uuid("request_id", &input.request_id)?);
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let medicine = resolve_clave(&view, &input.clave)?;
     let operation = |view: &View, input: &v1::EnterLineRequest| {
         let issuer = facility_or_own(view, call, &input.facility)?;
         Ok(Operation::EnterLine(EnterLine {
@@ -35,7 +37,7 @@ pub(super) async fn enter(
             folio: medicine::parse_folio(&input.folio)?,
             packs: medicine::parse_packs(input.packs)?,
             expires: parse_expiry(view, issuer, &input.last_date, sent)?,
-            medicine: medicine::resolve_clave(view, &input.clave)?,
+            medicine,
             person: patient.find("person", view)?,
         }))
     };

@@ -12,10 +12,11 @@ use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams::{self, ResponseStream};
-use ledger::model::{FacilityId, Role};
-use ledger::{Done, View};
+use ledger::model::{FacilityId, MedicineId, Role};
+use ledger::{Done, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
+use wire::convert::care::medicine;
 use wire::v1::document_service_server::DocumentService;
 use wire::v1::medicine_service_server::MedicineService;
 use wire::v1::study_service_server::StudyService;
@@ -109,6 +110,12 @@ fn person_or_self(
         Some(_) => gateway.person_ref("person", input).map(Some),
         None => Ok(call.caller.person.filter(|_| is_citizen(call)).map(PersonRef::Number)),
     }
+}
+
+/// Resolves a request's `clave`. The error does not repeat it, so that it cannot reach a log.
+fn resolve_clave(view: &View, input: &str) -> Result<MedicineId, ApiError> {
+    let clave = medicine::parse_clave("clave", input)?;
+    Ok(view.resolve_clave(clave).ok_or(Rejection::UnknownMedicine)?)
 }
 
 /// Parses a request's `limit`, where 0 stands for `default`.

@@ -1,6 +1,6 @@
 //! The catalogue of medicines, the stock of pharmacies, and the searches over them.
 
-use super::{facility_or_own, lines, parse_limit};
+use super::{facility_or_own, lines, parse_limit, resolve_clave};
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{
@@ -159,7 +159,7 @@ pub(super) async fn search(
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let (medicine, person, near) = match (&input.line[..], &input.clave[..]) {
         ("", "") => return Err(FieldError::new("line", Problem::Missing).into()),
-        ("", clave) => (medicine::resolve_clave(&view, clave)?, None, near),
+        ("", clave) => (resolve_clave(&view, clave)?, None, near),
         (name, "") => {
             let line = lines::authorized(gateway, call, &view, names::numbered("line", name)?)?;
             (line.medicine, Some(line.person), near.or(Some(line.near)))

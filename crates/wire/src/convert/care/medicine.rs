@@ -3,19 +3,17 @@
 use super::facility_summary;
 use crate::convert::catalogue::{check_max_count, text};
 use crate::convert::request;
-use crate::input::{FieldError, InputError, Problem};
+use crate::input::{FieldError, Problem};
 use crate::names::numbered_name;
 use crate::{free_text, time, v1};
 use i18n::t;
+use ledger::View;
 use ledger::limits::{
     FOLIO_BYTES_MAX, LINE_PACKS_MAX, MEDICINES_MAX, MEDICINES_PER_IMPORT_MAX,
     UNACCOUNTED_DISPENSINGS_MAX,
 };
-use ledger::model::{
-    Clave, Line, LineId, LineStatus, Medicine, MedicineId, Moment, Notice, Pharmacy, Text,
-};
+use ledger::model::{Clave, Line, LineId, LineStatus, Medicine, Moment, Notice, Pharmacy, Text};
 use ledger::operations::{Counted, StockRow};
-use ledger::{Rejection, View};
 use std::collections::BTreeSet;
 
 /// Parses a catalogue key.
@@ -25,15 +23,6 @@ use std::collections::BTreeSet;
 pub fn parse_clave(field: &str, input: &str) -> Result<Clave, FieldError> {
     let problem = || Problem::MalformedValue(t!("care-field-clave").into());
     Clave::parse(input.trim()).ok_or_else(|| FieldError::new(field, problem()))
-}
-
-/// Resolves a catalogue key. The error does not repeat it, because the request may name a patient.
-///
-/// # Errors
-/// Fails if it is malformed or unknown.
-pub fn resolve_clave(view: &View, input: &str) -> Result<MedicineId, InputError> {
-    let id = view.resolve_clave(parse_clave("clave", input)?);
-    id.ok_or_else(|| InputError::unknown("clave", "clave", Rejection::UnknownMedicine))
 }
 
 /// Parses the medicines of an import.
