@@ -5,7 +5,7 @@
 use super::callers::CallerGroup;
 use super::people::random_person;
 use crate::cluster::country::{FACILITY_COUNT, operator};
-use ledger::model::{Author, Clave, FacilityId, Medicine, MedicineId, Role, Text};
+use ledger::model::{Author, Clave, FacilityId, Line, Medicine, MedicineId, Role, Text};
 use ledger::operations::{
     CancelLine, Counted, Dispense, EnterLine, PutMedicines, ReleaseLine, ReportStock, ReserveLine,
     StockRow, UndoDispense,
@@ -20,7 +20,7 @@ pub const LINE_SECONDS: u64 = 6;
 
 /// The simulated pharmacies.
 pub const PHARMACIES: CallerGroup =
-    CallerGroup { client: 6_000, name: "pharmacy", pause_millis_max: 200, generate };
+    CallerGroup { client: 6_000, name: "pharmacy", pause_millis_max: 120, generate };
 
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     let medicine = MedicineId(0);
@@ -31,8 +31,14 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     }
     let pharmacy = FacilityId(rng.random_range(0..FACILITY_COUNT));
     let open = view.lines().iter().filter(|(_, line)| line.is_open(view.moment()));
-    let operation = match (rng.random_range(0..16), open.choose(rng)) {
-        (0..3, _) => {
+    let kind = rng.random_range(0..16);
+    let is_suitable = |line: &Line| match kind {
+        9..13 | 14 => line.reservation.is_some(),
+        13 => !line.supplies.is_empty(),
+        _ => true,
+    };
+    let operation = match (kind, open.filter(|(_, line)| is_suitable(line)).choose(rng)) {
+        (0..2, _) => {
             let sequence =
                 view.pharmacy(pharmacy).map_or(0, |it| it.sequence) + rng.random_range(1..4);
             let counted =
@@ -40,7 +46,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             let rows = vec![StockRow { medicine, packs: sequence.try_into().ok()? }];
             Operation::ReportStock(ReportStock { pharmacy, counted, rows, complete: true })
         }
-        (3..7, _) | (_, None) => Operation::EnterLine(EnterLine {
+        (2..6, _) | (_, None) => Operation::EnterLine(EnterLine {
             person: random_person(rng),
             issuer: pharmacy,
             folio: Text::new(&rng.random::<u32>().to_string()).ok()?,
@@ -48,10 +54,10 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             packs: rng.random_range(1..4),
             expires: view.moment().plus_seconds(LINE_SECONDS),
         }),
-        (7..10, Some((line, _))) => {
-            Operation::ReserveLine(ReserveLine { line, pharmacies: vec![pharmacy] })
+        (6..9, Some((line, record))) => {
+            Operation::ReserveLine(ReserveLine { line, pharmacies: vec![pharmacy, record.issuer] })
         }
-        (10..13, Some((line, record))) => {
+        (9..13, Some((line, record))) => {
             let pharmacy = record.reservation.as_ref()?.pharmacy;
             Operation::Dispense(Dispense {
                 line,
