@@ -46,7 +46,8 @@ fn commands_in_the_manual_parse() {
         for line in lines.filter_map(|line| line.strip_prefix("$ cupo ")) {
             let script = format!(
                 "exec 3>&1; cupo() {{ printf '%s\\x1f' cupo \"$@\" >&3; }}; PERSON={person}; \
-                 DAY=2027-01-07\n\
+                 DAY=2027-01-07 STUDY=studies/1 LINE=lines/1 DOCUMENT=documents/1 \
+                 REQUEST=documentRequests/1\n\
                  cupo {line}"
             );
             let mut shell = Command::new("bash");
