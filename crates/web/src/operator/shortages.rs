@@ -9,8 +9,8 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The number of shortages that fit on the national dashboard.
-const DASHBOARD_ROWS_MAX: i32 = 2;
+/// The number of shortages that fit on the national dashboard, even if its status line wraps.
+const DASHBOARD_ROWS_MAX: i32 = 1;
 
 fn state_name(shortage: &v1::Shortage) -> &'static str {
     let index = (shortage.state as usize).checked_sub(1);
