@@ -17,7 +17,7 @@ fn state_name(shortage: &v1::Shortage) -> &'static str {
     index.and_then(|index| STATES.get(index)).map_or("", |state| state.name)
 }
 
-/// Renders the country's largest shortages, one line each.
+/// Renders the country's largest shortage for the dashboard.
 pub async fn summary(context: &RequestContext<'_>) -> Markup {
     let (limit, consistency) = (DASHBOARD_ROWS_MAX, allow_stale());
     let found = rpc!(context, Medicines.get_shortages(GetShortagesRequest { limit, consistency }));
