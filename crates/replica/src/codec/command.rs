@@ -100,9 +100,19 @@ pub fn decode_entry(bytes: &[u8]) -> Result<(Moment, Vec<Command>), DecodeError>
         .map_err(|error| error.within("entry"))
 }
 
+/// Counts a message's fields, up to the first malformed one. A decoded command is several times as
+/// large as an encoded one, so counting them costs less than growing their vector.
+fn count_fields(mut input: Input<'_>) -> usize {
+    let skip_next = || {
+        let (number, wire) = next_key(&mut input).ok()??;
+        skip_unknown_field(number, wire, &mut input).ok()
+    };
+    std::iter::from_fn(skip_next).count()
+}
+
 fn read_entry(mut input: Input<'_>) -> Result<(Moment, Vec<Command>), DecodeError> {
     let (mut format, mut moment) = (None::<Format>, None);
-    let mut commands = Vec::with_capacity(input.len() / COMMAND_BYTES_TYPICAL + 1);
+    let mut commands = Vec::with_capacity(count_fields(input).min(COMMANDS_PER_ENTRY_MAX));
     while let Some((number, wire)) = next_key(&mut input)? {
         match number {
             1 => one::merge(&mut format, wire, &mut input).map_err(|e| e.within("format"))?,

@@ -1,14 +1,13 @@
 //! The subset of the protobuf wire format that cupo's messages use.
 
 use super::error::DecodeError;
-use prost::encoding::{
-    DecodeContext, WireType, decode_key, decode_varint, encode_key, encode_varint, skip_field,
-};
+use prost::encoding::{DecodeContext, WireType, decode_key, decode_varint, skip_field};
 
 /// The unread input.
 pub(super) type Input<'a> = &'a [u8];
 
 /// Reads the number and wire type of the next field. Returns `None` at the end.
+#[inline]
 pub(super) fn next_key(input: &mut Input<'_>) -> Result<Option<(u32, WireType)>, DecodeError> {
     if input.is_empty() {
         return Ok(None);
@@ -25,7 +24,12 @@ pub(super) fn skip_unknown_field(
     Ok(skip_field(wire, number, input, DecodeContext::default())?)
 }
 
+#[inline]
 pub(super) fn read_varint(input: &mut Input<'_>) -> Result<u64, DecodeError> {
+    if let [byte @ 0..0x80, rest @ ..] = *input {
+        *input = rest;
+        return Ok(u64::from(*byte));
+    }
     Ok(decode_varint(input)?)
 }
 
@@ -36,8 +40,9 @@ pub(super) fn read_fixed(input: &mut Input<'_>) -> Result<u64, DecodeError> {
 }
 
 /// Reads the content of a length-delimited field.
+#[inline]
 pub(super) fn read_delimited<'a>(input: &mut Input<'a>) -> Result<Input<'a>, DecodeError> {
-    let length = usize::try_from(decode_varint(input)?).map_err(|_| DecodeError::malformed())?;
+    let length = usize::try_from(read_varint(input)?).map_err(|_| DecodeError::malformed())?;
     let (content, rest) = input.split_at_checked(length).ok_or_else(DecodeError::malformed)?;
     *input = rest;
     Ok(content)
@@ -48,12 +53,19 @@ pub(super) fn check_wire_type(actual: WireType, expected: WireType) -> Result<()
     if actual == expected { Ok(()) } else { Err(DecodeError::malformed()) }
 }
 
+#[inline]
 pub(super) fn write_key(number: u32, wire: WireType, out: &mut Vec<u8>) {
-    encode_key(number, wire, out);
+    write_varint(u64::from(number) << 3 | wire as u64, out);
 }
 
-pub(super) fn write_varint(number: u64, out: &mut Vec<u8>) {
-    encode_varint(number, out);
+/// Writes a varint. Unlike prost's function, this one is inlined, so a constant key is one store.
+#[inline]
+pub(super) fn write_varint(mut number: u64, out: &mut Vec<u8>) {
+    while number >= 0x80 {
+        out.push(number as u8 | 0x80);
+        number >>= 7;
+    }
+    out.push(number as u8);
 }
 
 pub(super) fn write_fixed(number: u64, out: &mut Vec<u8>) {
