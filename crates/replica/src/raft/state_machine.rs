@@ -13,8 +13,7 @@ use crate::raft::snapshot::{CheckpointBuilder, CheckpointMetaMessage, Meta, Snap
 use crate::raft::submission::Submission;
 use crate::runtime::fatal::Fatal;
 use crate::views::published::{LastApplied, PublishedState};
-use crate::views::ring::EventBatch;
-use ledger::model::{FeatureLevel, Revision};
+use ledger::model::FeatureLevel;
 use ledger::{Applied, Event, Ledger};
 use openraft::EntryPayload;
 use openraft::storage::{RaftStateMachine, Snapshot};
@@ -120,9 +119,7 @@ impl StateMachine {
         let (last, moment) = (ledger.revision(), ledger.moment());
         let chained = journal::split_and_chain_events(ledger, commands, events);
         let pages = chained.into_iter().map(|(page, events)| {
-            let last_revision = Revision(page.last);
-            let batch = EventBatch { last_revision, moment, events: events.into() };
-            self.context.published.recent_events.push(batch, page.payload.len());
+            self.context.published.recent_events.push(&page, events.len(), moment);
             page
         });
         let pages = pages.collect();

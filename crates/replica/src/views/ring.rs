@@ -1,10 +1,16 @@
 //! An in-memory buffer of recent events, for watchers.
+//!
+//! It shares the encoded events with the journal, and decodes an entry's events when the first
+//! watcher reads them. So a node without watchers neither copies nor retains decoded events.
 
+use crate::codec;
+use crate::journal::Page;
 use crate::settings::EventRingLimits;
+use bytes::Bytes;
 use ledger::Event;
 use ledger::model::{Moment, Revision};
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// The events of one log entry.
 #[derive(Clone, Debug)]
@@ -17,6 +23,23 @@ pub struct EventBatch {
     pub events: Arc<[Event]>,
 }
 
+/// The events of one log entry, as the ring stores them.
+struct StoredBatch {
+    last_revision: Revision,
+    moment: Moment,
+    event_count: usize,
+    encoded: Bytes,
+    decoded: OnceLock<Arc<[Event]>>,
+}
+
+impl StoredBatch {
+    fn read(&self) -> EventBatch {
+        let decode = || codec::decode_events(&self.encoded).expect("this node encoded the events");
+        let events = Arc::clone(self.decoded.get_or_init(|| decode().into()));
+        EventBatch { last_revision: self.last_revision, moment: self.moment, events }
+    }
+}
+
 /// A ring buffer of recent events, limited by count and by bytes.
 pub(crate) struct EventRing {
     limits: EventRingLimits,
@@ -24,7 +47,7 @@ pub(crate) struct EventRing {
 }
 
 struct RingState {
-    batches: VecDeque<(EventBatch, usize)>,
+    batches: VecDeque<Arc<StoredBatch>>,
     events: usize,
     bytes: usize,
     /// The revision just before the first buffered one.
@@ -56,25 +79,28 @@ impl EventRing {
         Self { limits, state: Mutex::new(state) }
     }
 
-    /// Adds the next entry's events. `bytes` is their encoded size.
-    pub fn push(&self, batch: EventBatch, bytes: usize) {
+    /// Adds the next journal page, which has `event_count` events and the timestamp `moment`.
+    pub fn push(&self, page: &Page, event_count: usize, moment: Moment) {
+        let (last_revision, encoded) = (Revision(page.last), page.payload.clone());
         let mut state = self.lock();
-        assert!(batch.last_revision > state.newest, "revisions increase");
-        state.newest = batch.last_revision;
-        state.events += batch.events.len();
-        state.bytes += bytes;
-        state.batches.push_back((batch, bytes));
+        assert!(last_revision > state.newest, "revisions increase");
+        state.newest = last_revision;
+        state.events += event_count;
+        state.bytes += encoded.len();
+        let decoded = OnceLock::new();
+        let batch = StoredBatch { last_revision, moment, event_count, encoded, decoded };
+        state.batches.push_back(Arc::new(batch));
         // Entries without events use memory too, so the event limit also applies to the number of
         // entries.
         while state.events > self.limits.events
             || state.bytes > self.limits.bytes
             || state.batches.len() > self.limits.events
         {
-            let Some((oldest, bytes)) = state.batches.pop_front() else {
+            let Some(oldest) = state.batches.pop_front() else {
                 break;
             };
-            state.events -= oldest.events.len();
-            state.bytes -= bytes;
+            state.events -= oldest.event_count;
+            state.bytes -= oldest.encoded.len();
             state.base_revision = oldest.last_revision;
         }
     }
@@ -96,11 +122,11 @@ impl EventRing {
         if revision < state.base_revision {
             return RingLookup::Evicted(state.base_revision);
         }
-        let next = state.batches.partition_point(|(batch, _)| batch.last_revision <= revision);
-        match state.batches.get(next) {
-            Some((batch, _)) => RingLookup::Next(batch.clone()),
-            None => RingLookup::UpToDate,
-        }
+        let next = state.batches.partition_point(|batch| batch.last_revision <= revision);
+        let next = state.batches.get(next).cloned();
+        // Decode without the lock, which the state machine needs.
+        drop(state);
+        next.map_or(RingLookup::UpToDate, |batch| RingLookup::Next(batch.read()))
     }
 
     /// Returns the newest revision in the ring.
@@ -116,10 +142,52 @@ impl EventRing {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use ledger::EventKind;
+    use ledger::model::{AddedField, CommitmentId};
 
-    fn empty_batch(through: u64) -> EventBatch {
-        let moment = Moment::from_seconds(through);
-        EventBatch { last_revision: Revision(through), moment, events: Arc::new([]) }
+    /// Adds an entry that has `count` events at `revision`, and returns them.
+    fn push(ring: &EventRing, revision: u64, count: u64) -> Vec<Event> {
+        let moment = Moment::from_seconds(revision);
+        let event = |id| Event {
+            revision: Revision(revision),
+            moment,
+            facility: None,
+            author: None,
+            caller_facility: AddedField(None),
+            policy: None,
+            kind: EventKind::Overdue { commitment: CommitmentId(id) },
+        };
+        let events: Vec<_> = (0..count).map(event).collect();
+        let page = Page { first: revision, last: revision, payload: codec::encode_events(&events) };
+        ring.push(&page, events.len(), moment);
+        events
+    }
+
+    fn next_events(ring: &EventRing, after: u64) -> Option<Arc<[Event]>> {
+        let RingLookup::Next(batch) = ring.batch_after(Revision(after)) else { return None };
+        Some(batch.events)
+    }
+
+    #[test]
+    fn watchers_share_the_decoded_events() {
+        let ring = EventRing::new(EventRingLimits::default(), Revision(10));
+        let events = push(&ring, 11, 3);
+        let [first, second] = [10, 10].map(|after| next_events(&ring, after).unwrap());
+        assert_eq!(*first, events);
+        assert!(Arc::ptr_eq(&first, &second));
+    }
+
+    #[test]
+    fn oldest_entry_is_evicted_beyond_either_limit() {
+        let by_events = EventRingLimits { events: 30, bytes: 10_000 };
+        for limits in [by_events, EventRingLimits { events: 1_000, bytes: 200 }] {
+            let ring = EventRing::new(limits, Revision(10));
+            push(&ring, 11, 16);
+            assert!(next_events(&ring, 10).is_some(), "{limits:?}");
+            push(&ring, 12, 16);
+            assert!(next_events(&ring, 10).is_none(), "{limits:?}");
+            assert!(next_events(&ring, 11).is_some(), "{limits:?}");
+        }
     }
 
     #[test]
@@ -131,20 +199,18 @@ mod tests {
             RingLookup::Evicted(before) => format!("gone {before}"),
         };
         assert_eq!((text(10), text(9)), ("nothing".into(), "gone 10".into()));
-        ring.push(empty_batch(12), 10);
-        ring.push(empty_batch(15), 10);
+        push(&ring, 12, 0);
+        push(&ring, 15, 0);
         assert_eq!(
             (text(10), text(11), text(12)),
             ("next 12".into(), "next 12".into(), "next 15".into())
         );
-        ring.push(empty_batch(16), 10);
+        push(&ring, 16, 0);
         assert_eq!(
             (text(10), text(12), text(16)),
             ("gone 12".into(), "next 15".into(), "nothing".into())
         );
-        ring.push(empty_batch(17), 95);
-        assert_eq!((text(15), text(16)), ("gone 16".into(), "next 17".into()));
         ring.reset(Revision(40));
-        assert_eq!((text(17), ring.newest()), ("gone 40".into(), Revision(40)));
+        assert_eq!((text(16), ring.newest()), ("gone 40".into(), Revision(40)));
     }
 }
