@@ -154,6 +154,10 @@ pub const DISK_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 /// checking every minute costs almost nothing.
 pub const PRUNE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
+/// The least time between two batches of the journal writer. No booking waits for the journal, so
+/// its thread need not wake up for each log entry.
+pub const JOURNAL_WRITE_INTERVAL: Duration = Duration::from_millis(10);
+
 /// The interval between journal syncs. It affects only how soon readers of the journal see new
 /// batches, not durability, because a restart rewrites the journal from the checkpoint and the log.
 pub const JOURNAL_SYNC_INTERVAL: Duration = Duration::from_millis(500);

@@ -4,12 +4,13 @@
 pub(crate) mod leaves;
 
 use crate::codec;
-use crate::limits::JOURNAL_BATCH_BYTES;
+use crate::limits::{JOURNAL_BATCH_BYTES, JOURNAL_WRITE_INTERVAL};
 use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
 use ledger::{Event, Ledger};
 use std::sync::Arc;
+use std::time::Duration;
 use store::StoreError;
 use store::journal::{Batch, Head, Journal, JournalStart, next_chain_head};
 use tokio::sync::oneshot;
@@ -161,6 +162,8 @@ impl JournalWriter {
 
 impl Worker for JournalWriter {
     type Request = Request;
+
+    const BATCH_INTERVAL: Duration = JOURNAL_WRITE_INTERVAL;
 
     fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
         for request in requests {

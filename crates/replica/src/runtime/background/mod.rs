@@ -11,6 +11,7 @@ pub use failures::{TaskFailure, TaskFailures};
 
 use futures::future::BoxFuture;
 use std::thread;
+use std::time::Duration;
 use tokio::sync::mpsc;
 
 /// An executor for background jobs.
@@ -32,6 +33,9 @@ pub trait Job: Send {
 
     /// Returns whether the job should run at low CPU priority, because no caller waits for it.
     fn is_low_priority(&self) -> bool;
+
+    /// Returns how long the job's thread sleeps after each batch, so that requests accumulate.
+    fn batch_interval(&self) -> Duration;
 }
 
 /// Callbacks that notify waiting callers, run in order once the work is complete.
@@ -73,6 +77,7 @@ impl BackgroundExecutor for ThreadExecutor {
             }
             while job.wait() {
                 job.work().run();
+                thread::sleep(job.batch_interval());
             }
         };
         let started = thread::Builder::new().name(name.to_owned()).spawn(run);
@@ -101,6 +106,10 @@ pub(crate) trait Worker: Send + 'static {
 
     /// Whether the worker runs at low priority, because no caller waits for it.
     const LOW_PRIORITY: bool = false;
+
+    /// How long the worker's thread sleeps after each batch. Requests that arrive meanwhile do not
+    /// have to wake it.
+    const BATCH_INTERVAL: Duration = Duration::ZERO;
 
     /// Processes a batch of requests in order.
     fn work(&mut self, requests: Vec<Self::Request>, completions: &mut Completions);
@@ -145,5 +154,9 @@ impl<W: Worker> Job for WorkerJob<W> {
 
     fn is_low_priority(&self) -> bool {
         W::LOW_PRIORITY
+    }
+
+    fn batch_interval(&self) -> Duration {
+        W::BATCH_INTERVAL
     }
 }

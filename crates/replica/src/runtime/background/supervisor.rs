@@ -12,6 +12,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Runs the background work of one node.
 #[derive(Clone)]
@@ -116,6 +117,10 @@ impl Job for SupervisedJob {
 
     fn is_low_priority(&self) -> bool {
         self.job.is_low_priority()
+    }
+
+    fn batch_interval(&self) -> Duration {
+        self.job.batch_interval()
     }
 }
 
