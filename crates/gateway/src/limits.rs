@@ -187,6 +187,9 @@ pub(crate) const LINGER_TIMEOUT: Duration = Duration::from_secs(30);
 /// The idle time after which a lingering connection closes early.
 pub(crate) const LINGER_IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// The most bytes that an HTTP/2 connection collects before it writes them to its socket.
+pub(crate) const WRITE_BUFFER_BYTES_MAX: usize = 64 << 10;
+
 /// The flow-control window per stream: large enough for two consecutive bulk messages.
 pub(crate) const WINDOW_PER_STREAM_BYTES: u32 = 1 << 20;
 

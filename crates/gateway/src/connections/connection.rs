@@ -2,6 +2,7 @@
 //! preface) in time, or if it exceeds the connection limit.
 
 use super::linger::Linger;
+use super::write_buffer::WriteBuffer;
 use auth::{Certificate, Stream};
 use std::future::Future;
 use std::io;
@@ -63,6 +64,8 @@ pub struct Connection {
     close_timer: Option<Pin<Box<Sleep>>>,
     /// Whether the task has yielded to other ready tasks before the next write.
     yielded: bool,
+    /// The unsent HTTP/2 frames. HTTP/1 responses are not buffered.
+    unsent: WriteBuffer,
     /// Whether the client's first bytes differ from the HTTP/2 preface, which means that it speaks
     /// HTTP/1.
     is_http_1: bool,
@@ -88,6 +91,7 @@ impl Connection {
             preface_remaining: HTTP2_PREFACE.len(),
             close_timer,
             yielded: false,
+            unsent: WriteBuffer::default(),
             is_http_1: false,
             linger: None,
             _permit: permit,
@@ -146,9 +150,8 @@ impl AsyncRead for Connection {
     }
 }
 
-/// Deliberately does not support vectored writes, so that h2 combines each response of up to a
-/// kilobyte with the following data in one write. Otherwise each response over 256 bytes would be
-/// sent alone, with its trailers in another write.
+/// Deliberately does not support vectored writes. With them, h2 would treat each response of over
+/// 256 bytes as a large frame.
 impl AsyncWrite for Connection {
     fn poll_write(
         mut self: Pin<&mut Self>,
@@ -156,17 +159,29 @@ impl AsyncWrite for Connection {
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         ready!(self.poll_yield(context));
-        Pin::new(&mut self.stream).poll_write(context, bytes)
+        let Self { stream, unsent, is_http_1, .. } = &mut *self;
+        if *is_http_1 {
+            Pin::new(stream).poll_write(context, bytes)
+        } else {
+            unsent.poll_write(stream, context, bytes)
+        }
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        if self.unsent.defer_flush(context) {
+            return Poll::Ready(Ok(()));
+        }
         self.yielded = false;
-        Pin::new(&mut self.stream).poll_flush(context)
+        let Self { stream, unsent, .. } = &mut *self;
+        ready!(unsent.poll_drain(stream, context))?;
+        Pin::new(stream).poll_flush(context)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         if self.linger.is_none() {
-            ready!(Pin::new(&mut self.stream).poll_shutdown(context))?;
+            let Self { stream, unsent, .. } = &mut *self;
+            ready!(unsent.poll_drain(stream, context))?;
+            ready!(Pin::new(stream).poll_shutdown(context))?;
             // Only HTTP/1 needs a lingering close, because HTTP/2 rejects a request without closing
             // the connection.
             let end = self.close_timer.as_ref().map(|end| end.deadline());
@@ -185,6 +200,7 @@ mod tests {
     use super::*;
     use std::task::Waker;
     use std::time::Duration;
+    use tokio::io::AsyncWriteExt;
     use tokio::net::{TcpListener, TcpStream};
     use tokio::sync::Semaphore;
 
@@ -199,11 +215,11 @@ mod tests {
         let mut connection = Connection::new(stream.into(), None, permit, acceptance);
         let mut context = Context::from_waker(Waker::noop());
         for burst in 0..2 {
-            for (write, expected) in [false, true, true].into_iter().enumerate() {
+            for (write, expected) in [false, true].into_iter().enumerate() {
                 let written = Pin::new(&mut connection).poll_write(&mut context, b"answer");
                 assert_eq!(written.is_ready(), expected, "write {write} of burst {burst}");
             }
-            assert!(Pin::new(&mut connection).poll_flush(&mut context).is_ready());
+            connection.flush().await.expect("the client is connected");
         }
     }
 }

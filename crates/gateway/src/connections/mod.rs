@@ -7,6 +7,7 @@
 
 mod connection;
 mod linger;
+mod write_buffer;
 
 pub use connection::{Connection, ConnectionInfo};
 
