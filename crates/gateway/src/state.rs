@@ -1,7 +1,7 @@
 //! The state shared by all gRPC services, and the methods with which they propose commands and read
 //! the ledger.
 
-use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
+use crate::admission::{Admission, Admitted, CallContext, CallerIdentity, Quotas};
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
 use crate::errors::ApiError;
@@ -84,9 +84,10 @@ impl GatewayState {
         metadata: &MetadataMap,
         extensions: &Extensions,
     ) -> Result<CallContext, Status> {
-        let waited = extensions.get::<AdmissionDelay>().copied().unwrap_or_default();
-        let call = CallContext::begin(metadata, waited, &self.settings, self.clock.as_ref())?;
-        let caller = CallerIdentity::read(metadata, extensions)
+        let admitted = Admitted::from_extensions(extensions);
+        let call =
+            CallContext::begin(metadata, admitted.delay, &self.settings, self.clock.as_ref())?;
+        let caller = CallerIdentity::read(metadata, &admitted)
             .and_then(|caller| self.check_credentials(&caller).map(|()| caller));
         Ok(call.with_caller(caller.map_err(|error| error.status(call.language))?))
     }

@@ -3,8 +3,9 @@
 //! precedence, and the headers must agree with them.
 
 use super::Authentication;
+use super::admitted::Admitted;
 use super::authentication::{REVOKED_TOKEN_CODE, unauthenticated};
-use crate::admission::roles::{AccessRule, AccessScope};
+use crate::admission::roles::AccessScope;
 use crate::errors::ApiError;
 use auth::AuthError;
 use i18n::t;
@@ -13,7 +14,6 @@ use ledger::{Rejection, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::num::NonZeroU128;
-use tonic::Extensions;
 use tonic::metadata::MetadataMap;
 use wire::convert::request;
 use wire::v1::ErrorReason;
@@ -45,10 +45,10 @@ pub(crate) struct CallerIdentity {
 
 impl CallerIdentity {
     /// Reads the caller context and checks that the caller may call the method.
-    pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, ApiError> {
+    pub fn read(metadata: &MetadataMap, admitted: &Admitted) -> Result<Self, ApiError> {
         let claimed = Self::from_headers(metadata)?;
-        let authentication = extensions.get::<Authentication>().copied().unwrap_or_default();
-        let rule = extensions.get::<AccessRule>().ok_or(Rejection::RoleMissing)?;
+        let authentication = admitted.authentication;
+        let rule = admitted.rule.ok_or(Rejection::RoleMissing)?;
         if authentication == Authentication::TrustedLoopback {
             return if rule.may_claim(claimed.author) {
                 Ok(claimed)

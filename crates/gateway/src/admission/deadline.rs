@@ -1,6 +1,7 @@
 //! A call's deadline and language.
 
 use super::CallerIdentity;
+use super::admitted::AdmissionDelay;
 use crate::errors::ApiError;
 use crate::language;
 use crate::limits::{RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX};
@@ -30,16 +31,6 @@ pub(crate) struct CallContext {
     default_timeout: Option<Duration>,
     /// The caller.
     pub caller: CallerIdentity,
-}
-
-/// How much of a call's deadline has passed before its service runs.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct AdmissionDelay {
-    /// The time that the call spent in admission, which counts against the default deadline.
-    pub queued: Duration,
-    /// When the call arrived. A deadline set by the caller is measured from this instant, so it
-    /// includes the time spent reading the body and resolving an idempotency key.
-    pub arrival: Option<Instant>,
 }
 
 impl CallContext {

@@ -1,12 +1,13 @@
 //! The admission layer that wraps all services.
 
+use super::admitted::{AdmissionDelay, Admitted};
 use super::low_priority::LowPriorityQueue;
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
 use super::rate_limiter::RateLimitKey;
 use super::reloadable_limiters::ReloadableLimiters;
 use super::span::{request_span, run_in_span};
-use super::{AdmissionDelay, Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
+use super::{Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
 use crate::admission::roles::AccessRule;
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
@@ -114,13 +115,10 @@ impl Admission {
         // Queue the call for at most half of its timeout, to leave the other half for serving it.
         let max_wait = requested.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
         let rule = AccessRule::for_path(request.uri().path());
-        if let Some(rule) = rule {
-            if authentication != Authentication::TrustedLoopback {
-                rule.authorize(authentication.caller())?;
-            }
-            request.extensions_mut().insert(rule);
+        if let Some(rule) = rule.filter(|_| authentication != Authentication::TrustedLoopback) {
+            rule.authorize(authentication.caller())?;
         }
-        if let Some(slot) = request.extensions().get::<AuthenticationSlot>() {
+        if let Some(slot) = slot {
             slot.get_or_init(|| authentication);
         }
         // The call has already been counted against the rate limit, so cap its delay: a call with a
@@ -129,14 +127,12 @@ impl Admission {
         if !delay.is_zero() {
             tokio::time::sleep(delay).await;
         }
-        request.extensions_mut().insert(authentication);
-        request.extensions_mut().insert(key);
         let caller_key =
             (authentication != Authentication::TrustedLoopback).then_some(key.identity);
         let permit = self.queue.acquire(caller_key, max_wait - delay).await?;
-        request
-            .extensions_mut()
-            .insert(AdmissionDelay { queued: arrival.elapsed(), arrival: Some(arrival) });
+        let delay = AdmissionDelay { queued: arrival.elapsed(), arrival: Some(arrival) };
+        let admitted = Admitted { rule, authentication, rate_limit_key: key, delay };
+        request.extensions_mut().insert(admitted);
         Ok(permit)
     }
 }

@@ -7,6 +7,7 @@
 //! `queue` and `quotas` keep one caller from crowding out others, and `low_priority` keeps searches
 //! from delaying bookings.
 
+mod admitted;
 mod authentication;
 mod bucket;
 mod caller_identity;
@@ -21,9 +22,10 @@ mod reloadable_limiters;
 pub(crate) mod roles;
 mod span;
 
+pub(crate) use admitted::Admitted;
 pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
 pub(crate) use caller_identity::CallerIdentity;
-pub(crate) use deadline::{AdmissionDelay, CallContext, parse_grpc_timeout};
+pub(crate) use deadline::{CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
 pub(crate) use low_priority::SearchKind;
 pub(crate) use quotas::Quotas;

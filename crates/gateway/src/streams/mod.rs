@@ -11,7 +11,7 @@ pub(crate) mod facility;
 pub(crate) mod stock;
 pub(crate) mod watch;
 
-use crate::admission::{CallContext, RateLimitKey};
+use crate::admission::{Admitted, CallContext, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::CREDENTIAL_CHECK_INTERVAL;
 use crate::state::GatewayState;
@@ -33,7 +33,7 @@ pub(crate) type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>>
 
 /// Returns the rate-limit identity for a stream's messages.
 pub(crate) fn rate_limit_key<T>(request: &Request<T>) -> RateLimitKey {
-    request.extensions().get().copied().unwrap_or_default()
+    Admitted::from_extensions(request.extensions()).rate_limit_key
 }
 
 /// Returns whether the reader is an operator or auditor. Their reads of a facility's events are

@@ -1,5 +1,6 @@
 //! Tests ownership checks for every role against own and foreign resources.
 
+use crate::admission::Admitted;
 use crate::admission::roles::AccessRule;
 use crate::admission::{Authentication, CallerIdentity};
 use crate::ownership::check::{CareParties, Resource};
@@ -142,12 +143,10 @@ fn caller_identity(
         issued_at: 0,
         expires_at: u64::MAX,
     };
-    let mut request = Request::new(());
-    let rule = AccessRule::for_path("/cupo.v1.BookingService/GetBooking")
-        .expect("the method has an access rule");
-    request.extensions_mut().insert(rule);
-    request.extensions_mut().insert(Authentication::Token(caller));
-    CallerIdentity::read(request.metadata(), request.extensions())
+    let rule = AccessRule::for_path("/cupo.v1.BookingService/GetBooking");
+    let authentication = Authentication::Token(caller);
+    let admitted = Admitted { rule, authentication, ..Admitted::default() };
+    CallerIdentity::read(Request::new(()).metadata(), &admitted)
         .expect("a call without identity headers is accepted")
 }
 
@@ -255,14 +254,13 @@ fn identity_headers_must_agree_with_credentials() {
     let view = sample_view();
     let read = |credentials: Caller, headers: &[(&'static str, &'static str)]| {
         let mut request = Request::new(());
-        let rule = AccessRule::for_path("/cupo.v1.PeopleService/GetPerson")
-            .expect("the method has an access rule");
-        request.extensions_mut().insert(rule);
-        request.extensions_mut().insert(Authentication::Token(credentials));
+        let rule = AccessRule::for_path("/cupo.v1.PeopleService/GetPerson");
+        let authentication = Authentication::Token(credentials);
+        let admitted = Admitted { rule, authentication, ..Admitted::default() };
         for (key, value) in headers {
             request.metadata_mut().insert(*key, value.parse().expect("plain text"));
         }
-        CallerIdentity::read(request.metadata(), request.extensions())
+        CallerIdentity::read(request.metadata(), &admitted)
     };
     let of = |caller_context: CallerIdentity| {
         *caller_context.authentication.caller().expect("the caller is authenticated")
