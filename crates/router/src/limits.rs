@@ -24,6 +24,10 @@ pub const FREE_PLACES_COUNTED_MAX: u32 = 1_000;
 /// having no place to offer.
 pub const SLOTS_SCANNED_MAX: u32 = 16_384;
 
+/// The period in which a search with preferred hours looks for a slot first: a week and a day, so
+/// that it includes each weekday in full.
+pub(crate) const NEAR_WINDOW_SECONDS: u64 = 8 * 86_400;
+
 /// Maximum services that a search visits only to count why they were excluded.
 pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 

@@ -2,7 +2,7 @@
 
 use crate::geo::service_index::IndexedService;
 use crate::geo::travel_time::{TravelEstimator, bed_reservation_seconds};
-use crate::limits::SLOTS_SCANNED_MAX;
+use crate::limits::{NEAR_WINDOW_SECONDS, SLOTS_SCANNED_MAX};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::{Cost, CostInputs};
 use crate::ranking::exclusion::Exclusion;
@@ -161,13 +161,31 @@ impl<'a> Evaluator<'a> {
                 let next = Moment::from_micros(self.now.micros().saturating_add(1));
                 let window = [earliest.max(next), latest];
                 let (slot, start) = if self.query.extra_visits.is_empty() {
-                    self.first_free_slot(id, &self.query.intervals(self.view, service, window))?
+                    self.first_slot_in_window(id, service, window)?
                 } else {
                     self.find_same_day_visits(id, window)?[0]
                 };
                 Ok((Place::Slot(slot), Some(start)))
             }
         }
+    }
+
+    /// Returns the first available slot in `window` that suits the time preference. It tries the
+    /// next few days first, because listing the preferred hours of months costs more than the scan.
+    fn first_slot_in_window(
+        &self,
+        id: ServiceId,
+        service: &Service,
+        [earliest, latest]: [Moment; 2],
+    ) -> Result<(SlotId, Moment), Exclusion> {
+        let find = |until| {
+            self.first_free_slot(id, &self.query.intervals(self.view, service, [earliest, until]))
+        };
+        let soon = earliest.plus_seconds(NEAR_WINDOW_SECONDS);
+        let is_worth_trying = self.query.time_preference.is_some()
+            && soon < latest
+            && self.view.earliest_opening(id) < soon;
+        if is_worth_trying { find(soon).or_else(|_| find(latest)) } else { find(latest) }
     }
 
     /// Returns whether all of a place's remaining capacity is reserved for higher-priority patients

@@ -22,6 +22,7 @@ use ledger::View;
 use ledger::model::{Moment, Need, NeedKind, Position, Routing, ServiceId};
 use std::cell::Cell;
 use std::collections::VecDeque;
+use std::sync::LazyLock;
 
 /// Initial capacity of the list of skipped services, sized for a typical search.
 const SKIPPED_LIST_CAPACITY: usize = 256;
@@ -62,14 +63,7 @@ pub(crate) fn search(
     now: Moment,
     ignore_basis: bool,
 ) -> Ranking {
-    let default_routing;
-    let routing = match view.policy() {
-        Some((_, policy)) => &policy.routing,
-        None => {
-            default_routing = Routing::standard();
-            &default_routing
-        }
-    };
+    let routing = routing_of(view);
     let near = query.need.near;
     let roads = TravelEstimator::new(routing, index.travel_times_from(near), near, now);
     let mut evaluator = Evaluator::new(view, query, now, routing, roads);
@@ -92,6 +86,12 @@ pub(crate) fn search(
     Ranking { candidates, extra_visits, excluded: search.excluded }
 }
 
+/// Returns the policy's routing weights, or the standard ones if there is no policy.
+fn routing_of(view: &View) -> &Routing {
+    static STANDARD: LazyLock<Routing> = LazyLock::new(Routing::standard);
+    view.policy().map_or(&STANDARD, |(_, policy)| &policy.routing)
+}
+
 /// Returns whether a service is suitable for the query at time `now`.
 pub(crate) fn is_suitable(
     index: &ServiceIndex,
@@ -100,8 +100,7 @@ pub(crate) fn is_suitable(
     service: ServiceId,
     now: Moment,
 ) -> bool {
-    let default_routing = Routing::standard();
-    let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
+    let routing = routing_of(view);
     let near = query.need.near;
     let roads = TravelEstimator::new(routing, index.travel_times_from(near), near, now);
     index.service(service).is_some_and(|entry| {
@@ -120,8 +119,7 @@ pub(crate) fn travel_seconds(
     service: ServiceId,
     now: Moment,
 ) -> Option<u32> {
-    let default_routing = Routing::standard();
-    let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
+    let routing = routing_of(view);
     let (near, entry) = (need.near?, index.service(service)?);
     let roads = TravelEstimator::new(routing, index.travel_times_from(Some(near)), Some(near), now);
     Some(roads.travel_seconds(entry.metres_from(&sphere::point(near)), entry.municipality))
