@@ -263,9 +263,29 @@ pub struct CompareArgs {
     #[arg(value_name = "FILE", value_parser = existing_file,
         help = localize(t!("help-bench-other-program")))]
     pub program: PathBuf,
+    /// The workloads to compare.
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "unary-64|unary-256|search|bulk",
+        default_value = "unary-64,unary-256,search,bulk", hide_possible_values = true,
+        help = localize(t!("help-bench-workloads")))]
+    pub work: Vec<Work>,
     /// Size and duration.
     #[command(flatten)]
     pub size: SizeArgs,
+}
+
+/// The work that both clusters of a comparison get.
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+pub enum Work {
+    /// One booking per call, from 64 callers.
+    #[value(name = "unary-64")]
+    Unary64,
+    /// One booking per call, from 256 callers.
+    #[value(name = "unary-256")]
+    Unary256,
+    /// Searches for appointments.
+    Search,
+    /// Many bookings per message.
+    Bulk,
 }
 
 /// Arguments of the overload benchmark.

@@ -9,7 +9,8 @@ use super::results::report;
 use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use super::visitors::Visitors;
-use crate::arguments::CompareArgs;
+use crate::arguments::{CompareArgs, Work};
+use clap::ValueEnum;
 use demo::{Connections, DemoError};
 use ledger::model::Moment;
 use serde_json::json;
@@ -19,17 +20,6 @@ use wire::v1;
 
 /// The number of concurrent searches: enough to keep one server busy.
 const SEARCHES_IN_FLIGHT: u32 = 16;
-
-/// The work that both clusters get.
-#[derive(Clone, Copy)]
-enum Workload {
-    /// One booking per call, with this many calls in flight.
-    Unary(u32),
-    /// Many bookings per message.
-    Bulk,
-    /// Searches for appointments.
-    Search,
-}
 
 /// One of the two clusters.
 struct Contender<'a> {
@@ -48,19 +38,17 @@ pub async fn measure(
     now: Moment,
 ) -> Result<(), DemoError> {
     let contenders = [Contender::new(this, now).await?, Contender::new(other, now).await?];
-    let workloads = [
-        ("unary-64", Workload::Unary(64)),
-        ("unary-256", Workload::Unary(256)),
-        ("search", Workload::Search),
-        ("bulk", Workload::Bulk),
-    ];
-    for (name, workload) in workloads {
+    for &workload in &args.work {
+        let name = workload.to_possible_value().expect("every workload has a name");
+        let name = name.get_name();
         let mut cpu_seconds = [0.0; 2];
         let turn = async |index: usize, duration| match (contenders.get(index), workload) {
             (Some(contender), _) => {
                 contender.run(workload, duration, &mut cpu_seconds[index]).await
             }
-            (None, Workload::Unary(in_flight)) => Ok(this.measure_echo(in_flight, duration).await),
+            (None, Work::Unary64 | Work::Unary256) => {
+                Ok(this.measure_echo(callers(workload), duration).await)
+            }
             (None, _) => Ok(Measurement::new()),
         };
         let [ours, theirs, echo] = interleave_all(args.size.seconds, turn).await?;
@@ -83,6 +71,11 @@ pub async fn measure(
     Ok(())
 }
 
+/// Returns the number of concurrent calls that a workload of single bookings makes.
+const fn callers(workload: Work) -> u32 {
+    if matches!(workload, Work::Unary64) { 64 } else { 256 }
+}
+
 impl<'a> Contender<'a> {
     async fn new(bed: &'a TestBed, now: Moment) -> Result<Self, DemoError> {
         let leader = bed.leader_connections().await?;
@@ -94,18 +87,19 @@ impl<'a> Contender<'a> {
     /// cancels its bookings, and waits until the servers leave the CPU to the next turn.
     async fn run(
         &self,
-        workload: Workload,
+        workload: Work,
         duration: Duration,
         cpu_seconds: &mut f64,
     ) -> Result<Measurement, DemoError> {
         let Self { bed, leader, places, now } = self;
         let before: f64 = processes::cpu_seconds(&bed.servers).iter().sum();
         let (measured, booked) = match workload {
-            Workload::Unary(in_flight) => {
+            Work::Unary64 | Work::Unary256 => {
+                let in_flight = callers(workload);
                 let calls = CallOptions { in_flight, duration, steady: false, json: false };
                 unary::closed_loop(leader, &bed.pool, calls).await
             }
-            Workload::Bulk => {
+            Work::Bulk => {
                 let options = BulkOptions {
                     streams: 8,
                     per_message: 64,
@@ -115,10 +109,11 @@ impl<'a> Contender<'a> {
                 };
                 bulk::book(leader, &bed.pool, options).await?
             }
-            Workload::Search => {
+            Work::Search => {
                 let visitors = Visitors::new(places, *now, 0).without_bookings();
+                let leader = [bed.leader_address().await?];
                 let [searches, _] =
-                    visitors.run_closed_loop(leader, SEARCHES_IN_FLIGHT, duration).await?;
+                    visitors.run_closed_loop(&leader, SEARCHES_IN_FLIGHT, duration).await?;
                 (searches, Vec::new())
             }
         };

@@ -40,23 +40,20 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         let (desk, duration) = (self.leader_connections().await?, args.size.seconds);
         let places: Arc<[_]> = fetch_hospital_positions(&desk).await?.into();
-        let leader = [self.leader_address().await?];
+        let leader = vec![self.leader_address().await?; LOAD_CONNECTIONS];
         let term = fetch_status(&desk.channel(0)).await?.term;
 
-        let (visitors, address) = (Visitors::new(&places, now, 0), leader.clone());
+        let (visitors, addresses) = (Visitors::new(&places, now, 0), leader.clone());
         let [capacity, _] = run_on_one_thread(async move || {
-            let connections = Connections::new(&address, LOAD_CONNECTIONS)?;
-            visitors.run_closed_loop(&connections, CAPACITY_IN_FLIGHT, duration).await
+            visitors.run_closed_loop(&addresses, CAPACITY_IN_FLIGHT, duration).await
         })
         .await?;
         report(&capacity.to_json("capacity-search", &json!({})));
 
         let (visitors, rate) =
             (Visitors::new(&places, now, 1), capacity.rate() as u32 * args.factor);
-        let load = run_on_one_thread(async move || {
-            let connections = Connections::new(&leader, LOAD_CONNECTIONS)?;
-            visitors.run_open_loop(&connections, rate, duration).await
-        });
+        let load =
+            run_on_one_thread(async move || visitors.run_open_loop(&leader, rate, duration).await);
         let (load, emergencies) = tokio::join!(load, book_emergencies(&desk, &places, duration));
         let [searches, bookings] = load?;
         let sent = searches.sent_per_second() / capacity.rate();

@@ -9,11 +9,17 @@ use super::search::run_on_one_thread;
 use super::test_bed::TestBed;
 use super::visitors::{SEARCHES_PER_BOOKING, Visitors};
 use crate::arguments::AppointmentArgs;
-use demo::{Connections, DemoError};
+use demo::DemoError;
 use ledger::model::Moment;
 use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
+
+/// The calls in flight to the echo server, whose rate shows how fast the machine is at the time.
+const ECHO_IN_FLIGHT: u32 = 64;
+
+/// How long the echo server is measured.
+const ECHO_DURATION_MAX: Duration = Duration::from_secs(2);
 
 impl TestBed {
     /// Benchmarks the 8:00 peak of searches and bookings. `booked` is the number of bookings that
@@ -30,20 +36,23 @@ impl TestBed {
         processes::wait_until_idle(&self.servers, Duration::from_secs(5)).await;
         let (first, alone) = (addresses[..1].to_vec(), Visitors::new(&places, now, 1));
         let [alone, _] = run_on_one_thread(async move || {
-            let connections = Connections::new(&first, 1)?;
-            alone.without_bookings().run_closed_loop(&connections, 1, duration).await
+            alone.without_bookings().run_closed_loop(&first, 1, duration).await
         })
         .await?;
         report(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
+        let echo = self.measure_echo(ECHO_IN_FLIGHT, duration.min(ECHO_DURATION_MAX)).await;
         let (visitors, before) =
             (Visitors::new(&places, now, booked), processes::cpu_seconds(&self.servers));
         let [searches, bookings] = run_on_one_thread(async move || {
-            let connections = Connections::new(&addresses, 1)?;
-            visitors.run_open_loop(&connections, args.rate * SEARCHES_PER_BOOKING, duration).await
+            visitors.run_open_loop(&addresses, args.rate * SEARCHES_PER_BOOKING, duration).await
         })
         .await?;
         let cores = processes::cores_since(&self.servers, before, searches.elapsed);
-        let parameters = json!({ "booked_before": booked, "cores_by_server": cores });
+        let parameters = json!({
+            "booked_before": booked,
+            "cores_by_server": cores,
+            "echo_per_second": echo.rate().round(),
+        });
         report(&searches.to_json("rush-search", &parameters));
         report(&bookings.to_json("rush-booking", &parameters));
         Ok(())

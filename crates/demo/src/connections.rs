@@ -17,7 +17,7 @@ const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 /// HTTP/2 flow-control window in bytes. It is fixed because an adaptive window starts at 64 KiB:
 /// hundreds of responses then arrive in tiny frames, and the HTTP/2 client treats that as an attack
 /// and disconnects.
-const HTTP2_WINDOW_BYTES: u32 = 4 << 20;
+pub const HTTP2_WINDOW_BYTES: u32 = 4 << 20;
 
 /// Connections to a set of servers, opened on first use and reopened after a failure.
 #[derive(Clone, Debug)]

@@ -35,7 +35,7 @@ mod wards;
 pub use arguments::Demo;
 pub use child::{exit_with_parent, spawn_child};
 pub use command::run;
-pub use connections::Connections;
+pub use connections::{Connections, HTTP2_WINDOW_BYTES};
 pub use error::DemoError;
 pub use layout::Layout;
 pub use logins::Logins;

@@ -94,9 +94,12 @@ fn parse_profile(profile: &str) -> Counts {
     counts
 }
 
-/// Whether a function is one of mimalloc's that allocate.
+/// Whether a function is one of mimalloc's or jemalloc's that allocate.
 fn is_allocator(name: &str) -> bool {
-    name.trim_start_matches('_').starts_with("mi_") && name.contains("alloc")
+    let name = name.trim_start_matches('_');
+    (name.starts_with("mi_") || name.starts_with("rjem_"))
+        && name.contains("alloc")
+        && !name.contains("dalloc")
 }
 
 /// Does the work that is counted.

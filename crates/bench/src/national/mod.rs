@@ -136,7 +136,6 @@ impl NationalCluster<'_> {
         addresses: &[String],
         step: impl Future<Output = Result<(), DemoError>>,
     ) -> Result<(), DemoError> {
-        let connections = Connections::new(addresses, 1)?;
         let term = fetch_status(&self.first.channel(0)).await?.term;
         let (before, started) = (processes::cpu_seconds(self.servers), Instant::now());
         let step_took = Cell::new(None);
@@ -147,7 +146,7 @@ impl NationalCluster<'_> {
                 let round = self.rounds.replace(self.rounds.get() + 1);
                 let rate = self.args.rate * SEARCHES_PER_BOOKING;
                 let visitors = Visitors::new(&self.places, self.now, round);
-                let measured = visitors.run_open_loop(&connections, rate, ROUND).await?;
+                let measured = visitors.run_open_loop(addresses, rate, ROUND).await?;
                 totals.iter_mut().zip(&measured).for_each(|(total, part)| total.append(part));
             }
             Ok(totals)

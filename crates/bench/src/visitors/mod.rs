@@ -1,18 +1,20 @@
 //! The load of the morning peak: patients search for appointments, and one in ten books the result.
 
+mod client;
+
 use super::echo::unregistered_person;
 use super::measurement::Measurement;
 use super::test_bed::SEED;
 use super::unary::book_request;
-use demo::{Connections, DemoError};
-use futures::future::join_all;
+use client::Client;
+use demo::DemoError;
+use futures::future::{join_all, try_join_all};
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::SeededRng;
-use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{self, Specialty};
 
 /// Number of searches per booking.
@@ -29,6 +31,23 @@ const SPECIALTIES: [Specialty; 4] = [
     Specialty::Dentistry,
     Specialty::Cardiology,
 ];
+
+const SEARCH_PATH: &str = "/cupo.v1.BookingService/SearchPlaces";
+const BOOK_PATH: &str = "/cupo.v1.BookingService/Book";
+
+/// The part of a [`v1::SearchPlacesResponse`] that a visitor reads. The rest is not decoded.
+#[derive(Clone, PartialEq, prost::Message)]
+struct FoundPlaces {
+    #[prost(message, repeated, tag = "1")]
+    candidates: Vec<FoundPlace>,
+}
+
+/// The part of a [`v1::Candidate`] that a visitor reads.
+#[derive(Clone, PartialEq, prost::Message)]
+struct FoundPlace {
+    #[prost(uint64, tag = "2")]
+    place_number: u64,
+}
 
 /// One run of simulated patients. It uses a single task, which keeps the load generator cheap.
 pub struct Visitors {
@@ -63,17 +82,19 @@ impl Visitors {
         Self { books: false, ..self }
     }
 
-    /// Keeps `in_flight` visits in progress. Returns the searches and the bookings.
+    /// Keeps `in_flight` visits in progress, over one connection to each of `addresses`. Returns
+    /// the searches and the bookings.
     pub async fn run_closed_loop(
         self,
-        connections: &Connections,
+        addresses: &[String],
         in_flight: u32,
         duration: Duration,
     ) -> Result<[Measurement; 2], DemoError> {
-        let started = self.warm_up(connections).await?;
+        let clients = &self.connect(addresses).await?;
+        let started = Instant::now();
         let visit_repeatedly = async |_| {
             while started.elapsed() < duration {
-                self.visit(connections).await;
+                self.visit(clients).await;
             }
         };
         join_all((0..in_flight).map(visit_repeatedly)).await;
@@ -84,18 +105,19 @@ impl Visitors {
     /// bookings.
     pub async fn run_open_loop(
         self,
-        connections: &Connections,
+        addresses: &[String],
         per_second: u32,
         duration: Duration,
     ) -> Result<[Measurement; 2], DemoError> {
-        let started = self.warm_up(connections).await?;
+        let clients = &self.connect(addresses).await?;
+        let started = Instant::now();
         let mut timer = tokio::time::interval(Duration::from_secs(1) / per_second.max(1));
         let mut in_flight = FuturesUnordered::new();
         while started.elapsed() < duration {
             tokio::select! {
                 Some(()) = in_flight.next() => {}
                 _ = timer.tick() => if in_flight.len() < IN_FLIGHT_MAX {
-                    in_flight.push(self.visit(connections));
+                    in_flight.push(self.visit(clients));
                 } else {
                     self.searches.borrow_mut().failed += 1;
                 },
@@ -105,26 +127,29 @@ impl Visitors {
         Ok(self.finish(started))
     }
 
-    /// Opens each connection and lets its server build the search index. Returns when that ended.
-    async fn warm_up(&self, connections: &Connections) -> Result<Instant, DemoError> {
-        for channel in connections.channels() {
-            BookingServiceClient::new(channel).search_places(self.next_search()).await?;
-        }
-        Ok(Instant::now())
+    /// Opens the connections, and lets each server build its search index.
+    async fn connect(&self, addresses: &[String]) -> Result<Vec<Client>, DemoError> {
+        let connect = async |address: &String| {
+            let client = Client::connect(address).await?;
+            client.call::<()>(SEARCH_PATH, self.next_search()).await?;
+            Ok(client)
+        };
+        try_join_all(addresses.iter().map(connect)).await
     }
 
-    async fn visit(&self, connections: &Connections) {
+    async fn visit(&self, clients: &[Client]) {
         let number = self.visits.replace(self.visits.get() + 1);
-        let mut client = BookingServiceClient::new(connections.channel(number as usize));
+        let client = &clients[number as usize % clients.len()];
         let (search, sent_at) = (self.next_search(), Instant::now());
-        let response = client.search_places(search).await;
+        let response = client.call::<FoundPlaces>(SEARCH_PATH, search).await;
         let found = self.searches.borrow_mut().record_call(sent_at, response);
         let best = found.and_then(|found| Some(found.candidates.first()?.place_number));
         if let Some(place) =
             best.filter(|_| self.books && number.is_multiple_of(SEARCHES_PER_BOOKING))
         {
             let request = book_request(place, unregistered_person(!self.round - 1, number.into()));
-            let (sent_at, response) = (Instant::now(), client.book(request).await);
+            let sent_at = Instant::now();
+            let response = client.call::<()>(BOOK_PATH, request.into_inner()).await;
             self.bookings.borrow_mut().record_call(sent_at, response);
         }
     }
@@ -154,5 +179,25 @@ impl Visitors {
             days: 3,
             ..Default::default()
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use prost::Message;
+
+    #[test]
+    fn visitor_reads_the_place_numbers_of_a_full_response() {
+        let candidate = |place_number| v1::Candidate {
+            place: "facilities/OCIMB000011/slots/1-2".to_owned(),
+            place_number,
+            free: 3,
+            ..Default::default()
+        };
+        let candidates = vec![candidate(7), candidate(9)];
+        let response = v1::SearchPlacesResponse { candidates, revision: 5, ..Default::default() };
+        let found = FoundPlaces::decode(&response.encode_to_vec()[..]).unwrap();
+        assert_eq!(found.candidates, [7, 9].map(|place_number| FoundPlace { place_number }));
     }
 }

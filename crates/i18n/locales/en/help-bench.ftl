@@ -32,6 +32,7 @@ help-bench-number-times-kill-leader = Number of times to kill the leader
 help-bench-production = Bookings as in production: with TLS, a token, a registered person and the consent policy
 help-bench-compare = Compare this program with another cupo program, in alternating turns
 help-bench-other-program = The other cupo program, such as that of an earlier release
+help-bench-workloads = The workloads to compare, separated by commas
 help-bench-overload = Emergency bookings while the leader gets more searches than it can serve
 help-bench-overload-factor = The load, as a multiple of what the leader can serve
 help-bench-national = Memory, checkpoint and restart of a node with the whole country (needs 16 GB of memory and 20 GB of disk)

@@ -32,6 +32,7 @@ help-bench-number-times-kill-leader = Número de caídas del líder
 help-bench-production = Reservas como en producción: con TLS, un token, una persona registrada y la política de consentimiento
 help-bench-compare = Compara este programa con otro programa de cupo, por turnos alternados
 help-bench-other-program = El otro programa de cupo, por ejemplo el de una versión anterior
+help-bench-workloads = Las cargas que se comparan, separadas por comas
 help-bench-overload = Reservas de urgencia mientras el líder recibe más búsquedas de las que puede atender
 help-bench-overload-factor = La carga, como múltiplo de lo que el líder puede atender
 help-bench-national = Memoria, guardado en disco y reinicio de un nodo con todo el país (requiere 16 GB de memoria y 20 GB de disco)
