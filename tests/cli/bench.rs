@@ -51,6 +51,14 @@ async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
     }
 }
 
+#[tokio::test]
+async fn comparison_runs_only_the_chosen_workloads() {
+    let _lock = acquire_cluster_lock().await;
+    let program = cupo(&[]).get_program().to_str().expect("a UTF-8 path").to_owned();
+    let names = measurement_names(&["compare", &program, "--work", "search,bulk"]);
+    assert_eq!(names, ["search", "search", "bulk", "bulk"]);
+}
+
 #[test]
 fn comparison_with_a_missing_program_is_a_usage_error() {
     let output = run(cupo(&["bench", "compare", "no-such-program"]));

@@ -66,11 +66,6 @@ impl Connections {
         self.channels[index % self.channels.len()].clone()
     }
 
-    /// Returns every connection.
-    pub fn channels(&self) -> impl Iterator<Item = Channel> {
-        self.channels.iter().cloned()
-    }
-
     /// Adds the bearer token, if any, to a request.
     #[must_use]
     pub fn authenticated<T>(&self, mut request: Request<T>) -> Request<T> {

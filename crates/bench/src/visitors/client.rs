@@ -1,5 +1,5 @@
-//! A minimal gRPC client for unary calls. A load generator shares the cores with the servers that it
-//! measures, and tonic's channel passes each call through two more tasks than this client does.
+//! A minimal gRPC client for unary calls. A load generator shares the cores with the servers that
+//! it measures, and tonic's channel passes each call through two more tasks than this client does.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use demo::HTTP2_WINDOW_BYTES;
@@ -69,13 +69,15 @@ impl Client {
         stream.send_data(message, true)?;
         let (head, mut stream) = response.await?.into_parts();
         let mut body = BytesMut::new();
+        // A call that fails before any message has its status in the headers.
+        if let Some(status) = Status::from_header_map(&head.headers) {
+            return Ok((Some(status), body));
+        }
         while let Some(data) = stream.data().await.transpose()? {
             stream.flow_control().release_capacity(data.len())?;
             body.extend_from_slice(&data);
         }
-        // A call that fails before any message has its status in the headers.
-        let trailers = stream.trailers().await?.unwrap_or(head.headers);
-        Ok((Status::from_header_map(&trailers), body))
+        Ok((stream.trailers().await?.as_ref().and_then(Status::from_header_map), body))
     }
 }
 

@@ -7,13 +7,14 @@ mod oracle;
 mod weights;
 pub(crate) mod world;
 
-use crate::{Candidate, Exclusion, Query, Ranking};
+use crate::{Candidate, Exclusion, Query, Ranking, TimePreference};
 use ledger::Operation;
 use ledger::model::{
-    AgeGroup, BedType, InstitutionCode, Level, Need, NeedKind, Place, ServiceId, ServiceKind,
-    Specialty,
+    AgeGroup, BedType, InstitutionCode, Level, Moment, Need, NeedKind, Place, ServiceId,
+    ServiceKind, Specialty,
 };
 use ledger::operations::{CloseFacility, ConfirmCapacity};
+use std::sync::Arc;
 use world::{MINUTE, START, WARD, World, bed, bed_query, need};
 
 fn services(ranking: &Ranking) -> Vec<ServiceId> {
@@ -159,6 +160,34 @@ fn first_free_slot_in_window_is_offered() {
     // A slot that starts now counts as started.
     world.now = START.plus_seconds(2 * 3_600);
     assert_eq!(offered(&world, &slot_query(0, 86_400)), Some((2, 3)));
+}
+
+/// Accepts only the hour that begins this many hours after `START`.
+#[derive(Debug)]
+struct OneHour(u64);
+
+impl TimePreference for OneHour {
+    fn intervals(&self, _: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]> {
+        let from = START.plus_seconds(self.0 * 3_600);
+        let (from, until) = (from.max(earliest), from.plus_seconds(3_600).min(latest));
+        (from < until).then_some((from, until)).into_iter().collect()
+    }
+}
+
+#[test]
+fn preferred_hour_is_found_within_and_beyond_the_near_window() {
+    let mut world = World::new();
+    let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    world.agenda(service, 250);
+    let edge = crate::limits::NEAR_WINDOW_SECONDS / 3_600;
+    for hour in [1, edge - 1, edge, edge + 1, 250, 251] {
+        let time_preference = Some(Arc::new(OneHour(hour)) as _);
+        let ranking = world.rank(&Query { time_preference, ..slot_query(0, 30 * 86_400) });
+        let waits = ranking.candidates.iter().map(|found| found.cost_inputs.wait_seconds);
+        let expected = (hour <= 250).then_some(hour as u32 * 3_600);
+        assert_eq!(Vec::from_iter(waits), Vec::from_iter(expected), "hour {hour}");
+        assert_eq!(ranking.excluded.count(Exclusion::NoSlots), u32::from(hour > 250));
+    }
 }
 
 #[test]
