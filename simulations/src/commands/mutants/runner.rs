@@ -219,15 +219,16 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     let wanted = ["--workspace", "--bin", "simulations"];
     command.current_dir(copy).args(["build", "--locked", "--quiet"]).args(wanted);
     command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", target_dir);
-    // Give every crate of the mutated copy profile settings that differ from the normal build's.
-    // The two share a build directory, so the copy's artefacts would otherwise overwrite the
-    // original's.
+    // The copy shares a build directory with the original, and would overwrite the artefacts of any
+    // crate that has the same profile in both. The original leaves `codegen-units` unset, so
+    // setting it to its default makes every profile differ.
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
     let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
         let level = u8::from(OPTIMIZED_CRATES.contains(&name.as_str()));
-        command.args(["--config", &format!("profile.dev.package.{name}.opt-level={level}")]);
-        command.args(["--config", &format!("profile.dev.package.{name}.debug=false")]);
+        for setting in [&format!("opt-level={level}"), "debug=false", "codegen-units=16"] {
+            command.args(["--config", &format!("profile.dev.package.{name}.{setting}")]);
+        }
     }
     let output = command.output().map_err(|error| format!("cargo: {error}"))?;
     if output.status.success() {
