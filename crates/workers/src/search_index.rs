@@ -3,6 +3,7 @@
 use crate::executor::Executor;
 use crate::limits::SERVICE_INDEX_AGE_MAX;
 use ledger::View;
+use ledger::model::Revision;
 use replica::{Instant, TaskFailures};
 use router::{MeasuredTravelTimes, ServiceIndex};
 use std::panic::resume_unwind;
@@ -38,16 +39,21 @@ impl ServiceIndexCache {
     /// Returns the search index for a view of the ledger. During a catalogue import the index may
     /// be briefly out of date, but searches still skip closed services, because they read that
     /// status from the view.
+    pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
+        self.get_at_least(view, Revision::default()).await
+    }
+
+    /// Like [`Self::get`], but the index has every catalogue change up to `revision`.
     ///
     /// # Panics
     /// Panics if the first build of the index panics, because falling back to an empty index would
     /// report that no place is free. If a later build fails, the previous index stays in use.
-    pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
-        if let Some(index) = self.cached_if_fresh(view) {
+    pub async fn get_at_least(&self, view: &Arc<View>, revision: Revision) -> Arc<ServiceIndex> {
+        if let Some(index) = self.cached_if_fresh(view, revision) {
             return index;
         }
         let _one_at_a_time = self.build_lock.lock().await;
-        if let Some(index) = self.cached_if_fresh(view) {
+        if let Some(index) = self.cached_if_fresh(view, revision) {
             return index;
         }
         let (snapshot, travel_times) = (Arc::clone(view), Arc::clone(&self.travel_times));
@@ -62,10 +68,12 @@ impl ServiceIndexCache {
         index
     }
 
-    fn cached_if_fresh(&self, view: &View) -> Option<Arc<ServiceIndex>> {
+    fn cached_if_fresh(&self, view: &View, revision: Revision) -> Option<Arc<ServiceIndex>> {
         let built = self.cached_index.read().unwrap_or_else(PoisonError::into_inner);
         let (built_at, index) = built.as_ref()?;
         let current = index.revision() == view.catalogue_revision();
-        (current || built_at.elapsed() < SERVICE_INDEX_AGE_MAX).then(|| Arc::clone(index))
+        let recent = built_at.elapsed() < SERVICE_INDEX_AGE_MAX
+            && index.revision() >= revision.min(view.catalogue_revision());
+        (current || recent).then(|| Arc::clone(index))
     }
 }

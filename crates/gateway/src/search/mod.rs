@@ -12,13 +12,14 @@ use crate::state::GatewayState;
 use calendar::Hours;
 use i18n::t;
 use ledger::model::{
-    Booker, Moment, NeedKind, Place, Purpose, QueuePriority, Role, ServiceKind, Triage,
+    Booker, Moment, NeedKind, Place, Purpose, QueuePriority, Revision, Role, ServiceKind, Triage,
 };
 use ledger::{HoldTarget, Requester, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_VISITS_MAX};
 use router::{Candidate, Cost, Exclusion, Query, Ranking, TimePreference};
 use std::sync::Arc;
 use v1::CandidateView;
+use v1::consistency::Want;
 use wire::convert::{capacity, need, place, request, service};
 use wire::{FieldError, Problem, names, time, v1};
 
@@ -78,7 +79,7 @@ impl GatewayState {
         let query = Query { booker, availability_only: true, ..build_query(view, input, now)? };
         let detail = parse_candidate_view(input.view)?;
         check_person_exists(view, &query.requester, now)?;
-        let index = self.service_index.get(view).await;
+        let index = self.service_index.get_at_least(view, required_revision(view, input)).await;
         // Only the basic view needs the router to count free slots. The full view counts them per
         // day below.
         let count_free_slots = detail == CandidateView::Basic;
@@ -119,6 +120,15 @@ impl GatewayState {
             }),
             ..response(view, &ranking, with_days)
         })
+    }
+}
+
+/// Returns the revision that a search must see, according to its requested consistency.
+fn required_revision(view: &View, input: &v1::SearchPlacesRequest) -> Revision {
+    match input.consistency.and_then(|consistency| consistency.want) {
+        Some(Want::Linearizable(_)) => view.revision(),
+        Some(Want::MinRevision(revision)) => Revision(revision),
+        Some(Want::MaxStaleness(_)) | None => Revision::default(),
     }
 }
 

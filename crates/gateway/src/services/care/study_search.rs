@@ -49,7 +49,8 @@ pub(super) async fn search(
     gateway.record_listed_people(call, wanted.person.filter(|_| !super::is_citizen(call)));
 
     let booker = slots::booker_for_caller(&view, call, call.caller.author);
-    let search = PairSearch { gateway, call, view: &view, booker, wanted, limit };
+    let consistency = input.consistency;
+    let search = PairSearch { gateway, call, view: &view, consistency, booker, wanted, limit };
     let mut response = search.run().await?;
     response.options.truncate(limit);
     Ok(response)
@@ -137,6 +138,7 @@ struct PairSearch<'a> {
     gateway: &'a GatewayState,
     call: &'a CallContext,
     view: &'a Arc<View>,
+    consistency: Option<v1::Consistency>,
     booker: Booker,
     wanted: Wanted,
     limit: usize,
@@ -247,6 +249,7 @@ impl PairSearch<'_> {
             limit: limit as i32,
             person: request::person_bytes(self.wanted.person),
             author: self.call.caller.author.map(request::author_message),
+            consistency: self.consistency,
             ..Default::default()
         };
         self.gateway.search(self.view, &input, self.booker).await

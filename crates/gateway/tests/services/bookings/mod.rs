@@ -2,6 +2,7 @@
 
 pub(crate) mod appointments;
 pub(crate) mod bulk;
+pub(crate) mod consistency;
 pub(crate) mod history;
 pub(crate) mod holds;
 pub(crate) mod lists;

@@ -1,0 +1,30 @@
+//! A search sees the changes that its requested consistency promises.
+
+use crate::world::World;
+use wire::v1;
+use wire::v1::consistency::Want;
+
+/// The search index is cached for a second, and these searches follow each other much sooner.
+#[tokio::test]
+async fn consistent_search_finds_a_hospital_that_was_just_added() {
+    let world = World::new(1).await;
+    let mut desk = world.booking().await;
+    for count in 1..=4 {
+        let clues = format!("OCIMB00000{count}");
+        world.hospital(&clues, 2).await;
+        world.report(&clues, 1, 2).await;
+        let want = if count % 2 == 0 {
+            Want::Linearizable(true)
+        } else {
+            Want::MinRevision(world.nodes[0].replica.view().revision().0)
+        };
+        let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
+        let request = v1::SearchPlacesRequest {
+            need: Some(v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..Default::default() }),
+            consistency: Some(v1::Consistency { want: Some(want) }),
+            ..Default::default()
+        };
+        let response = desk.search_places(request).await.expect("search for places");
+        assert_eq!(response.into_inner().candidates.len(), count, "{want:?}");
+    }
+}
