@@ -121,6 +121,8 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
     let spurious_elections = newest_term(&world) - term;
     let (leader, mesh) = (world.leader().unwrap_or(1), world.mesh.clone());
     tracker.begin();
+    // A machine without power is silent. It does not refuse connections.
+    mesh.cut_links((1..=3).map(|peer| (peer, leader)));
     world.machine(leader).power_cut(&mesh);
     let until = Instant::now() + FAILOVER_TIMEOUT;
     while tracker.downtime().is_none() && Instant::now() < until {

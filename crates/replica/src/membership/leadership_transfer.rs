@@ -41,7 +41,7 @@ pub(crate) struct LeadershipTransfer {
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 /// An extra wait after the old leader's lease expires on this node, because it may expire slightly
 /// later on other followers.
-const LEASE_EXPIRY_MARGIN: Duration = Duration::from_millis(10);
+pub(super) const LEASE_EXPIRY_MARGIN: Duration = Duration::from_millis(10);
 /// The maximum number of elections that a node starts when the outgoing leader asks it to take
 /// over.
 const ELECTION_ATTEMPTS_MAX: u32 = 8;
@@ -127,14 +127,18 @@ impl LeadershipTransfer {
             Some(Instant::now());
     }
 
+    /// Returns the time of the last message from a leader.
+    pub fn last_leader_contact(&self) -> Option<Instant> {
+        *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Returns whether this node heard from a leader so recently that the leader may still be in
     /// place, or the election of its successor may still be under way. While this is true, a node
     /// that is drained or has a nearly full disk does not start an election, so that better
     /// candidates can go first.
     pub fn has_recent_leader(&self) -> bool {
-        let last_leader_contact =
-            *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
-        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * CAMPAIGN_DELAY_IN_LEASES)
+        let delay = self.lease * CAMPAIGN_DELAY_IN_LEASES;
+        self.last_leader_contact().is_some_and(|at| at.elapsed() < delay)
     }
 
     /// Starts an election as soon as the outgoing leader's lease expires.
@@ -142,13 +146,8 @@ impl LeadershipTransfer {
         let this = self.clone();
         self.core.tasks.spawn("election", async move {
             for _ in 0..ELECTION_ATTEMPTS_MAX {
-                let last_leader_contact =
-                    *this.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
-                if let Some(last_leader_contact) = last_leader_contact {
-                    tokio::time::sleep_until(
-                        last_leader_contact + this.lease + LEASE_EXPIRY_MARGIN,
-                    )
-                    .await;
+                if let Some(contact) = this.last_leader_contact() {
+                    tokio::time::sleep_until(contact + this.lease + LEASE_EXPIRY_MARGIN).await;
                 }
                 let mut metrics = this.core.metrics.clone();
                 let has_new_leader = |metrics: &Metrics| {

@@ -6,6 +6,8 @@ mod consensus;
 #[cfg(test)]
 mod crash_recovery;
 #[cfg(test)]
+mod failover;
+#[cfg(test)]
 mod levels;
 #[cfg(test)]
 mod maintenance;

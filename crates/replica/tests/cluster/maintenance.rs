@@ -6,7 +6,7 @@ use replica::{Consistency, Member, MembershipError, NodeId, Role};
 use std::time::Duration;
 
 /// Starts a cluster at the newest feature level, led by node 1.
-async fn cluster(voters: u64) -> World {
+pub async fn cluster(voters: u64) -> World {
     let world = World::new(voters).await;
     let operator = Author { principal: 1, role: model::Role::Operator };
     world.node(1).raise_level(Some(operator), deadline_in(10)).await.unwrap();

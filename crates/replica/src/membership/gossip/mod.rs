@@ -1,6 +1,7 @@
 //! Status gossip. Twice a second, nodes exchange their clocks, digests, progress and fitness to
 //! lead, and act on what they receive.
 
+mod failover;
 mod process_run;
 
 pub(crate) use process_run::ProcessRun;
@@ -126,6 +127,7 @@ impl Gossip {
             // The startup check failed, so this node must stop and must not campaign.
             return;
         }
+        self.core.tasks.spawn("election", self.clone().watch_leader());
         let mut leader = None;
         loop {
             for member in members::members(&self.core.metrics.borrow()) {
@@ -388,10 +390,7 @@ impl Gossip {
         let voters = members::voters(&self.core.metrics.borrow());
         let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_disk_full());
         let drained = self.core.gate.is_drained();
-        let defers = skewed
-            || self.core.gate.is_stopping()
-            || ((full || drained) && self.leadership_transfer.has_recent_leader());
-        self.core.raft.runtime_config().elect(!defers);
+        self.core.raft.runtime_config().elect(self.may_campaign(&voters));
         self.core.gate.set_clock_skewed(skewed);
         let mut successors = self.preferred_successors();
         if skewed {
@@ -408,6 +407,14 @@ impl Gossip {
                 leadership_transfer.transfer_to(&successors).await;
             });
         }
+    }
+
+    /// Returns whether this node may start an election now.
+    fn may_campaign(&self, voters: &[NodeId]) -> bool {
+        let gate = &self.core.gate;
+        let defers = (gate.is_disk_full() || gate.is_drained())
+            && self.leadership_transfer.has_recent_leader();
+        !defers && !gate.is_stopping() && !self.core.clocks.is_skewed(voters)
     }
 
     /// Returns the other voters that are fit to lead and are not drained.

@@ -1,0 +1,89 @@
+//! Elects a new leader as soon as the lease of a crashed leader expires.
+//!
+//! After the lease, openraft waits for a random election timeout too, because a silent leader may
+//! only be slow. A leader whose machine refuses connections is not slow, so its followers skip that
+//! wait. This changes only when an election starts, not who may win it.
+
+use super::{Gossip, GossipMessage};
+use crate::member::{Member, NodeId};
+use crate::membership::leadership_transfer::LEASE_EXPIRY_MARGIN;
+use crate::raft::members;
+use crate::runtime::Instant;
+use crate::runtime::dependencies::{PeerCall, Unreachable};
+use futures::future::join_all;
+use tokio::time::{sleep_until, timeout};
+
+/// The number of turns to campaign that fit in one lease. A turn is long enough for an election on
+/// a local network: 50 ms at the default settings.
+const TURNS_PER_LEASE: u32 = 8;
+
+/// The result of calling a voter.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Probe {
+    Responded,
+    Refused,
+    Silent,
+}
+
+impl Gossip {
+    /// Checks on the leader whenever it has been silent for half a lease, until this node stops.
+    pub(super) async fn watch_leader(self) {
+        let transfer = &self.leadership_transfer;
+        let mut checked = None;
+        while !self.core.gate.is_stopping() {
+            let contact = transfer.last_leader_contact().filter(|at| checked != Some(*at));
+            sleep_until(contact.unwrap_or_else(Instant::now) + transfer.lease / 2).await;
+            if let Some(contact) = contact.filter(|at| transfer.last_leader_contact() == Some(*at))
+            {
+                checked = Some(contact);
+                self.replace_crashed_leader(contact).await;
+            }
+        }
+    }
+
+    /// Campaigns once if the leader, last heard at `contact`, has crashed.
+    ///
+    /// The voters take turns by ascending ID, so that they do not split the vote. openraft ranks
+    /// the candidates of one term by ID, so a voter can still win after an earlier one has lost
+    /// because of its shorter log.
+    async fn replace_crashed_leader(&self, contact: Instant) {
+        let metrics = self.core.metrics.borrow().clone();
+        let Some(leader) = metrics.current_leader.map(NodeId) else { return };
+        let voters = members::voters(&metrics);
+        let mut successors = voters.iter().filter(|id| **id != leader).zip(0..);
+        let Some((_, turn)) = successors.find(|(id, _)| **id == self.core.node) else { return };
+
+        let mut others = members::members(&metrics);
+        others.retain(|member| member.id != self.core.node && voters.contains(&member.id));
+        let probes = join_all(others.iter().map(|member| self.probe(member))).await;
+        let mut results = others.iter().zip(&probes);
+        let has_crashed = results.any(|(it, probe)| it.id == leader && *probe == Probe::Refused);
+        // A node that is cut off cannot win, and its higher term would later unseat the leader.
+        let reachable = 1 + probes.iter().filter(|probe| **probe == Probe::Responded).count();
+        if !has_crashed || reachable <= voters.len() / 2 {
+            return;
+        }
+
+        let transfer = &self.leadership_transfer;
+        let lease_end = contact + transfer.lease + LEASE_EXPIRY_MARGIN;
+        sleep_until(lease_end + transfer.lease / TURNS_PER_LEASE * turn).await;
+        let is_unchanged = transfer.last_leader_contact() == Some(contact)
+            && self.core.metrics.borrow().vote == metrics.vote;
+        if is_unchanged && self.may_campaign(&voters) {
+            tracing::info!(leader = leader.0, "leader refuses connections; starting an election");
+            // This fails only if raft has stopped.
+            drop(self.core.raft.trigger().elect().await);
+        }
+    }
+
+    async fn probe(&self, member: &Member) -> Probe {
+        let (lease, status) = (self.leadership_transfer.lease, self.local_status());
+        // Give up before the call's own deadline, at which a busy channel also reports `NotSent`.
+        let call = self.core.peers.call::<GossipMessage>(member, PeerCall::Gossip, &status, lease);
+        match timeout(lease / 2, call).await {
+            Ok(Ok(_)) => Probe::Responded,
+            Ok(Err(Unreachable::NotSent { .. })) => Probe::Refused,
+            Ok(Err(Unreachable::OutcomeUnknown { .. })) | Err(_) => Probe::Silent,
+        }
+    }
+}

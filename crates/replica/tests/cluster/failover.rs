@@ -1,0 +1,69 @@
+//! The followers of a leader that refuses connections elect a successor when its lease expires.
+//! An isolated node refuses connections, and the lease lasts 500 ms.
+
+use crate::maintenance::cluster;
+use crate::world::{World, pause};
+use replica::{Instant, NodeId};
+use std::time::Duration;
+
+/// openraft's own timer needs at least 800 ms after the leader's last message.
+const FAILOVER_MAX: Duration = Duration::from_millis(600);
+
+/// Starts a cluster, and returns it with its leader and its followers, by ascending ID.
+async fn start(nodes: u64) -> (World, u64, Vec<u64>) {
+    let mut world = cluster(nodes).await;
+    let leader = world.leader().await;
+    world.put(leader).await;
+    let followers = world.nodes().into_iter().filter(|id| *id != leader).collect();
+    (world, leader, followers)
+}
+
+/// Isolates the leader, checks that one election replaces it in time, and returns the winner.
+async fn fail_over(world: &mut World, leader: u64) -> u64 {
+    let (term, started) = (world.node(leader).status().term, Instant::now());
+    world.mesh.set_isolated(leader, true);
+    let successor = world.leader().await;
+    world.put(successor).await;
+    assert!(started.elapsed() < FAILOVER_MAX, "{:?}", started.elapsed());
+    assert_eq!(world.node(successor).status().term, term + 1);
+    successor
+}
+
+#[tokio::test(start_paused = true)]
+async fn first_follower_takes_over_when_the_lease_expires() {
+    for nodes in [3, 5] {
+        let (mut world, leader, followers) = start(nodes).await;
+        assert_eq!(fail_over(&mut world, leader).await, followers[0]);
+        world.mesh.set_isolated(leader, false);
+        pause(1_000).await;
+        world.converge().await;
+        world.assert_nothing_fatal();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn next_follower_takes_over_if_the_first_has_a_shorter_log() {
+    let (mut world, leader, followers) = start(3).await;
+    world.mesh.set_isolated(followers[0], true);
+    world.put(leader).await;
+    world.put(leader).await;
+    world.mesh.set_isolated(followers[0], false);
+    assert_eq!(fail_over(&mut world, leader).await, followers[1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn drained_follower_leaves_its_turn_to_the_next() {
+    let (mut world, leader, followers) = start(3).await;
+    world.node(leader).drain(NodeId(followers[0])).await.unwrap();
+    world.put(leader).await;
+    assert_eq!(fail_over(&mut world, leader).await, followers[1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn isolated_follower_does_not_campaign_early() {
+    let (world, _, followers) = start(3).await;
+    let term = world.node(followers[0]).status().term;
+    world.mesh.set_isolated(followers[0], true);
+    tokio::time::sleep(FAILOVER_MAX).await;
+    assert_eq!(world.node(followers[0]).status().term, term);
+}
