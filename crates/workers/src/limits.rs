@@ -6,6 +6,10 @@ use std::time::Duration;
 /// does not cause a rebuild on every search.
 pub(crate) const SERVICE_INDEX_AGE_MAX: Duration = Duration::from_secs(1);
 
+/// The same period, as a multiple of the time that the index took to build. The shorter of the two
+/// applies, so that the index of a small catalogue hardly lags.
+pub(crate) const SERVICE_INDEX_AGE_IN_BUILDS: u32 = 10;
+
 /// The base interval at which the leader checks for referrals in the `Searching` stage; short
 /// enough to feel immediate.
 pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);

@@ -1,7 +1,7 @@
 //! The cached spatial index of services, used by searches.
 
 use crate::executor::Executor;
-use crate::limits::SERVICE_INDEX_AGE_MAX;
+use crate::limits::{SERVICE_INDEX_AGE_IN_BUILDS, SERVICE_INDEX_AGE_MAX};
 use ledger::View;
 use ledger::model::Revision;
 use replica::{Instant, TaskFailures};
@@ -14,6 +14,7 @@ use tokio::sync::Mutex;
 pub struct ServiceIndexCache {
     /// The measured travel times, if any.
     travel_times: Arc<MeasuredTravelTimes>,
+    /// The index, and the time until which it may be used even if it is outdated.
     cached_index: RwLock<Option<(Instant, Arc<ServiceIndex>)>>,
     build_lock: Mutex<()>,
     failures: TaskFailures,
@@ -58,21 +59,23 @@ impl ServiceIndexCache {
         }
         let (snapshot, travel_times) = (Arc::clone(view), Arc::clone(&self.travel_times));
         let build = move || ServiceIndex::build(&snapshot).with_travel_times(travel_times);
+        let started = Instant::now();
         let built = self.failures.catch_panic_async("search-index", self.executor.run(build)).await;
         let mut slot = self.cached_index.write().unwrap_or_else(PoisonError::into_inner);
         let previous = || slot.as_ref().map(|(_, index)| Arc::clone(index));
         let Some(index) = built.map(Arc::new).or_else(previous) else {
             resume_unwind(Box::new("the search index could not be built"))
         };
-        *slot = Some((Instant::now(), Arc::clone(&index)));
+        let age_max = (started.elapsed() * SERVICE_INDEX_AGE_IN_BUILDS).min(SERVICE_INDEX_AGE_MAX);
+        *slot = Some((Instant::now() + age_max, Arc::clone(&index)));
         index
     }
 
     fn cached_if_fresh(&self, view: &View, revision: Revision) -> Option<Arc<ServiceIndex>> {
         let built = self.cached_index.read().unwrap_or_else(PoisonError::into_inner);
-        let (built_at, index) = built.as_ref()?;
+        let (usable_until, index) = built.as_ref()?;
         let current = index.revision() == view.catalogue_revision();
-        let recent = built_at.elapsed() < SERVICE_INDEX_AGE_MAX
+        let recent = Instant::now() < *usable_until
             && index.revision() >= revision.min(view.catalogue_revision());
         (current || recent).then(|| Arc::clone(index))
     }

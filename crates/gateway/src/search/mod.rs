@@ -126,9 +126,9 @@ impl GatewayState {
 /// Returns the revision that a search must see, according to its requested consistency.
 fn required_revision(view: &View, input: &v1::SearchPlacesRequest) -> Revision {
     match input.consistency.and_then(|consistency| consistency.want) {
-        Some(Want::Linearizable(_)) => view.revision(),
+        Some(Want::Linearizable(_) | Want::MaxStaleness(_)) => view.revision(),
         Some(Want::MinRevision(revision)) => Revision(revision),
-        Some(Want::MaxStaleness(_)) | None => Revision::default(),
+        None => Revision::default(),
     }
 }
 

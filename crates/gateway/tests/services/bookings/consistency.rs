@@ -4,7 +4,6 @@ use crate::world::World;
 use wire::v1;
 use wire::v1::consistency::Want;
 
-/// The search index is cached for a second, and these searches follow each other much sooner.
 #[tokio::test]
 async fn consistent_search_finds_a_hospital_that_was_just_added() {
     let world = World::new(1).await;
@@ -13,10 +12,10 @@ async fn consistent_search_finds_a_hospital_that_was_just_added() {
         let clues = format!("OCIMB00000{count}");
         world.hospital(&clues, 2).await;
         world.report(&clues, 1, 2).await;
-        let want = if count % 2 == 0 {
-            Want::Linearizable(true)
-        } else {
-            Want::MinRevision(world.nodes[0].replica.view().revision().0)
+        let want = match count % 3 {
+            0 => Want::Linearizable(true),
+            1 => Want::MinRevision(world.nodes[0].replica.view().revision().0),
+            _ => Want::MaxStaleness(prost_types::Duration { seconds: 1, nanos: 0 }),
         };
         let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
         let request = v1::SearchPlacesRequest {
