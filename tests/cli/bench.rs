@@ -60,7 +60,10 @@ async fn comparison_runs_only_the_chosen_workloads() {
 }
 
 #[test]
-fn comparison_with_a_missing_program_is_a_usage_error() {
-    let output = run(cupo(&["bench", "compare", "no-such-program"]));
-    assert!(output.code == Some(2) && output.err.contains("no-such-program"), "{output:?}");
+fn comparison_with_anything_but_a_cupo_program_is_a_usage_error() {
+    let manifest = concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml");
+    for file in ["no-such-program", "/bin/sh", manifest] {
+        let output = run(cupo(&["bench", "compare", file]));
+        assert!(output.code == Some(2) && output.err.contains(file), "{output:?}");
+    }
 }

@@ -2,11 +2,12 @@
 
 use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand, ValueEnum};
-use i18n::{localize, t};
+use i18n::{localize, process, t};
 use input::values;
 use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 /// The benchmarks. Each starts its own servers in a temporary directory.
@@ -260,7 +261,7 @@ pub struct FailoverArgs {
 #[derive(Clone, Debug, Args)]
 pub struct CompareArgs {
     /// The other `cupo` program.
-    #[arg(value_name = "FILE", value_parser = existing_file,
+    #[arg(value_name = "FILE", value_parser = cupo_program,
         help = localize(t!("help-bench-other-program")))]
     pub program: PathBuf,
     /// The workloads to compare.
@@ -346,7 +347,14 @@ pub struct NationalArgs {
     pub replicate: bool,
 }
 
-/// Returns the absolute path of a file, so that a bare name is not looked up in `PATH`.
-fn existing_file(text: &str) -> io::Result<PathBuf> {
-    std::fs::canonicalize(text)
+/// Checks that a file is a cupo program. Returns its absolute path, so that a bare name is not
+/// looked up in `PATH`.
+fn cupo_program(text: &str) -> io::Result<PathBuf> {
+    let path = std::fs::canonicalize(text)?;
+    let version = Command::new(&path).arg("--version").stdin(Stdio::null()).output();
+    if version.is_ok_and(|output| output.stdout.starts_with(b"cupo ")) {
+        Ok(path)
+    } else {
+        Err(io::Error::other(t!(process::current(), "cli-bench-not-cupo")))
+    }
 }
