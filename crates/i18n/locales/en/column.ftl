@@ -768,4 +768,4 @@ column-bench-per-second = per second
 column-bench-median = median (ms)
 column-bench-p99 = p99 (ms)
 column-bench-failed = failed
-column-bench-details = details
+column-bench-ratio = ratio to

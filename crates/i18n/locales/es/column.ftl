@@ -644,4 +644,4 @@ column-bench-per-second = por segundo
 column-bench-median = mediana (ms)
 column-bench-p99 = p99 (ms)
 column-bench-failed = fallidas
-column-bench-details = detalles
+column-bench-ratio = proporción
