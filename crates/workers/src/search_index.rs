@@ -80,3 +80,42 @@ impl ServiceIndexCache {
         (current || recent).then(|| Arc::clone(index))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::model::{Institution, InstitutionCode, Moment, Text};
+    use ledger::operations::PutInstitution;
+    use ledger::{Command, Ledger, Operation};
+    use replica::{NodeId, SystemClock};
+
+    /// Returns a cache with an index of an empty ledger, and a view whose catalogue is newer.
+    async fn outdated_cache() -> (ServiceIndexCache, Arc<View>) {
+        let failures = TaskFailures::new(NodeId(1), Arc::new(SystemClock::default()));
+        let cache = ServiceIndexCache::new(Arc::default(), failures, Executor::Inline);
+        let mut ledger = Ledger::new(1);
+        cache.get(&Arc::new(ledger.clone())).await;
+        let put = Operation::PutInstitution(PutInstitution {
+            code: InstitutionCode::parse("IMS").unwrap(),
+            institution: Institution::with_name(Text::new("Sample").unwrap()),
+        });
+        let now = Moment::from_seconds(1_800_000_000);
+        ledger.apply(now, &[Command::without_request_id(put)], &mut Vec::new());
+        assert_eq!(ledger.catalogue_revision(), Revision(1));
+        (cache, Arc::new(ledger))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn index_that_was_quick_to_build_is_rebuilt_at_once() {
+        let (cache, view) = outdated_cache().await;
+        assert_eq!(cache.get(&view).await.revision(), Revision(1));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn index_that_was_slow_to_build_is_rebuilt_for_a_required_revision() {
+        let (cache, view) = outdated_cache().await;
+        cache.cached_index.write().unwrap().as_mut().unwrap().0 += SERVICE_INDEX_AGE_MAX;
+        assert_eq!(cache.get(&view).await.revision(), Revision(0));
+        assert_eq!(cache.get_at_least(&view, Revision(1)).await.revision(), Revision(1));
+    }
+}
