@@ -11,7 +11,7 @@ use crate::raft::members;
 use crate::runtime::Instant;
 use crate::runtime::dependencies::{PeerCall, Unreachable};
 use futures::future::join_all;
-use tokio::time::{sleep_until, timeout};
+use tokio::time::{sleep, sleep_until, timeout};
 
 /// The number of turns to campaign that fit in one lease. A turn is long enough for an election on
 /// a local network: 50 ms at the default settings.
@@ -29,12 +29,16 @@ impl Gossip {
     /// Checks on the leader whenever it has been silent for half a lease, until this node stops.
     pub(super) async fn watch_leader(self) {
         let transfer = &self.leadership_transfer;
+        // The start of the last silence that was checked. Each silence is checked only once.
         let mut checked = None;
         while !self.core.gate.is_stopping() {
-            let contact = transfer.last_leader_contact().filter(|at| checked != Some(*at));
-            sleep_until(contact.unwrap_or_else(Instant::now) + transfer.lease / 2).await;
-            if let Some(contact) = contact.filter(|at| transfer.last_leader_contact() == Some(*at))
-            {
+            let Some(contact) = transfer.last_leader_contact().filter(|at| checked != Some(*at))
+            else {
+                sleep(transfer.lease / 2).await;
+                continue;
+            };
+            sleep_until(contact + transfer.lease / 2).await;
+            if transfer.last_leader_contact() == Some(contact) {
                 checked = Some(contact);
                 self.replace_crashed_leader(contact).await;
             }
