@@ -132,7 +132,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn comparison_fits_a_narrow_terminal_with_the_details_below() {
+    fn comparison_fits_90_columns_with_the_details_below() {
         let mut measured = Measurement::new();
         (measured.counted_for_rate, measured.elapsed) = (900, Duration::from_secs(2));
         measured.record_latency(Duration::from_micros(1_500));
