@@ -3,12 +3,16 @@
 //! and the writer never block each other.
 
 use crate::digest::{Digest, Digestible, record_hash};
+use alloc::vec::Vec;
 use triomphe::Arc;
 
 /// Children per branch. The number is small because copying a branch updates each child's reference
 /// count, and each update may miss the CPU cache. Reads therefore traverse more levels, but the
 /// upper levels stay cached.
 const BRANCH_WIDTH: usize = 16;
+
+/// The number of lookups that [`PersistentArray::get_many`] makes without reallocating.
+const PATHS_TYPICAL: usize = 32;
 
 const _: () = assert!(BRANCH_WIDTH.is_power_of_two());
 
@@ -17,17 +21,28 @@ const _: () = assert!(BRANCH_WIDTH.is_power_of_two());
 /// records that are costly to clone.
 #[derive(Debug)]
 pub struct PersistentArray<T, const LEAF: usize = 16> {
-    root: Option<Arc<Node<T, LEAF>>>,
+    root: Option<Node<T, LEAF>>,
     /// The number of branch levels above the leaves.
     height: u32,
     len: u64,
     digest: Digest,
 }
 
-#[derive(Clone, Debug)]
+/// A pointer to a subtree. The variant is stored in the parent, so a lookup reads one cache line at
+/// each level, and a branch stays small however large the leaves are.
+#[derive(Debug)]
 enum Node<T, const LEAF: usize> {
-    Branch([Option<Arc<Self>>; BRANCH_WIDTH]),
-    Leaf([Option<T>; LEAF]),
+    Branch(Arc<[Option<Self>; BRANCH_WIDTH]>),
+    Leaf(Arc<[Option<T>; LEAF]>),
+}
+
+impl<T, const LEAF: usize> Clone for Node<T, LEAF> {
+    fn clone(&self) -> Self {
+        match self {
+            Self::Branch(children) => Self::Branch(children.clone()),
+            Self::Leaf(records) => Self::Leaf(records.clone()),
+        }
+    }
 }
 
 impl<T, const LEAF: usize> Clone for PersistentArray<T, LEAF> {
@@ -81,17 +96,38 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         if overflow_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
-        let mut node = self.root.as_deref()?;
+        let mut node = self.root.as_ref()?;
         let mut height = self.height;
         loop {
             match node {
                 Node::Branch(children) => {
-                    node = children[child_index::<LEAF>(number, height)].as_deref()?;
+                    node = children[child_index::<LEAF>(number, height)].as_ref()?;
                     height -= 1;
                 }
                 Node::Leaf(records) => return records[index_in_leaf::<LEAF>(number)].as_ref(),
             }
         }
+    }
+
+    /// Returns the records that exist at these indexes, in the same order. It descends one level at
+    /// a time for all of them, so that their cache misses overlap.
+    pub fn get_many(&self, numbers: impl Iterator<Item = u64>) -> Vec<&T> {
+        let Some(root) = &self.root else { return Vec::new() };
+        let mut paths = Vec::with_capacity(PATHS_TYPICAL);
+        let held = numbers.filter(|number| overflow_bits::<LEAF>(*number, self.height) == 0);
+        paths.extend(held.map(|number| (number, Some(root))));
+        for height in (1..=self.height).rev() {
+            for (number, node) in &mut paths {
+                if let Some(Node::Branch(children)) = node {
+                    *node = children[child_index::<LEAF>(*number, height)].as_ref();
+                }
+            }
+        }
+        let records = paths.into_iter().filter_map(|(number, node)| match node? {
+            Node::Leaf(records) => records[index_in_leaf::<LEAF>(number)].as_ref(),
+            Node::Branch(_) => None,
+        });
+        records.collect()
     }
 
     /// Inserts a record at an unused index.
@@ -110,17 +146,18 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         self.digest = self.digest.plus(record_hash(number, &record));
         self.len += 1;
         let mut height = self.height;
-        let mut node = self.root.get_or_insert_with(|| Arc::new(Node::empty(height)));
+        let mut node = self.root.get_or_insert_with(|| Node::empty(height));
         loop {
-            match Arc::make_mut(node) {
+            match node {
                 Node::Branch(children) => {
-                    let next = &mut children[child_index::<LEAF>(number, height)];
+                    let next = &mut Arc::make_mut(children)[child_index::<LEAF>(number, height)];
                     height -= 1;
-                    node = next.get_or_insert_with(|| Arc::new(Node::empty(height)));
+                    node = next.get_or_insert_with(|| Node::empty(height));
                 }
                 Node::Leaf(records) => {
-                    let previous = records[index_in_leaf::<LEAF>(number)].replace(record);
-                    assert!(previous.is_none(), "record {number} already exists");
+                    let place = &mut Arc::make_mut(records)[index_in_leaf::<LEAF>(number)];
+                    assert!(place.is_none(), "record {number} already exists");
+                    *place = Some(record);
                     return;
                 }
             }
@@ -169,14 +206,14 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     fn grow(&mut self) {
         let mut children = [const { None }; BRANCH_WIDTH];
         children[0] = self.root.take();
-        self.root = Some(Arc::new(Node::Branch(children)));
+        self.root = Some(Node::Branch(Arc::new(children)));
         self.height += 1;
     }
 
     /// Returns the leaf that contains index `number`, or else the next existing leaf, together with
     /// the index at which that leaf starts.
     fn leaf_from(&self, number: u64) -> Option<(u64, &[Option<T>; LEAF])> {
-        let root = self.root.as_deref()?;
+        let root = self.root.as_ref()?;
         if overflow_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
@@ -216,11 +253,12 @@ impl<'a, T: Clone + Digestible, const LEAF: usize> Iterator for Iter<'a, T, LEAF
 }
 
 impl<T, const LEAF: usize> Node<T, LEAF> {
-    const fn empty(height: u32) -> Self {
+    #[cold]
+    fn empty(height: u32) -> Self {
         if height == 0 {
-            Self::Leaf([const { None }; LEAF])
+            Self::Leaf(Arc::new([const { None }; LEAF]))
         } else {
-            Self::Branch([const { None }; BRANCH_WIDTH])
+            Self::Branch(Arc::new([const { None }; BRANCH_WIDTH]))
         }
     }
 
@@ -249,7 +287,7 @@ const fn index_in_leaf<const LEAF: usize>(number: u64) -> usize {
 }
 
 fn find_leaf<T: Clone, const LEAF: usize>(
-    root: &mut Arc<Node<T, LEAF>>,
+    root: &mut Node<T, LEAF>,
     height: u32,
     number: u64,
 ) -> Option<&mut [Option<T>; LEAF]> {
@@ -258,24 +296,20 @@ fn find_leaf<T: Clone, const LEAF: usize>(
     }
     let (mut node, mut height) = (root, height);
     loop {
-        match Arc::make_mut(node) {
+        match node {
             Node::Branch(children) => {
-                node = children[child_index::<LEAF>(number, height)].as_mut()?;
+                node = Arc::make_mut(children)[child_index::<LEAF>(number, height)].as_mut()?;
                 height -= 1;
             }
-            Node::Leaf(records) => return Some(records),
+            Node::Leaf(records) => return Some(Arc::make_mut(records)),
         }
     }
 }
 
 /// Removes empty nodes on the path to `number`. Returns whether `node` itself is empty.
-fn prune<T: Clone, const LEAF: usize>(
-    node: &mut Arc<Node<T, LEAF>>,
-    height: u32,
-    number: u64,
-) -> bool {
-    if let Node::Branch(children) = Arc::make_mut(node) {
-        let slot = &mut children[child_index::<LEAF>(number, height)];
+fn prune<T: Clone, const LEAF: usize>(node: &mut Node<T, LEAF>, height: u32, number: u64) -> bool {
+    if let Node::Branch(children) = node {
+        let slot = &mut Arc::make_mut(children)[child_index::<LEAF>(number, height)];
         if !slot.as_mut().is_some_and(|next| prune(next, height - 1, number)) {
             return false;
         }
@@ -297,7 +331,7 @@ fn find_leaf_from<T, const LEAF: usize>(
             let later = children[child_index::<LEAF>(number, height)..].iter();
             later.zip(overflow_bits::<LEAF>(number, height - 1)..).find_map(|(child, position)| {
                 let first = (position << shift) * LEAF as u64;
-                find_leaf_from(child.as_deref()?, height - 1, number.max(first))
+                find_leaf_from(child.as_ref()?, height - 1, number.max(first))
             })
         }
     }
@@ -308,7 +342,6 @@ mod tests {
     use super::*;
     use alloc::collections::BTreeMap;
     use alloc::collections::btree_map::Entry;
-    use alloc::vec::Vec;
     use proptest::prelude::*;
 
     #[derive(Clone, Debug)]
@@ -362,6 +395,9 @@ mod tests {
                 prop_assert_eq!(array.digest(), array.recomputed_digest());
                 let listed: Vec<_> = array.iter_from(0).map(|(n, v)| (n, *v)).collect();
                 prop_assert_eq!(listed, map.iter().map(|(n, v)| (*n, *v)).collect::<Vec<_>>());
+                let numbers = || map.keys().rev().copied().chain([0, 599, 1 << 40, u64::MAX]);
+                let expected: Vec<_> = numbers().filter_map(|n| map.get(&n)).collect();
+                prop_assert_eq!(array.get_many(numbers()), expected);
                 for from in [1, 17, 513, 20_000] {
                     let first = array.iter_from(from).next().map(|(n, _)| n);
                     prop_assert_eq!(first, map.range(from..).next().map(|(n, _)| *n));
