@@ -29,7 +29,7 @@ pub struct Ledger {
 
 /// The number of commands that are prefetched together. The records of more would evict one another
 /// from the CPU's caches before they are used.
-pub(crate) const PREFETCHED_COMMANDS: usize = 64;
+const PREFETCHED_COMMANDS: usize = 64;
 
 /// An immutable snapshot of the ledger at a revision.
 pub type View = Ledger;

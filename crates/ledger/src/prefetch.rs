@@ -3,8 +3,8 @@
 //! Each pass follows one pointer for every item of a batch. Those loads are independent, so the CPU
 //! overlaps their cache misses instead of stalling on each in turn.
 
-use crate::ledger::{Ledger, PREFETCHED_COMMANDS};
-use crate::model::{CommitmentId, FacilityId, PersonId, Place, ServiceId};
+use crate::ledger::Ledger;
+use crate::model::{CommitmentId, Facility, FacilityId, PersonId, Place, ServiceId};
 use crate::operations::command::{Command, Operation};
 use crate::state::State;
 use crate::state::consent::basis_index::BasisRecord;
@@ -19,20 +19,20 @@ impl Ledger {
         candidates: impl Iterator<Item = (ServiceId, FacilityId)> + Clone,
         agendas_each: usize,
     ) {
-        let openings = |id| self.state().availability.agenda_openings(id);
-        for (service, facility) in candidates.clone() {
-            black_box(
-                self.service(service).map(|service| (service.intake, service.ward.is_some())),
-            );
-            black_box(self.facility(facility).map(|facility| facility.profile.zone.len()));
-            black_box(openings(service).len());
+        let state = self.state();
+        let ids = candidates.clone().map(|(service, _)| service);
+        let openings = state.availability.agenda_openings_of_many(ids.clone());
+        let services = state.services.get_many(ids.map(|id| id.0.into()));
+        let facilities = state.facilities.get_many(candidates.map(|(_, id)| id.0.into()));
+        for service in services {
+            black_box((service.intake, service.ward.is_some(), service.unreliability));
+            black_box(service.code.as_str().bytes().next());
         }
-        for (service, facility) in candidates.clone() {
-            black_box(openings(service).first().copied());
-            black_box(self.facility(facility).map(|facility| facility.profile.zone.bytes().next()));
+        for Facility { clues, profile, .. } in facilities {
+            black_box((*clues, profile.zone.bytes().next(), profile.name.bytes().next()));
         }
-        let ids = candidates.flat_map(|(service, _)| openings(service).iter().take(agendas_each));
-        let agendas: Vec<_> = ids.filter_map(|(_, id)| self.agenda(*id)).collect();
+        let ids = openings.flat_map(|openings| openings.iter().take(agendas_each));
+        let agendas = state.agendas.get_many(ids.map(|(_, id)| id.0.into()));
         let sessions = agendas.iter().filter_map(|agenda| agenda.sessions.0.as_ref());
         for agenda in &agendas {
             black_box((agenda.taken.live().len(), agenda.shape.start, agenda.blocked.len()));
@@ -40,6 +40,11 @@ impl Ledger {
         black_box(sessions.clone().map(|sessions| sessions.list.len()).sum::<usize>());
         black_box(sessions.filter_map(|sessions| Some(sessions.list.first()?.from)).max());
         agendas.iter().for_each(|agenda| agenda.taken.prefetch());
+    }
+
+    /// Prefetches what [`Ledger::earliest_opening`] reads for these services.
+    pub fn prefetch_earliest_openings(&self, services: impl Iterator<Item = ServiceId>) {
+        self.state().availability.prefetch_earliest_openings(services);
     }
 
     /// Prefetches what [`Ledger::conflicts_of`] reads for these commitments.
@@ -59,25 +64,25 @@ impl State {
         }
     }
 
-    fn prefetch_places(&self, places: impl Iterator<Item = Place>) {
-        let mut agendas = Vec::with_capacity(PREFETCHED_COMMANDS);
-        for place in places {
-            match place {
-                Place::Slot(slot) => agendas.extend(self.agendas.get(slot.agenda.0.into())),
-                Place::Bed(id) => {
-                    black_box(self.services.get(id.0.into()).map(|service| service.facility));
-                }
-            }
-        }
+    fn prefetch_places(&self, places: impl Iterator<Item = Place> + Clone) {
+        let wards = places.clone().filter_map(|place| match place {
+            Place::Bed(id) => Some(id.0.into()),
+            Place::Slot(_) => None,
+        });
+        black_box(self.services.get_many(wards));
+        let agendas = self.agendas.get_many(places.filter_map(|place| match place {
+            Place::Bed(_) => None,
+            Place::Slot(slot) => Some(slot.agenda.0.into()),
+        }));
         for agenda in &agendas {
             black_box((agenda.taken.live().len(), agenda.shape.start, agenda.blocked.len()));
-            black_box(self.availability.agenda_openings(agenda.service).len());
         }
-        for agenda in &agendas {
-            agenda.taken.prefetch();
-            black_box(self.availability.agenda_openings(agenda.service).first().copied());
-            black_box(self.availability.earliest_opening(agenda.service));
+        let services = agendas.iter().map(|agenda| agenda.service);
+        for openings in self.availability.agenda_openings_of_many(services.clone()) {
+            black_box(openings.first().copied());
         }
+        self.availability.prefetch_earliest_openings(services);
+        agendas.iter().for_each(|agenda| agenda.taken.prefetch());
     }
 
     fn prefetch_people(&self, people: impl Iterator<Item = PersonId> + Clone) {

@@ -66,6 +66,21 @@ impl AvailabilityIndex {
         self.agenda_openings.get(u64::from(id.0)).map_or(&[], |openings| openings)
     }
 
+    /// Returns the openings of those of these services that have any. It is faster than a lookup
+    /// for each.
+    pub fn agenda_openings_of_many(
+        &self,
+        ids: impl Iterator<Item = ServiceId>,
+    ) -> impl Iterator<Item = &[AgendaOpening]> {
+        let found = self.agenda_openings.get_many(ids.map(|id| id.0.into()));
+        found.into_iter().map(|openings| &openings[..])
+    }
+
+    /// Loads these services' earliest openings into the CPU cache.
+    pub fn prefetch_earliest_openings(&self, ids: impl Iterator<Item = ServiceId>) {
+        core::hint::black_box(self.earliest_opening.get_many(ids.map(|id| id.0.into())));
+    }
+
     /// Returns the services of a class that may have a free slot, sorted by the hour of their
     /// `earliest_opening`.
     pub fn services_by_opening(

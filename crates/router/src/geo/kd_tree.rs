@@ -14,7 +14,7 @@ use std::collections::BinaryHeap;
 const BUCKET_SIZE: usize = 16;
 
 /// Initial capacity of a search's priority queue.
-const QUEUE_CAPACITY: usize = 64;
+const QUEUE_CAPACITY: usize = 128;
 
 /// An item with a position.
 pub trait Positioned {

@@ -226,15 +226,21 @@ impl<'a> Search<'a> {
         if ahead.is_empty() {
             ahead.extend(remaining.take(READ_AHEAD_STEPS));
             let found = ahead.iter().filter_map(|(squared, found)| Some((*squared, (*found)?)));
-            let bounds: Vec<_> =
-                found.clone().map(|(_, (at, _))| self.first_slot_bound(at)).collect();
-            let promising = found.zip(bounds).filter(|((squared, (_, load)), first_slot)| {
-                let metres = Some(sphere::chord_squared_to_metres(*squared));
-                !self.is_outranked(|evaluator| evaluator.min_cost(metres, *load, *first_slot))
+            let Evaluator { view, query, .. } = self.evaluator;
+            if matches!(query.need.kind, NeedKind::Slot { .. }) {
+                view.prefetch_earliest_openings(found.clone().map(|(_, (at, _))| at.service));
+            }
+            let promising = found.filter(|(squared, (entry, load))| {
+                !self.is_outranked(|evaluator| {
+                    let metres = Some(sphere::chord_squared_to_metres(*squared));
+                    evaluator.min_cost(metres, *load, self.first_slot_bound(entry))
+                })
             });
-            let ids = promising.map(|((_, (entry, _)), _)| (entry.service, entry.facility));
-            let ids: Vec<_> = ids.take(self.limit).collect();
-            self.evaluator.view.prefetch(ids.into_iter(), 1);
+            let mut ids = Vec::with_capacity(self.limit);
+            ids.extend(promising.take(self.limit).map(|(_, (at, _))| (at.service, at.facility)));
+            if !ids.is_empty() {
+                view.prefetch(ids.into_iter(), 1);
+            }
         }
         ahead.pop_front()
     }
