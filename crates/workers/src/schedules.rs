@@ -39,17 +39,14 @@ fn scan(
     quarantine: &mut Quarantine,
 ) -> (Vec<Operation>, ServiceId) {
     let (mut operations, mut tried) = (Vec::new(), 0);
-    for (scanned, (id, service)) in view.services_from(from).enumerate() {
+    for (scanned, (id, due)) in view.clinic_work_from(from).enumerate() {
         if scanned == CLINICS_PER_STEP
             || operations.len() == CLINIC_PROPOSALS_MAX
             || tried >= CLINIC_ATTEMPTS_PER_STEP
         {
             return (operations, id);
         }
-        let is_due = service.timetable.0.as_ref().is_some_and(|own| own.horizon.next <= now);
-        if !is_due && service.waiting.0.is_none() {
-            continue;
-        }
+        let Some(service) = (due <= now).then(|| view.service(id)).flatten() else { continue };
         let mut failure = None;
         let next = || {
             let rolled =

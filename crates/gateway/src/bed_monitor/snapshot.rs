@@ -92,10 +92,11 @@ impl Snapshot {
         let (mut wards, mut clinics) = (Vec::new(), 0);
         let facilities = view.facilities_from(FacilityId(0));
         for (id, facility) in facilities.filter(|(_, item)| item.status == FacilityStatus::Open) {
-            let services = facility.services.iter().filter_map(|(_, id)| view.service(*id));
-            let mut has_slots = false;
+            let ids = facility.services.iter().map(|(_, id)| *id);
+            // Most services have agendas. They are not wards, so their records need not be read.
+            let others = ids.clone().filter(|id| !view.has_agendas(*id));
+            let services = others.filter_map(|id| view.service(id));
             for service in services.filter(|service| service.status == ServiceStatus::Open) {
-                has_slots |= !service.agendas.is_empty();
                 if let (ServiceKind::Bed(bed), Some(ward)) = (service.profile.kind, &service.ward) {
                     let freshness = freshness(ward, now);
                     wards.push(WardRow {
@@ -108,7 +109,7 @@ impl Snapshot {
                     });
                 }
             }
-            clinics += u32::from(has_slots);
+            clinics += u32::from(ids.clone().any(|id| view.has_agendas(id)));
         }
         let searching = count_referrals(view, [Stage::Requested, Stage::Searching, Stage::Offered]);
         let travelling =

@@ -113,6 +113,19 @@ impl Ledger {
         self.state().availability.services_by_opening(class)
     }
 
+    /// Whether a service has agendas. It is faster than reading the service's record.
+    #[must_use]
+    pub fn has_agendas(&self, id: ServiceId) -> bool {
+        !self.state().availability.agenda_openings(id).is_empty()
+    }
+
+    /// Iterates in ID order, starting at `id`, over the services that have a waiting list or a
+    /// schedule. Each comes with the time from which it needs the clinic worker.
+    pub fn clinic_work_from(&self, id: ServiceId) -> impl Iterator<Item = (ServiceId, Moment)> {
+        let listed = self.state().clinic_work_due.iter_from(id.0.into());
+        listed.map(|(number, due)| (ServiceId(number as u32), *due))
+    }
+
     /// Whether the patient must be rescheduled because a slot that their appointment needs is
     /// blocked and has not ended yet. This includes slots booked together with `id` for the same
     /// time.

@@ -86,6 +86,7 @@ impl ApplyContext<'_> {
         for agenda in agendas.unwrap_or_default() {
             self.state.withdraw_agenda(agenda);
         }
+        self.state.index_clinic_work(id);
         self.state.refresh_availability(id);
     }
 

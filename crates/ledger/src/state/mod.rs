@@ -79,6 +79,8 @@ pub(crate) struct State {
     pub availability: AvailabilityIndex,
     /// The waiting lists that each person is on. Derived from the services.
     pub waiting: OrdSet<(PersonId, ServiceId)>,
+    /// [`Service::clinic_work_due`] of each service that has such work. Derived from the services.
+    pub clinic_work_due: PersistentArray<Moment, 256>,
     pub commitments: PersistentArray<Commitment>,
     pub next_commitment: u64,
     /// Each person's live commitments, keyed by the ID that the person had when the commitment was

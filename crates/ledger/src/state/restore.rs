@@ -465,6 +465,7 @@ impl Restorer {
         for number in 0..self.state.services.len() {
             let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
             self.state.refresh_availability(id);
+            self.state.index_clinic_work(id);
             let entries =
                 self.state.services.get(id.0.into()).map_or(&[][..], Service::waiting_entries);
             self.state.waiting.extend(entries.iter().map(|entry| (entry.person, id)));

@@ -298,6 +298,13 @@ impl Service {
         self.waiting.0.as_ref().map_or(&[], |list| &list.entries)
     }
 
+    /// Returns the time from which the service needs the clinic worker: at once if patients are
+    /// waiting, or else when its schedule is due to be extended.
+    pub(crate) fn clinic_work_due(&self) -> Option<Moment> {
+        let extension = || Some(self.timetable.0.as_ref()?.horizon.next);
+        self.waiting.0.as_ref().map(|_| Moment::ZERO).or_else(extension)
+    }
+
     /// Returns a compact summary of the service's availability.
     #[must_use]
     pub fn availability(&self) -> AvailabilitySummary {

@@ -16,6 +16,19 @@ impl State {
         let service = self.require_open_service(id)?;
         if service.profile.kind.is_bed() { Err(Rejection::WrongKind) } else { Ok(service) }
     }
+
+    /// Updates `clinic_work_due`. Must be called whenever a service's schedule or waiting list may
+    /// have changed.
+    pub fn index_clinic_work(&mut self, id: ServiceId) {
+        let number = u64::from(id.0);
+        let due = self.services.get(number).and_then(Service::clinic_work_due);
+        if self.clinic_work_due.get(number) != due.as_ref() {
+            self.clinic_work_due.remove(number);
+            if let Some(due) = due {
+                self.clinic_work_due.insert(number, due);
+            }
+        }
+    }
 }
 
 impl ApplyContext<'_> {
@@ -109,10 +122,12 @@ impl ApplyContext<'_> {
         id: ServiceId,
         change: impl FnOnce(&mut Service),
     ) -> Option<FacilityId> {
-        self.state.services.update(u64::from(id.0), |service| {
+        let facility = self.state.services.update(u64::from(id.0), |service| {
             change(service);
             service.facility
-        })
+        });
+        self.state.index_clinic_work(id);
+        facility
     }
 
     fn drop_slots(&mut self, id: AgendaId, slots: Range<u16>, dropped: bool) -> Option<FacilityId> {

@@ -1,7 +1,7 @@
 //! How a patient's bookings and waiting-list entries affect each other.
 
 use super::practitioners::check;
-use crate::model::{CommitmentId, Ending, Status};
+use crate::model::{CommitmentId, Ending, Moment, ServiceId, Status};
 
 #[test]
 fn direct_booking_limits_waiting_offers_to_earlier_slots_until_cancelled() {
@@ -124,4 +124,21 @@ fn third_visit_on_one_day_must_be_requested_explicitly() {
         2 d1 book 2-0 person=1 => granted 4 at 0
         ",
     );
+}
+
+#[test]
+fn clinic_work_is_due_at_once_while_a_patient_waits() {
+    let due_after = |table: &str| {
+        let script = check(&format!("1 f3 hours CARD 10 11 => ok\n{table}"));
+        let id = script.service("OCIMB000023/card");
+        let timetable = script.ledger.service(id).and_then(|service| service.timetable.0.clone());
+        let listed: Vec<_> = script.ledger.clinic_work_from(ServiceId(0)).collect();
+        assert!(listed.iter().all(|(listed, _)| *listed == id), "{listed:?}");
+        (listed.first().map(|(_, due)| *due), timetable.map(|timetable| timetable.horizon.next))
+    };
+    let join = "1 c1 join-list CARD person=1 => ok\n";
+    assert_eq!(due_after(join).0, Some(Moment::ZERO));
+    let (due, extension) = due_after(&format!("{join}2 c1 leave-list CARD person=1 => ok"));
+    assert!(due > Some(Moment::ZERO) && due == extension, "{due:?} {extension:?}");
+    assert_eq!(due_after("2 o1 close-service CARD => ok"), (None, None));
 }
