@@ -85,8 +85,17 @@ impl LocalDate {
 }
 
 impl fmt::Display for LocalDate {
+    /// Writes `YYYY-MM-DD` in one piece. chrono writes each character separately, which is slow for
+    /// the dozens of dates in a search's response.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+        let (year, month, day) = self.year_month_day();
+        let Ok(year @ ..=9_999) = u32::try_from(year) else { return self.0.fmt(f) };
+        let (mut text, mut digits) = (*b"0000-00-00", year * 10_000 + month * 100 + day);
+        for digit in text.iter_mut().rev().filter(|byte| **byte == b'0') {
+            *digit += (digits % 10) as u8;
+            digits /= 10;
+        }
+        f.write_str(std::str::from_utf8(&text).map_err(|_| fmt::Error)?)
     }
 }
 
@@ -258,6 +267,8 @@ mod tests {
         let no_such_date = |year, month, day| Err(DateError::NoSuchDate { year, month, day });
         assert_date_parses_as("2026-03-08", Ok("2026-03-08"));
         assert_date_parses_as("2028-02-29", Ok("2028-02-29"));
+        assert_date_parses_as("2000-10-10", Ok("2000-10-10"));
+        assert_date_parses_as("9999-12-31", Ok("9999-12-31"));
         assert_date_parses_as("2026-02-29", no_such_date(2026, 2, 29));
         assert_date_parses_as("1969-12-31", no_such_date(1969, 12, 31));
         assert_date_parses_as("2026-13-01", no_such_date(2026, 13, 1));

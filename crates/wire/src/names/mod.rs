@@ -17,7 +17,6 @@ use ledger::model::{
     LineId, Place, ReferralId, ServiceCode, ServiceId, SlotId, Status, StudyId,
 };
 use ledger::{Rejection, View};
-use std::fmt::Write;
 
 const FACILITY_PATTERN: &str = "facilities/{clues}";
 const SERVICE_PATTERN: &str = "facilities/{clues}/services/{code}";
@@ -247,8 +246,12 @@ pub fn place_name(view: &View, place: Place) -> String {
             let Some(agenda) = view.agenda(slot.agenda) else { return String::new() };
             let longest = "/slots/4294967295-65535".len();
             let mut name = facility_name_with_capacity(view, agenda.facility, longest);
-            // Writing to a string cannot fail.
-            write!(name, "/slots/{slot}").unwrap_or_default();
+            // A search's response has dozens of these names, and `write!` is several times slower.
+            let mut digits = itoa::Buffer::new();
+            name.push_str("/slots/");
+            name.push_str(digits.format(slot.agenda.0));
+            name.push('-');
+            name.push_str(digits.format(slot.index));
             name
         }
     }
