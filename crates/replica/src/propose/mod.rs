@@ -2,21 +2,23 @@
 //! timestamps them into entries. On a follower it forwards them in groups. Without a leader it
 //! queues them.
 //!
-//! There is no batching timer: the next group fills while one is in flight, and every ready task
-//! gets a chance to join a group before it is sent.
+//! The next group fills while one is in flight, and every ready task gets a chance to join a group
+//! before it is sent. A small group may also wait briefly for more commands; see [`pacer`].
 
 pub(crate) mod forward;
+mod pacer;
 mod queue;
 pub(crate) mod timestamper;
 
 use crate::codec;
 use crate::core::Core;
 use crate::limits::{
-    BATCHING_YIELDS_MAX, FORWARDS_IN_FLIGHT_MAX, GROUPS_IN_FLIGHT_MAX,
+    BATCHING_YIELDS_MAX, FORWARDS_IN_FLIGHT_MAX, GROUPS_IN_FLIGHT_MAX, PACED_GROUP_COMMANDS_MAX,
     PIPELINED_GROUP_COMMANDS_MIN, RETRY_DELAY, TICK_INTERVAL_MIN,
 };
 use crate::member::{Member, NodeId};
 use crate::propose::forward::ForwardResult;
+use crate::propose::pacer::Pacer;
 use crate::propose::queue::SubmissionQueue;
 use crate::propose::timestamper::Timestamper;
 use crate::raft::config::Proposal;
@@ -44,6 +46,9 @@ pub(crate) struct Proposer {
 /// The proposer's mutable state.
 struct ProposerState {
     queue: SubmissionQueue,
+    pacer: Pacer,
+    /// When the queued commands stop waiting for more, if the pacer is delaying them.
+    paced_until: Option<Instant>,
     /// The groups of commands in flight in this node's current term as leader. Each future yields
     /// the group's ticket (its ID in `PendingProposals`) and whether openraft accepted the group.
     groups_in_flight: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
@@ -87,6 +92,7 @@ impl Proposer {
                 biased;
                 Some((ticket, accepted)) = state.groups_in_flight.next(),
                     if !state.groups_in_flight.is_empty() => {
+                    state.pacer.on_applied(state.queue.count_commands(PACED_GROUP_COMMANDS_MAX));
                     if !accepted {
                         self.pending_proposals.withdraw(ticket);
                     }
@@ -164,6 +170,7 @@ impl Proposer {
 
     /// Proposes or forwards as many groups of queued commands as possible.
     async fn dispatch(&self, role: &Role, state: &mut ProposerState) {
+        state.paced_until = None;
         match role {
             Role::Leader(term, voters) if !self.core.gate.is_transferring_leadership() => {
                 if state.timestamper.is_none_or(|(leading, _)| leading != *term) {
@@ -213,6 +220,7 @@ impl Proposer {
         };
         state.next_tick = Instant::now() + TICK_INTERVAL_MIN;
         state.timestamper = Some((term, timestamper));
+        state.pacer.on_proposed(commands.len(), Instant::now());
         let entry = codec::assemble_entry(moment, &commands);
         let ticket = self.pending_proposals.register(group);
         let proposed = self.core.raft.client_write_ff(Proposal { entry, ticket, term }).await;
@@ -240,6 +248,7 @@ impl Proposer {
         let now = Instant::now();
         match role {
             Role::Leader(..) if state.timestamper.is_none() => now + POLL_INTERVAL,
+            Role::Leader(..) if let Some(deadline) = state.paced_until => deadline,
             Role::Leader(..) if state.groups_in_flight.is_empty() => {
                 let due = self.core.published.position().next_timer_due;
                 let far = now + Duration::from_secs(60);
@@ -260,6 +269,8 @@ impl ProposerState {
     fn new(now: Instant) -> Self {
         Self {
             queue: SubmissionQueue::default(),
+            pacer: Pacer::new(now),
+            paced_until: None,
             groups_in_flight: FuturesUnordered::new(),
             previous_groups: FuturesUnordered::new(),
             forwards_in_flight: FuturesUnordered::new(),
@@ -269,13 +280,20 @@ impl ProposerState {
         }
     }
 
-    /// Returns whether a group of commands may be proposed now. That is always allowed if no group
-    /// is in flight. Otherwise enough commands must be queued for a large group, because each group
-    /// costs every node a write and a sync regardless of its size.
-    fn may_propose(&self) -> bool {
-        self.groups_in_flight.is_empty()
-            || (self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX
-                && self.queue.has_commands(PIPELINED_GROUP_COMMANDS_MIN))
+    /// Returns whether a group of commands may be proposed now. Each group costs every node a
+    /// write and a sync regardless of its size. So while a group is in flight, the next must be
+    /// large, and otherwise the pacer may delay it. Urgent commands are never paced.
+    fn may_propose(&mut self) -> bool {
+        if !self.groups_in_flight.is_empty() {
+            let large = PIPELINED_GROUP_COMMANDS_MIN;
+            return self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX
+                && self.queue.count_commands(large) == large;
+        }
+        if !self.queue.is_empty() && !self.queue.has_urgent() {
+            let queued = self.queue.count_commands(PACED_GROUP_COMMANDS_MAX);
+            self.paced_until = self.pacer.wait_until(queued, Instant::now());
+        }
+        self.paced_until.is_none()
     }
 
     /// Returns whether a group of commands may be forwarded now. Urgent commands have a higher

@@ -26,13 +26,13 @@ impl SubmissionQueue {
         !self.urgent.is_empty()
     }
 
-    /// Returns whether at least `count` commands are waiting.
-    pub fn has_commands(&self, count: usize) -> bool {
-        let mut commands = 0;
-        self.urgent.iter().chain(&self.normal).any(|waiting| {
-            commands += waiting.commands.len();
-            commands >= count
-        })
+    /// Counts the waiting commands, up to `max`.
+    pub fn count_commands(&self, max: usize) -> usize {
+        let mut waiting = self.urgent.iter().chain(&self.normal);
+        let below_max = waiting.try_fold(0, |commands, waiting| {
+            Some(commands + waiting.commands.len()).filter(|commands| *commands < max)
+        });
+        below_max.unwrap_or(max)
     }
 
     pub fn push_back(&mut self, submission: Submission) {

@@ -8,6 +8,8 @@ mod crash_recovery;
 #[cfg(test)]
 mod failover;
 #[cfg(test)]
+mod group_commit;
+#[cfg(test)]
 mod levels;
 #[cfg(test)]
 mod maintenance;
