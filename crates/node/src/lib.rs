@@ -49,7 +49,12 @@ pub fn run(config: &Configuration, commit: Option<&str>) -> Result<Exit, StartEr
     logging::init(&config.node).map_err(StartError::ThreadSpawnFailed)?;
     diagnostics::init(config, commit);
     let threads = usize::try_from(config.node.worker_threads).unwrap_or(1);
-    let runtime = tokio::runtime::Builder::new_multi_thread()
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    // By default, a woken task runs next. The proposer and the connections would then run once for
+    // each call that wakes them, instead of once for a batch of calls.
+    #[cfg(tokio_unstable)]
+    builder.disable_lifo_slot();
+    let runtime = builder
         .worker_threads(threads)
         .thread_name("cupo")
         .enable_all()
