@@ -119,7 +119,8 @@ impl<'a> Contender<'a> {
         };
         *cpu_seconds += processes::cpu_seconds(&bed.servers).iter().sum::<f64>() - before;
         bed.cancel_bookings(booked).await?;
-        processes::wait_until_idle(&bed.servers, Duration::from_millis(200)).await;
+        let interval = Duration::from_millis(200);
+        processes::wait_until_idle(&bed.servers, interval, processes::IDLE_TIMEOUT).await;
         Ok(measured)
     }
 }

@@ -21,6 +21,9 @@ const ECHO_IN_FLIGHT: u32 = 64;
 /// How long the echo server is measured.
 const ECHO_DURATION_MAX: Duration = Duration::from_secs(2);
 
+/// The time that the servers may need to index the events of one facility's setup.
+const INDEXING_PER_FACILITY: Duration = Duration::from_millis(20);
+
 impl TestBed {
     /// Benchmarks the 8:00 peak of searches and bookings. `booked` is the number of bookings that
     /// the cluster already has.
@@ -32,8 +35,9 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         let places: Arc<[_]> = fetch_hospital_positions(&self.server_connections()?).await?.into();
         let (duration, addresses) = (args.size.seconds, self.addresses.clone());
-        // The setup wrote days' worth of events within seconds.
-        processes::wait_until_idle(&self.servers, Duration::from_secs(5)).await;
+        // The setup wrote days' worth of events within seconds. Indexing them is not part of the peak.
+        let timeout = processes::IDLE_TIMEOUT + INDEXING_PER_FACILITY * args.size.facilities;
+        processes::wait_until_idle(&self.servers, Duration::from_secs(5), timeout).await;
         let (first, alone) = (addresses[..1].to_vec(), Visitors::new(&places, now, 1));
         let [alone, _] = run_on_one_thread(async move || {
             alone.without_bookings().run_closed_loop(&first, 1, duration).await

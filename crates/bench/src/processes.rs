@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 /// The share of a core below which a server counts as idle.
 const IDLE_CORES: f64 = 0.06;
 
-/// How long to wait for the servers to become idle.
-const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long to wait for the servers to become idle after a short burst of changes.
+pub const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Returns the CPU time that each server has used, in seconds.
 pub fn cpu_seconds(servers: &Servers) -> Vec<f64> {
@@ -37,11 +37,11 @@ pub fn memory_megabytes(servers: &Servers) -> Option<[u64; 2]> {
     Some([megabytes("VmRSS:")?, megabytes("VmHWM:")?])
 }
 
-/// Waits until each server is nearly idle for one `interval`, but for at most a minute. Servers go
+/// Waits until each server is nearly idle for one `interval`, but for at most `timeout`. Servers go
 /// on indexing and writing checkpoints after a burst of changes.
-pub async fn wait_until_idle(servers: &Servers, interval: Duration) {
+pub async fn wait_until_idle(servers: &Servers, interval: Duration, timeout: Duration) {
     let started = Instant::now();
-    while started.elapsed() < IDLE_TIMEOUT {
+    while started.elapsed() < timeout {
         let before = cpu_seconds(servers);
         tokio::time::sleep(interval).await;
         if cores_since(servers, before, interval).into_iter().all(|cores| cores < IDLE_CORES) {

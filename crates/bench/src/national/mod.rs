@@ -106,7 +106,7 @@ impl NationalCluster<'_> {
         let [_, second, third] = &self.addresses[..] else { unreachable!("there are three nodes") };
         self.change_members(&["add-replica", "--node=2", "--address", second]).await?;
         self.change_members(&["add-replica", "--node=3", "--address", third]).await?;
-        processes::wait_until_idle(self.servers, ROUND).await;
+        processes::wait_until_idle(self.servers, ROUND, processes::IDLE_TIMEOUT).await;
         self.run_load("at-voter", &self.addresses[..1], self.wait()).await?;
         self.run_load("at-replicas", &self.addresses[1..], self.wait()).await?;
         self.change_members(&["promote", "--node=2"]).await?;
