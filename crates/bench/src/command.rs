@@ -17,7 +17,14 @@ use tokio::sync::mpsc;
 /// Fails if the servers cannot be started or a measurement fails.
 pub async fn run(args: &Bench, format: Format, now: Moment) -> Result<Exit, DemoError> {
     match args {
-        Bench::EchoServer { listen } => echo::serve(*listen).await?,
+        Bench::EchoServer { listen } => {
+            // Exit normally, so that a build that records a profile writes it.
+            let mut signals = StopSignals::install()?;
+            tokio::select! {
+                served = echo::serve(*listen) => served?,
+                () = signals.wait() => {}
+            }
+        }
         Bench::Seed { config, country } => national::seed::run(config, *country, now)?,
         Bench::Workload { workload } => instructions::run(*workload)?,
         _ => return run_in_workspace(args, format, now).await,

@@ -5,7 +5,7 @@ use super::{bulk, login};
 use demo::bootstrap::{
     LoadedCountry, bootstrap_cluster, load_country, new_session, wait_for_server,
 };
-use demo::{Connections, DemoError, Layout, Logins, ServerEvent, Servers, spawn_child};
+use demo::{Connections, DemoError, Layout, Logins, ServerEvent, Servers, spawn_child, stop_child};
 use ledger::model::Moment;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -115,7 +115,7 @@ impl TestBed {
     }
 
     async fn close(mut self) -> Result<(), DemoError> {
-        self.echo.kill().await?;
+        stop_child(&mut self.echo).await;
         self.servers.stop().await;
         Ok(self.directory.close()?)
     }

@@ -33,7 +33,7 @@ mod signals;
 mod wards;
 
 pub use arguments::Demo;
-pub use child::{exit_with_parent, spawn_child};
+pub use child::{exit_with_parent, spawn_child, stop_child};
 pub use command::run;
 pub use connections::{Connections, HTTP2_WINDOW_BYTES};
 pub use error::DemoError;

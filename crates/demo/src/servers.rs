@@ -3,10 +3,9 @@
 //! A server that exits without being asked to is restarted after a pause, whether it exited after a
 //! fatal error or was killed with `kill -9` from another terminal.
 
-use super::child::spawn_child;
+use super::child::{spawn_child, stop_child};
 use super::layout::Layout;
 use i18n::process;
-use rustix::process::{Pid, Signal, kill_process};
 use std::fs::{File, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -14,9 +13,6 @@ use std::time::Duration;
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
-
-/// How long a server may take to stop gracefully before it is killed.
-const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The servers of one demo. Dropping them kills their processes.
 #[derive(Debug)]
@@ -223,7 +219,7 @@ impl Supervisor {
                         // The process may have just exited on its own.
                         let _ = child.start_kill();
                     }
-                    Some(SupervisorCommand::Stop) => return stop(&mut child).await,
+                    Some(SupervisorCommand::Stop) => return stop_child(&mut child).await,
                     None => return drop(child.kill().await),
                 },
             }
@@ -264,17 +260,6 @@ impl Supervisor {
             }
         }
     }
-}
-
-/// Sends `SIGTERM`, and kills the server if it does not exit in time.
-async fn stop(child: &mut Child) {
-    let process = child.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
-    if process.is_some_and(|process| kill_process(process, Signal::TERM).is_ok())
-        && tokio::time::timeout(STOP_TIMEOUT, child.wait()).await.is_ok()
-    {
-        return;
-    }
-    let _ = child.kill().await;
 }
 
 #[cfg(test)]
