@@ -36,8 +36,8 @@ pub(crate) const REVIEW_PROPOSALS_MAX: usize = 256;
 /// nothing to do.
 pub(crate) const CLINIC_IDLE_INTERVAL: Duration = Duration::from_millis(250);
 
-/// The number of services that the clinic worker scans per step. The country's 310,000 services
-/// take ten steps.
+/// The number of services that the clinic worker scans per step. Only services with a schedule or
+/// a waiting list count, so the country's 310,000 take at most ten steps.
 pub(crate) const CLINICS_PER_STEP: usize = 32_768;
 
 /// The maximum number of operations that the clinic worker dry-runs per step. The limit is needed

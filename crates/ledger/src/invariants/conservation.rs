@@ -64,9 +64,11 @@ fn check_availability(state: &State) -> Option<Violation> {
         available_count += usize::from(is_available);
         let listed = state.availability.available(service.profile.kind.class());
         let listed = listed.is_some_and(|listed| listed.contains(&id));
-        let indexed = state.availability.summary_of(id) == service.availability()
-            && listed == is_available
-            && state.clinic_work_due.get(number).copied() == service.clinic_work_due();
+        let indexed =
+            state.availability.summary_of(id) == service.availability() && listed == is_available;
+        if state.clinic_work_due.get(number).copied() != service.clinic_work_due() {
+            return Some(Violation::ClinicWorkMismatch(id));
+        }
         (!indexed).then_some(Violation::AvailabilityMismatch(id))
     });
     let has_extra = state.availability.available_service_count() != available_count;

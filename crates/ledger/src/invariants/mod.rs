@@ -22,6 +22,8 @@ pub enum Violation {
     AgendaMismatch(AgendaId),
     /// A service's availability summary does not match the service.
     AvailabilityMismatch(ServiceId),
+    /// The index of the clinic worker's work does not match a service's schedule or waiting list.
+    ClinicWorkMismatch(ServiceId),
     /// A live commitment is missing from its ward or agenda.
     UnindexedCommitment(CommitmentId),
     /// The deadline index has an orphaned entry or lacks a required one.
@@ -79,6 +81,9 @@ impl fmt::Display for Violation {
             Self::AgendaMismatch(id) => write!(f, "agenda {id} does not match its commitments"),
             Self::AvailabilityMismatch(id) => {
                 write!(f, "the availability summary of service {id} is wrong")
+            }
+            Self::ClinicWorkMismatch(id) => {
+                write!(f, "the schedule or waiting list of service {id} is indexed wrongly")
             }
             Self::UnindexedCommitment(id) => {
                 write!(f, "commitment {id} is missing from its ward or agenda")

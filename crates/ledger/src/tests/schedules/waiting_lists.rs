@@ -2,6 +2,8 @@
 
 use super::practitioners::check;
 use crate::model::{CommitmentId, Ending, Moment, ServiceId, Status};
+use alloc::format;
+use alloc::vec::Vec;
 
 #[test]
 fn direct_booking_limits_waiting_offers_to_earlier_slots_until_cancelled() {
