@@ -29,13 +29,13 @@ pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 /// wait behind that append and cost an extra sync.
 pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 
-/// The longest time between two groups (log entries) while commands wait for more to join them. It
-/// adds less than this to a command's latency.
-pub const PACED_GROUP_INTERVAL: Duration = Duration::from_millis(10);
+/// How long after proposing a group (log entry) the leader may delay the next one, so that more
+/// commands join it.
+pub const PACER_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The number of queued commands at which a group no longer waits for more. By then, the fixed cost
 /// of a log entry is small beside the cost of its calls.
-pub const PACED_GROUP_COMMANDS_MAX: usize = 8;
+pub const PACER_COMMANDS_ENOUGH: usize = 8;
 
 /// The maximum number of times that the proposer yields to other ready tasks, to gather more
 /// commands, before it sends a group while none is in flight. It stops as soon as a yield brings no

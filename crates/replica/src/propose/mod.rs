@@ -13,7 +13,7 @@ pub(crate) mod timestamper;
 use crate::codec;
 use crate::core::Core;
 use crate::limits::{
-    BATCHING_YIELDS_MAX, FORWARDS_IN_FLIGHT_MAX, GROUPS_IN_FLIGHT_MAX, PACED_GROUP_COMMANDS_MAX,
+    BATCHING_YIELDS_MAX, FORWARDS_IN_FLIGHT_MAX, GROUPS_IN_FLIGHT_MAX, PACER_COMMANDS_ENOUGH,
     PIPELINED_GROUP_COMMANDS_MIN, RETRY_DELAY, TICK_INTERVAL_MIN,
 };
 use crate::member::{Member, NodeId};
@@ -47,8 +47,6 @@ pub(crate) struct Proposer {
 struct ProposerState {
     queue: SubmissionQueue,
     pacer: Pacer,
-    /// When the queued commands stop waiting for more, if the pacer is delaying them.
-    paced_until: Option<Instant>,
     /// The groups of commands in flight in this node's current term as leader. Each future yields
     /// the group's ticket (its ID in `PendingProposals`) and whether openraft accepted the group.
     groups_in_flight: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
@@ -92,7 +90,7 @@ impl Proposer {
                 biased;
                 Some((ticket, accepted)) = state.groups_in_flight.next(),
                     if !state.groups_in_flight.is_empty() => {
-                    state.pacer.on_applied(state.queue.count_commands(PACED_GROUP_COMMANDS_MAX));
+                    state.pacer.on_applied(state.queue.count_commands(PACER_COMMANDS_ENOUGH));
                     if !accepted {
                         self.pending_proposals.withdraw(ticket);
                     }
@@ -170,7 +168,6 @@ impl Proposer {
 
     /// Proposes or forwards as many groups of queued commands as possible.
     async fn dispatch(&self, role: &Role, state: &mut ProposerState) {
-        state.paced_until = None;
         match role {
             Role::Leader(term, voters) if !self.core.gate.is_transferring_leadership() => {
                 if state.timestamper.is_none_or(|(leading, _)| leading != *term) {
@@ -248,7 +245,10 @@ impl Proposer {
         let now = Instant::now();
         match role {
             Role::Leader(..) if state.timestamper.is_none() => now + POLL_INTERVAL,
-            Role::Leader(..) if let Some(deadline) = state.paced_until => deadline,
+            // Wait at least a millisecond, because a leadership transfer may block the commands.
+            Role::Leader(..) if let Some(deadline) = state.paced_until() => {
+                deadline.max(now + Duration::from_millis(1))
+            }
             Role::Leader(..) if state.groups_in_flight.is_empty() => {
                 let due = self.core.published.position().next_timer_due;
                 let far = now + Duration::from_secs(60);
@@ -270,7 +270,6 @@ impl ProposerState {
         Self {
             queue: SubmissionQueue::default(),
             pacer: Pacer::new(now),
-            paced_until: None,
             groups_in_flight: FuturesUnordered::new(),
             previous_groups: FuturesUnordered::new(),
             forwards_in_flight: FuturesUnordered::new(),
@@ -283,17 +282,20 @@ impl ProposerState {
     /// Returns whether a group of commands may be proposed now. Each group costs every node a
     /// write and a sync regardless of its size. So while a group is in flight, the next must be
     /// large, and otherwise the pacer may delay it. Urgent commands are never paced.
-    fn may_propose(&mut self) -> bool {
+    fn may_propose(&self) -> bool {
         if !self.groups_in_flight.is_empty() {
             let large = PIPELINED_GROUP_COMMANDS_MIN;
             return self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX
                 && self.queue.count_commands(large) == large;
         }
-        if !self.queue.is_empty() && !self.queue.has_urgent() {
-            let queued = self.queue.count_commands(PACED_GROUP_COMMANDS_MAX);
-            self.paced_until = self.pacer.wait_until(queued, Instant::now());
-        }
-        self.paced_until.is_none()
+        self.paced_until().is_none_or(|deadline| deadline <= Instant::now())
+    }
+
+    /// Returns the time until which the queued commands wait for more, if they are too few.
+    fn paced_until(&self) -> Option<Instant> {
+        let is_paced = self.groups_in_flight.is_empty() && !self.queue.has_urgent();
+        let queued = self.queue.count_commands(PACER_COMMANDS_ENOUGH);
+        self.pacer.wait_until(queued).filter(|_| is_paced)
     }
 
     /// Returns whether a group of commands may be forwarded now. Urgent commands have a higher

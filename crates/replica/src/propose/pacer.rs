@@ -2,10 +2,11 @@
 //!
 //! Each log entry costs every node a sync and several messages, whatever its size. A saturated
 //! leader forms large groups by itself, but at a few hundred commands a second nearly every command
-//! would get its own entry. So the leader briefly waits for as many commands as it has just seen
-//! at once. A caller that sends one command at a time never waits.
+//! would get its own entry. So the next group briefly waits for as many commands as were
+//! outstanding when the last group was applied: that group's, and those in the queue. A caller that
+//! has the cluster to itself and sends one command at a time therefore does not wait.
 
-use crate::limits::{PACED_GROUP_COMMANDS_MAX, PACED_GROUP_INTERVAL};
+use crate::limits::{PACER_COMMANDS_ENOUGH, PACER_INTERVAL};
 use crate::runtime::Instant;
 
 /// Decides how many commands the next group waits for.
@@ -25,17 +26,17 @@ impl Pacer {
 
     /// Records that a group of this many commands was proposed.
     pub fn on_proposed(&mut self, commands: usize, now: Instant) {
-        (self.last_size, self.deadline) = (commands, now + PACED_GROUP_INTERVAL);
+        (self.last_size, self.deadline) = (commands, now + PACER_INTERVAL);
     }
 
     /// Records that a group was applied while this many commands were queued.
     pub fn on_applied(&mut self, queued: usize) {
-        self.expected = (self.last_size + queued).min(PACED_GROUP_COMMANDS_MAX);
+        self.expected = (self.last_size + queued).min(PACER_COMMANDS_ENOUGH);
     }
 
     /// Returns the time until which `queued` commands wait for more, or `None` if they need not.
-    pub fn wait_until(&self, queued: usize, now: Instant) -> Option<Instant> {
-        (queued < self.expected && now < self.deadline).then_some(self.deadline)
+    pub fn wait_until(&self, queued: usize) -> Option<Instant> {
+        (1..self.expected).contains(&queued).then_some(self.deadline)
     }
 }
 
@@ -53,22 +54,22 @@ mod tests {
     #[test]
     fn single_caller_never_waits() {
         let now = Instant::now();
-        assert_eq!(Pacer::new(now).wait_until(1, now), None);
-        assert_eq!(after_group(1, 0, now).wait_until(1, now), None);
+        assert_eq!(Pacer::new(now).wait_until(1), None);
+        assert_eq!(after_group(1, 0, now).wait_until(1), None);
     }
 
     #[test]
     fn concurrent_callers_wait_for_each_other_until_the_deadline() {
         let now = Instant::now();
-        let (pacer, deadline) = (after_group(2, 1, now), now + PACED_GROUP_INTERVAL);
-        assert_eq!(pacer.wait_until(2, now), Some(deadline));
-        assert_eq!(pacer.wait_until(3, now), None);
-        assert_eq!(pacer.wait_until(1, deadline), None);
+        let (pacer, deadline) = (after_group(2, 1, now), now + PACER_INTERVAL);
+        assert_eq!(pacer.wait_until(2), Some(deadline));
+        assert_eq!(pacer.wait_until(3), None);
+        assert_eq!(pacer.wait_until(0), None);
     }
 
     #[test]
     fn large_group_does_not_wait() {
         let now = Instant::now();
-        assert_eq!(after_group(500, 500, now).wait_until(PACED_GROUP_COMMANDS_MAX, now), None);
+        assert_eq!(after_group(500, 500, now).wait_until(PACER_COMMANDS_ENOUGH), None);
     }
 }
