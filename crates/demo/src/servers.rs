@@ -14,6 +14,10 @@ use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 
+/// The time that the last commands get to commit before the servers stop. A leader whose followers
+/// stop first would wait for those commands until its shutdown times out.
+const LAST_COMMIT_WAIT: Duration = Duration::from_millis(100);
+
 /// The servers of one demo. Dropping them kills their processes.
 #[derive(Debug)]
 pub struct Servers {
@@ -140,6 +144,7 @@ impl Servers {
 
     /// Stops all servers gracefully, and kills those that take too long.
     pub async fn stop(self) {
+        tokio::time::sleep(LAST_COMMIT_WAIT).await;
         for server in &self.servers {
             let _ = server.commands.send(SupervisorCommand::Stop).await;
         }
