@@ -37,7 +37,8 @@ impl TestBed {
         let (duration, addresses) = (args.size.seconds, self.addresses.clone());
         // The setup wrote days' worth of events within seconds. Indexing them is not part of the peak.
         let timeout = processes::IDLE_TIMEOUT + INDEXING_PER_FACILITY * args.size.facilities;
-        processes::wait_until_idle(&self.servers, Duration::from_secs(5), timeout).await;
+        let started_idle =
+            processes::wait_until_idle(&self.servers, Duration::from_secs(5), timeout).await;
         let (first, alone) = (addresses[..1].to_vec(), Visitors::new(&places, now, 1));
         let [alone, _] = run_on_one_thread(async move || {
             alone.without_bookings().run_closed_loop(&first, 1, duration).await
@@ -56,6 +57,7 @@ impl TestBed {
             "booked_before": booked,
             "cores_by_server": cores,
             "echo_per_second": echo.rate().round(),
+            "started_idle": started_idle,
         });
         report(&searches.to_json("rush-search", &parameters));
         report(&bookings.to_json("rush-booking", &parameters));

@@ -38,14 +38,15 @@ pub fn memory_megabytes(servers: &Servers) -> Option<[u64; 2]> {
 }
 
 /// Waits until each server is nearly idle for one `interval`, but for at most `timeout`. Servers go
-/// on indexing and writing checkpoints after a burst of changes.
-pub async fn wait_until_idle(servers: &Servers, interval: Duration, timeout: Duration) {
+/// on indexing and writing checkpoints after a burst of changes. Returns whether they became idle.
+pub async fn wait_until_idle(servers: &Servers, interval: Duration, timeout: Duration) -> bool {
     let started = Instant::now();
     while started.elapsed() < timeout {
         let before = cpu_seconds(servers);
         tokio::time::sleep(interval).await;
         if cores_since(servers, before, interval).into_iter().all(|cores| cores < IDLE_CORES) {
-            return;
+            return true;
         }
     }
+    false
 }
