@@ -35,7 +35,7 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         let places: Arc<[_]> = fetch_hospital_positions(&self.server_connections()?).await?.into();
         let (duration, addresses) = (args.size.seconds, self.addresses.clone());
-        // The setup wrote days' worth of events within seconds. Indexing them is not part of the peak.
+        // The setup wrote days' worth of events within seconds. Let the servers index them first.
         let timeout = processes::IDLE_TIMEOUT + INDEXING_PER_FACILITY * args.size.facilities;
         let started_idle =
             processes::wait_until_idle(&self.servers, Duration::from_secs(5), timeout).await;
