@@ -246,7 +246,7 @@ pub fn place_name(view: &View, place: Place) -> String {
             let Some(agenda) = view.agenda(slot.agenda) else { return String::new() };
             let longest = "/slots/4294967295-65535".len();
             let mut name = facility_name_with_capacity(view, agenda.facility, longest);
-            // A search's response has dozens of these names, and `write!` is several times slower.
+            // Avoid `write!`, because a search's response has dozens of these names.
             let mut digits = itoa::Buffer::new();
             name.push_str("/slots/");
             name.push_str(digits.format(slot.agenda.0));
