@@ -89,9 +89,6 @@ export const wardTasks = {
       await ward.page.fill(`[name=${name}]`, `${count}`);
     }
     await ward.submit();
-    const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
-    // The demo's desks book beds whenever an earlier task resumes them, so some may be reserved.
-    const reserved = 12 - Number((await figure("free"))?.replace("Libres ", ""));
 
     const id = await refer(demo);
     const row = caseRow(id);
@@ -103,9 +100,10 @@ export const wardTasks = {
     // earlier offer ranks below the isolation ward.
     await ward.activate(/Aceptar.*adultos(?!,)/, row);
     await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
+    const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
     assert.deepEqual(
       [await figure("reserved"), await figure("free")],
-      [`Reservadas ${reserved + 1}`, `Libres ${11 - reserved}`],
+      ["Reservadas 1", "Libres 11"],
     );
     await demo.call("desk", `referrals/${id}:advance`, {
       stage: "REFERRAL_STAGE_DEPARTED",
