@@ -25,6 +25,22 @@ async function reportBeds(demo, free, occupied = 2) {
 }
 
 /**
+ * Ends the general ward's reservations. The demo's simulated desks make some whenever a task resumes
+ * the demo.
+ * @param {Fixture["demo"]} demo
+ */
+async function clearReservations(demo) {
+  const { facility } = await demo.call("ward", "caller");
+  const query = "page_size=1000&consistency.linearizable=true";
+  const { commitments = [] } = await demo.call("ward", `${facility}/bookings?${query}`);
+  for (const { id, service, status, fencing } of commitments) {
+    if (!service.endsWith("/bed-general-adult")) continue;
+    if (status.endsWith("HELD")) await demo.call("operator", `holds/${id}:release`, { fencing });
+    if (status.endsWith("BOOKED")) await demo.call("operator", `bookings/${id}:cancel`, {});
+  }
+}
+
+/**
  * Submits the saved HTML of a form again, as a user would after pressing the Back button.
  * @param {Fixture["ward"]} ward @param {string} form
  */
@@ -72,6 +88,7 @@ const caseRow = (id) => `li:has(strong:text-is("Referencia ${id}"))`;
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const wardTasks = {
   async "a referred patient arrives and the bed is not offered twice"({ ward, demo }) {
+    await clearReservations(demo);
     await ward.open("/web/ward/");
     await ward.expand("Reportar", BEDS);
     await ward.activate("Contar de nuevo", BEDS);
