@@ -183,9 +183,10 @@ impl Requests {
             if sequence.saturating_sub(stream.first) < window {
                 break;
             }
-            let Some(oldest) = stream.outcomes.iter_from(0).next().map(|(number, _)| number) else {
-                break;
-            };
+            // The oldest is `first`, unless the stream has skipped sequence numbers.
+            let first = stream.outcomes.get(stream.first).map(|_| stream.first);
+            let lowest = || stream.outcomes.iter_from(0).next().map(|(number, _)| number);
+            let Some(oldest) = first.or_else(lowest) else { break };
             if sequence.saturating_sub(oldest) < window {
                 break;
             }
