@@ -191,11 +191,15 @@ pub(crate) fn free_days(
             agendas.extend(view.agenda(id).map(|agenda| (opens, id, agenda)));
         }
         let (mut free, mut first) = (0, None::<(Moment, SlotId)>);
-        for (opens, id, agenda) in &agendas {
-            let from = stretch.from.max(*opens);
+        for (next, id, agenda) in agendas.iter_mut().filter(|(next, ..)| *next < stretch.until) {
+            let from = stretch.from.max(*next);
             scanned += agenda.shape.slot_count_between(from, stretch.until);
-            for (index, start, places) in agenda.bookable_slots(from, stretch.until, booker, now) {
-                free += u32::from(places);
+            // An agenda usually holds one day of the week, so skip it until its next slot.
+            let later = agenda.slots_between(stretch.until, Moment::MAX).next();
+            *next = later.map_or(Moment::MAX, |index| agenda.shape.slot_start(index));
+            let counted = agenda.count_bookable(from, stretch.until, booker, now);
+            if let Some(((index, start, _), places)) = counted {
+                free += places;
                 let slot = (start, SlotId { agenda: *id, index });
                 first = Some(first.map_or(slot, |first| first.min(slot)));
             }

@@ -96,6 +96,13 @@ impl Session {
         self.quotas.quota_at(seconds.checked_div(self.step_seconds.into())?)
     }
 
+    /// Returns the time from which the session's slots have no quota.
+    pub(super) fn quotas_end(&self) -> Moment {
+        let Quotas { walk_in, desk, app, first_visit, follow_up } = self.quotas;
+        let slots: u64 = [walk_in, desk, app, first_visit, follow_up].map(u64::from).iter().sum();
+        self.from.plus_seconds(slots * u64::from(self.step_seconds))
+    }
+
     fn repeat_count(&self) -> u64 {
         self.weekly.0.map_or(0, |weekly| weekly.repeats.into())
     }
@@ -181,7 +188,7 @@ impl Agenda {
         self.capacity_in(if is_overbooked { self.session(index) } else { None })
     }
 
-    fn overbooking_percent(&self) -> u8 {
+    pub(super) fn overbooking_percent(&self) -> u8 {
         self.sessions.0.as_ref().map_or(0, |sessions| sessions.overbooking)
     }
 
