@@ -31,7 +31,7 @@ pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 
 /// How long after proposing a group (log entry) the leader may delay the next one, so that more
 /// commands join it.
-pub const PACER_INTERVAL: Duration = Duration::from_millis(10);
+pub const PACER_INTERVAL: Duration = Duration::from_millis(15);
 
 /// The number of queued commands at which a group no longer waits for more. By then, the fixed cost
 /// of a log entry is small beside the cost of its calls.
