@@ -56,8 +56,8 @@ pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
 pub use recovery::withdrawals::Withdrawal;
 pub use rejection::{Denial, Rejection};
 pub use state::{
-    AgendaOpening, CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Row, Shortage,
-    Stream, Table,
+    AgendaOpening, CachedOutcome, Feed, Journal, Meta, Region, RestoreError, Restorer, Row,
+    Shortage, Stream, Table,
 };
 
 #[cfg(test)]

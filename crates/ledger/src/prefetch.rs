@@ -42,11 +42,6 @@ impl Ledger {
         agendas.iter().for_each(|agenda| agenda.taken.prefetch());
     }
 
-    /// Prefetches what [`Ledger::earliest_opening`] reads for these services.
-    pub fn prefetch_earliest_openings(&self, services: impl Iterator<Item = ServiceId>) {
-        self.state().availability.prefetch_earliest_openings(services);
-    }
-
     /// Prefetches what [`Ledger::conflicts_of`] reads for these commitments.
     pub fn prefetch_conflicts(&self, commitments: impl Iterator<Item = CommitmentId>) {
         let people: Vec<_> = commitments.filter_map(|id| self.commitment(id)?.person).collect();

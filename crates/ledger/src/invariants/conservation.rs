@@ -64,8 +64,9 @@ fn check_availability(state: &State) -> Option<Violation> {
         available_count += usize::from(is_available);
         let listed = state.availability.available(service.profile.kind.class());
         let listed = listed.is_some_and(|listed| listed.contains(&id));
-        let indexed =
-            state.availability.summary_of(id) == service.availability() && listed == is_available;
+        let indexed = state.availability.summary_of(id) == service.availability()
+            && listed == is_available
+            && state.is_service_listed(id);
         if state.clinic_work_due.get(number).copied() != service.clinic_work_due() {
             return Some(Violation::ClinicWorkMismatch(id));
         }

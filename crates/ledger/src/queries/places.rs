@@ -5,7 +5,7 @@ use crate::model::{
     Author, AvailabilitySummary, Booker, Commitment, CommitmentId, FacilityId, Feature, Holiday,
     Moment, PersonId, Place, Service, ServiceClass, ServiceId, Status, WaitingEntry,
 };
-use crate::state::AgendaOpening;
+use crate::state::{AgendaOpening, Region};
 use crate::{Command, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
@@ -104,13 +104,11 @@ impl Ledger {
         openings.map(move |(opens, agenda)| (latest.min(*opens), *agenda))
     }
 
-    /// Returns the services of a class that may have a free slot, each with the hour of its
-    /// [`Ledger::earliest_opening`], sorted by that hour.
-    pub fn services_by_opening(
-        &self,
-        class: ServiceClass,
-    ) -> impl Iterator<Item = (Moment, ServiceId)> {
-        self.state().availability.services_by_opening(class)
+    /// Returns the region that contains all services of a class that may have a free slot. Its
+    /// smallest parts are those services, each with the hour of its [`Ledger::earliest_opening`].
+    #[must_use]
+    pub fn openings_by_region(&self, class: ServiceClass) -> Option<Region<'_>> {
+        self.state().availability.root_region(class)
     }
 
     /// Whether a service has agendas. It is faster than reading the service's record.

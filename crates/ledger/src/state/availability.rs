@@ -2,10 +2,11 @@
 //! scanning the whole country.
 
 use super::State;
+use super::opening_tree::{Opening, OpeningTree, Region};
 use crate::collections::derived::Derived;
 use crate::collections::persistent_array::PersistentArray;
 use crate::model::{
-    Agenda, AgendaId, AvailabilitySummary, Moment, ServiceClass, ServiceId, SlotId,
+    Agenda, AgendaId, AvailabilitySummary, Moment, Position, ServiceClass, ServiceId, SlotId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -26,6 +27,23 @@ const OPENINGS_PER_REFRESH_MAX: usize = 16;
 /// An agenda, and a lower bound for the start of its next free slot. Walk-in slots are ignored.
 pub type AgendaOpening = (Moment, AgendaId);
 
+/// A service's earliest opening, and where the service is listed in `AvailabilityIndex::by_region`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Listing {
+    opens: Moment,
+    class: ServiceClass,
+    position: Position,
+}
+
+impl Listing {
+    /// Returns the entry for the tree. Its time is rounded down to the hour, so that most bookings
+    /// do not change the tree.
+    fn opening(self, service: ServiceId) -> Opening {
+        let opens = if self.opens < Moment::MAX { floor_to_hour(self.opens) } else { Moment::MAX };
+        Opening { service, position: self.position, opens }
+    }
+}
+
 /// The availability summaries of all services. Derived from the services and their agendas.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AvailabilityIndex {
@@ -35,10 +53,9 @@ pub(crate) struct AvailabilityIndex {
     /// reads only the agendas that it needs, and skips the slots that are already booked.
     agenda_openings: PersistentArray<Derived<Arc<[AgendaOpening]>>>,
     /// The earliest of each service's `agenda_openings`, packed for searches that compare many.
-    earliest_opening: PersistentArray<Moment, 256>,
-    /// For each service class, its services sorted by their `earliest_opening`. The times are
-    /// rounded down to the hour, so that most bookings do not change this index.
-    by_opening: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
+    listings: PersistentArray<Derived<Listing>, 128>,
+    /// For each service class, the same openings by position.
+    by_region: OrdMap<ServiceClass, OpeningTree>,
 }
 
 impl AvailabilityIndex {
@@ -58,7 +75,7 @@ impl AvailabilityIndex {
     /// Returns a lower bound for the start of a service's next free slot. The actual start may be
     /// later. For a bed service, the result is always [`Moment::ZERO`].
     pub fn earliest_opening(&self, id: ServiceId) -> Moment {
-        self.earliest_opening.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
+        self.listings.get(id.0.into()).map_or(Moment::ZERO, |listing| listing.opens)
     }
 
     /// Returns the openings of a service's agendas, earliest first.
@@ -78,37 +95,26 @@ impl AvailabilityIndex {
 
     /// Loads these services' earliest openings into the CPU cache.
     pub fn prefetch_earliest_openings(&self, ids: impl Iterator<Item = ServiceId>) {
-        core::hint::black_box(self.earliest_opening.get_many(ids.map(|id| id.0.into())));
+        core::hint::black_box(self.listings.get_many(ids.map(|id| id.0.into())));
     }
 
-    /// Returns the services of a class that may have a free slot, sorted by the hour of their
-    /// `earliest_opening`.
-    pub fn services_by_opening(
-        &self,
-        class: ServiceClass,
-    ) -> impl Iterator<Item = (Moment, ServiceId)> {
-        self.by_opening.get(&class).into_iter().flatten().copied()
+    /// Returns the region that contains all services of a class that may have a free slot.
+    pub fn root_region(&self, class: ServiceClass) -> Option<Region<'_>> {
+        self.by_region.get(&class)?.root()
     }
 
-    fn set_earliest_opening(
-        &mut self,
-        class: impl FnOnce() -> Option<ServiceClass>,
-        id: ServiceId,
-        first: Moment,
-    ) {
-        let before = self
-            .earliest_opening
-            .update_derived(id.0.into(), |opens| core::mem::replace(opens, first));
-        if before.is_none() {
-            self.earliest_opening.insert(id.0.into(), first);
+    fn set_listing(&mut self, id: ServiceId, listing: Listing) {
+        let replace = |old: &mut Derived<Listing>| core::mem::replace(&mut old.0, listing);
+        match self.listings.update_derived(id.0.into(), replace) {
+            None => self.listings.insert(id.0.into(), Derived(listing)),
+            Some(old) if (old.class, old.position) != (listing.class, listing.position) => {
+                let removed = Listing { opens: Moment::MAX, ..old };
+                self.by_region.entry(old.class).or_default().put(removed.opening(id));
+            }
+            Some(old) if old.opening(id) == listing.opening(id) => return,
+            Some(_) => {}
         }
-        if before.map(floor_to_hour) != Some(floor_to_hour(first))
-            && let Some(class) = class()
-        {
-            let listed = self.by_opening.entry(class).or_default();
-            listed.remove(&(floor_to_hour(before.unwrap_or(Moment::MAX)), id));
-            listed.extend((first < Moment::MAX).then_some((floor_to_hour(first), id)));
-        }
+        self.by_region.entry(listing.class).or_default().put(listing.opening(id));
     }
 
     /// Returns the number of services listed in `available`, across all classes. It does not read
@@ -198,24 +204,52 @@ impl State {
         let table = &mut self.availability.agenda_openings;
         table.remove(id.0.into());
         table.insert(id.0.into(), Derived(openings.into()));
-        self.index_earliest_opening(id);
+        self.list_service(id);
     }
 
     /// Changes the time of the opening at position `at` in a service's list.
     fn move_opening(&mut self, id: ServiceId, at: usize, opens: Moment) {
-        self.availability.agenda_openings.update_derived(id.0.into(), |openings| {
+        let index = &mut self.availability;
+        let first = index.agenda_openings.update_derived(id.0.into(), |openings| {
             let openings = Arc::make_mut(openings);
             openings[at].0 = opens;
             openings.sort_unstable();
+            openings[0].0
         });
-        self.index_earliest_opening(id);
+        if let Some((opens, listing)) = first.zip(index.listings.get(id.0.into()))
+            && opens != listing.opens
+        {
+            index.set_listing(id, Listing { opens, ..listing.0 });
+        }
     }
 
-    fn index_earliest_opening(&mut self, id: ServiceId) {
-        let first = self.availability.agenda_openings(id).first();
-        let first = first.map_or(Moment::MAX, |(opens, _)| *opens);
-        let class = || Some(self.services.get(id.0.into())?.profile.kind.class());
-        self.availability.set_earliest_opening(class, id, first);
+    /// Lists a service's earliest opening under its class and position. Must be called whenever
+    /// either may have changed.
+    pub fn list_service(&mut self, id: ServiceId) {
+        if let Some(listing) = self.listing_of(id) {
+            self.availability.set_listing(id, listing);
+        }
+    }
+
+    /// Whether a service that has had agendas is listed under its current class and position.
+    pub fn is_service_listed(&self, id: ServiceId) -> bool {
+        let index = &self.availability;
+        self.listing_of(id).is_none_or(|listing| {
+            let is_found = |tree: &OpeningTree| tree.contains(listing.opening(id));
+            index.listings.get(id.0.into()).is_some_and(|listed| listed.0 == listing)
+                && (listing.opens == Moment::MAX
+                    || index.by_region.get(&listing.class).is_some_and(is_found))
+        })
+    }
+
+    fn listing_of(&self, id: ServiceId) -> Option<Listing> {
+        let openings = self.availability.agenda_openings.get(id.0.into())?;
+        let service = self.services.get(id.0.into())?;
+        Some(Listing {
+            opens: openings.first().map_or(Moment::MAX, |(opens, _)| *opens),
+            class: service.profile.kind.class(),
+            position: self.facilities.get(service.facility.0.into())?.profile.position,
+        })
     }
 
     /// Recomputes `earliest_opening` for a batch of services whose first free slot has passed
@@ -225,11 +259,11 @@ impl State {
         if now.micros() / 100_000 == self.moment.micros() / 100_000 {
             return;
         }
-        let all = self.availability.by_opening.values();
-        let past = all.flat_map(|class| {
-            class.iter().take_while(|(opening, _)| *opening < floor_to_hour(now))
-        });
-        for (_, id) in past.take(OPENINGS_PER_REFRESH_MAX).copied().collect::<Vec<_>>() {
+        let mut past = Vec::new();
+        for root in self.availability.by_region.values().filter_map(OpeningTree::root) {
+            root.collect_before(floor_to_hour(now), OPENINGS_PER_REFRESH_MAX, &mut past);
+        }
+        for id in past {
             self.recompute_openings(id, now);
         }
     }

@@ -67,7 +67,12 @@ impl IndexedService {
 
     /// Returns the distance from `point` in metres.
     pub fn metres_from(&self, point: &Point) -> u32 {
-        sphere::chord_squared_to_metres(sphere::chord_squared(&self.at, point))
+        sphere::chord_squared_to_metres(self.squared_from(point))
+    }
+
+    /// Returns the squared chord length from `point`.
+    pub fn squared_from(&self, point: &Point) -> f64 {
+        sphere::chord_squared(&self.at, point)
     }
 }
 

@@ -22,6 +22,28 @@ pub fn distance_metres(from: Position, to: Position) -> u32 {
     chord_squared_to_metres(chord_squared(&point(from), &point(to)))
 }
 
+/// Returns a lower bound of the distance in metres from a position, whose point is `from`, to any
+/// position between a south-western and a north-eastern corner. It is the haversine formula, with
+/// each term replaced by a lower bound that needs no trigonometry.
+pub fn min_metres_to_box(near: Position, from: &Point, [low, high]: [Position; 2]) -> u32 {
+    const TURN_E6: i32 = 360_000_000;
+    let gap = |at: i32, low: i32, high: i32| (low - at).max(at - high).max(0);
+    let north = gap(near.latitude_e6, low.latitude_e6, high.latitude_e6);
+    let direct = gap(near.longitude_e6, low.longitude_e6, high.longitude_e6);
+    // The other way around the globe may be shorter.
+    let east = direct.min(TURN_E6 - direct - (high.longitude_e6 - low.longitude_e6)).max(0);
+    let half_sine = |degrees_e6: i32| {
+        let half = radians(degrees_e6.min(TURN_E6 / 2)) / 2.0;
+        half - half * half * half / 6.0
+    };
+    let cosine = (from[0] * from[0] + from[1] * from[1]).sqrt();
+    let poleward = low.latitude_e6.abs().max(high.latitude_e6.abs()) - near.latitude_e6.abs();
+    let other_cosine = (cosine - radians(poleward.max(0))).max(0.0);
+    let (north, east) = (half_sine(north), half_sine(east));
+    let half_chord = (north * north + cosine * other_cosine * east * east).sqrt();
+    (2.0 * half_chord * EARTH_RADIUS_METRES) as u32
+}
+
 fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
@@ -53,6 +75,36 @@ pub fn chord_squared(a: &Point, b: &Point) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use proptest::prelude::*;
+
+    fn position() -> impl Strategy<Value = Position> {
+        let coordinates = prop_oneof![
+            (-90_000_000..=90_000_000, -180_000_000..=180_000_000),
+            (19_400_000..19_500_000, -99_200_000..-99_100_000),
+        ];
+        coordinates.prop_map(|(latitude_e6, longitude_e6)| Position { latitude_e6, longitude_e6 })
+    }
+
+    proptest! {
+        #[test]
+        fn box_is_no_farther_than_any_position_in_it(
+            near in position(),
+            inside in position(),
+            margins in proptest::array::uniform4((0..29_u32).prop_map(|bits| (1 << bits) - 1)),
+        ) {
+            let moved = |north: i32, east: i32| Position {
+                latitude_e6: inside.latitude_e6 + north,
+                longitude_e6: inside.longitude_e6 + east,
+            };
+            let corners = [moved(-margins[0], -margins[1]), moved(margins[2], margins[3])];
+            let exact = distance_metres(near, inside);
+            prop_assert!(min_metres_to_box(near, &point(near), corners) <= exact);
+            let tight = min_metres_to_box(near, &point(near), [inside; 2]);
+            prop_assert!(tight <= exact);
+            let is_local = exact < 20_000 && near.latitude_e6.abs() < 60_000_000;
+            prop_assert!(!is_local || tight + 50 > exact);
+        }
+    }
 
     #[test]
     fn distances_match_known_great_circle_distances() {

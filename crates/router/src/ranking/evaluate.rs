@@ -182,9 +182,11 @@ impl<'a> Evaluator<'a> {
             self.first_free_slot(id, &self.query.intervals(self.view, service, [earliest, until]))
         };
         let soon = earliest.plus_seconds(NEAR_WINDOW_SECONDS);
-        let is_worth_trying = self.query.time_preference.is_some()
-            && soon < latest
-            && self.view.earliest_opening(id) < soon;
+        let opens_soon = || {
+            let first = self.view.agenda_openings(id, self.query.booker).next();
+            first.is_some_and(|(opens, _)| opens < soon)
+        };
+        let is_worth_trying = self.query.time_preference.is_some() && soon < latest && opens_soon();
         if is_worth_trying { find(soon).or_else(|_| find(latest)) } else { find(latest) }
     }
 

@@ -7,6 +7,7 @@ pub(crate) mod exclusion;
 pub(crate) mod query;
 pub(crate) mod remedy;
 pub(crate) mod same_day;
+mod sooner;
 
 use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::geo::sphere;
@@ -25,7 +26,7 @@ use std::collections::VecDeque;
 use std::sync::LazyLock;
 
 /// Initial capacity of the list of skipped services, sized for a typical search.
-const SKIPPED_LIST_CAPACITY: usize = 256;
+const SKIPPED_LIST_CAPACITY: usize = 64;
 
 /// The number of steps by which a search reads ahead, to prefetch the services among them.
 const READ_AHEAD_STEPS: usize = 24;
@@ -47,9 +48,9 @@ pub struct Ranking {
 /// Ranks places for a query at time `now`, lowest cost first.
 ///
 /// The order is exact for the whole country. The search expands outward from the position and stops
-/// when no farther service could be better. For scarce services, it scans only the few that may
-/// have free capacity. Because the search stops early, the exclusion counts cover only the services
-/// that it visited.
+/// when no farther service could be better; for appointments, it skips the regions whose waits are
+/// too long. For scarce services, it scans only the few that may have free capacity. Because the
+/// search stops early, the exclusion counts cover only the services that it visited.
 #[must_use]
 pub fn rank(index: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ranking {
     search(index, view, query, now, false)
@@ -73,7 +74,6 @@ pub(crate) fn search(
         best: Vec::with_capacity(query.limit.min(CANDIDATES_MAX)),
         limit: query.limit.min(CANDIDATES_MAX),
         excluded: ExclusionCounts::default(),
-        first_slot_lower_bound: Moment::ZERO,
     };
     search.excluded.add(Exclusion::Closed, index.closed_service_count(query.need.kind.class()));
     search.run(index);
@@ -131,9 +131,6 @@ struct Search<'a> {
     best: Vec<Candidate>,
     limit: usize,
     excluded: ExclusionCounts,
-    /// A lower bound on the start time of the first free slot at any service that the search has
-    /// not visited yet and that could still rank among the best.
-    first_slot_lower_bound: Moment,
 }
 
 impl<'a> Search<'a> {
@@ -162,58 +159,53 @@ impl<'a> Search<'a> {
     fn search_outward(&mut self, index: &ServiceIndex, near: Position) {
         let (class, prefilter) = (self.evaluator.query.need.kind.class(), self.prefilter());
         let mut skipped = Vec::with_capacity(SKIPPED_LIST_CAPACITY);
+        let is_ranking = Cell::new(true);
         let mut remaining =
             index.nearest(class, near, |entry, squared| match prefilter.check(entry) {
-                Ok(load) => Some((entry, load)),
+                Ok(load) => is_ranking.get().then_some((entry, load)),
                 Err(reason) => {
                     skipped.push((squared, reason));
                     None
                 }
             });
+        let Some(unvisited) = self.consider_nearest(&mut remaining) else {
+            drop(remaining);
+            return self.count_skipped(&skipped, Self::can_stop_at);
+        };
+        self.search_sooner(index, near, unvisited);
+        // Go on to the farthest candidate, only to count the nearer services that were skipped.
+        is_ranking.set(false);
+        let farthest = self.farthest_metres().unwrap_or_default();
+        let steps = if prefilter.query.count_exclusions { EXCLUSION_SCAN_MAX } else { 0 };
+        let distances = remaining.take(steps).map(|(squared, _)| squared);
+        distances.take_while(|at| sphere::chord_squared_to_metres(*at) <= farthest).for_each(drop);
+        self.count_skipped(&skipped, |_, metres| metres > farthest);
+    }
+
+    /// Considers the services of these steps until no farther one could rank among the best. For
+    /// appointments it stops once it has enough candidates, and returns the squared distance of the
+    /// nearest service that it may have left out.
+    fn consider_nearest<'b>(&mut self, steps: &mut impl Iterator<Item = Step<'b>>) -> Option<f64> {
+        let is_appointment = matches!(self.evaluator.query.need.kind, NeedKind::Slot { .. });
         let mut ahead = VecDeque::with_capacity(READ_AHEAD_STEPS);
-        let (mut by_time, from) =
-            (prefilter.view.services_by_opening(class).peekable(), sphere::point(near));
-        // `by_time` lists services by their earliest free slot, but ignores walk-in slots, which a
-        // requester can book at their own facility's counter. So the search relies on that list
-        // only once it has moved past the distance of the requester's facility.
-        let counter = prefilter.query.booker.counter.and_then(|id| prefilter.view.facility(id));
-        let counter =
-            counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
-        while let Some((squared, found)) = self.next_step(&mut ahead, &mut remaining) {
+        let mut considered = f64::NEG_INFINITY;
+        while let Some((squared, found)) = self.next_step(&mut ahead, steps) {
             if found.is_none() && !self.can_stop_early() {
                 continue;
             }
             let metres = sphere::chord_squared_to_metres(squared);
-            // If all nearby services have waits of weeks, a place hours away could still be better.
-            // So each step outward also advances through `by_time`, the national list of services
-            // by earliest free slot, skipping the services that cannot rank among the best. The
-            // next entry then bounds how soon any remaining service has a slot.
-            if let NeedKind::Slot { earliest, .. } = prefilter.query.need.kind
-                && counter.is_none_or(|own| sphere::chord_squared_to_metres(own) < metres)
-            {
-                let is_out = |&(first_slot, id): &(Moment, ServiceId)| {
-                    index.service(id).map(|entry| entry.metres_from(&from)).is_none_or(|distance| {
-                        distance < metres
-                            || self.is_outranked(|evaluator| {
-                                evaluator.min_cost(Some(distance), 0, first_slot)
-                            })
-                    })
-                };
-                by_time.next_if(is_out);
-                let next = by_time
-                    .peek()
-                    .map_or(self.first_slot_lower_bound, |(first_slot, _)| *first_slot);
-                self.first_slot_lower_bound = next.max(earliest);
-            }
             if self.can_stop_at(metres) {
                 break;
             }
+            if is_appointment && self.best.len() >= self.limit && squared > considered {
+                return Some(squared);
+            }
             if let Some((entry, load)) = found {
                 self.consider_service(entry, Some(metres), load);
+                considered = squared;
             }
         }
-        drop(remaining);
-        self.count_skipped(&skipped, |search, metres| search.can_stop_at(metres));
+        None
     }
 
     /// Returns the next step. When `ahead` is empty, refills it from `remaining`, and prefetches
@@ -227,22 +219,30 @@ impl<'a> Search<'a> {
             ahead.extend(remaining.take(READ_AHEAD_STEPS));
             let found = ahead.iter().filter_map(|(squared, found)| Some((*squared, (*found)?)));
             let Evaluator { view, query, .. } = self.evaluator;
-            if matches!(query.need.kind, NeedKind::Slot { .. }) {
-                view.prefetch_earliest_openings(found.clone().map(|(_, (at, _))| at.service));
-            }
-            let promising = found.filter(|(squared, (entry, load))| {
+            let promising = found.filter(|(squared, (_, load))| {
                 !self.is_outranked(|evaluator| {
                     let metres = Some(sphere::chord_squared_to_metres(*squared));
-                    evaluator.min_cost(metres, *load, self.first_slot_bound(entry))
+                    evaluator.min_cost(metres, *load, Moment::ZERO)
                 })
             });
             let mut ids = Vec::with_capacity(self.limit);
-            ids.extend(promising.take(self.limit).map(|(_, (at, _))| (at.service, at.facility)));
+            // Once a search for appointments has enough candidates, `search_sooner` takes over.
+            let is_bed = matches!(query.need.kind, NeedKind::Bed { .. });
+            let wanted = if is_bed { self.limit } else { self.limit - self.best.len() };
+            ids.extend(promising.take(wanted).map(|(_, (at, _))| (at.service, at.facility)));
             if !ids.is_empty() {
                 view.prefetch(ids.into_iter(), 1);
             }
         }
         ahead.pop_front()
+    }
+
+    /// Returns the earliest time that the patient accepts for a slot.
+    const fn earliest(&self) -> Moment {
+        match self.evaluator.query.need.kind {
+            NeedKind::Bed { .. } => Moment::ZERO,
+            NeedKind::Slot { earliest, .. } => earliest,
+        }
     }
 
     /// Returns a lower bound for the start of a service's first suitable slot.
@@ -277,6 +277,11 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Returns the distance of the farthest candidate.
+    fn farthest_metres(&self) -> Option<u32> {
+        self.best.iter().filter_map(|candidate| candidate.distance_metres).max()
+    }
+
     const fn prefilter(&self) -> Prefilter<'a> {
         Prefilter { view: self.evaluator.view, query: self.evaluator.query }
     }
@@ -289,8 +294,9 @@ impl<'a> Search<'a> {
         metres: Option<u32>,
         load_permille: u16,
     ) {
-        let first_slot = self.first_slot_bound(entry);
-        if self.is_outranked(|evaluator| evaluator.min_cost(metres, load_permille, first_slot)) {
+        if self.is_outranked(|evaluator| {
+            evaluator.min_cost(metres, load_permille, self.first_slot_bound(entry))
+        }) {
             return;
         }
         match self.evaluator.evaluate(entry, metres) {
@@ -337,9 +343,7 @@ impl<'a> Search<'a> {
 
     /// Returns whether no service at this distance could still rank among the best.
     fn cannot_improve(&self, metres: u32) -> bool {
-        self.is_outranked(|evaluator| {
-            evaluator.min_cost(Some(metres), 0, self.first_slot_lower_bound)
-        })
+        self.is_outranked(|evaluator| evaluator.min_cost(Some(metres), 0, self.earliest()))
     }
 
     fn scan_available_services(&mut self, index: &ServiceIndex) {
@@ -368,8 +372,7 @@ impl<'a> Search<'a> {
             return;
         }
         let class = self.evaluator.query.need.kind.class();
-        let farthest = self.best.iter().filter_map(|candidate| candidate.distance_metres).max();
-        let farthest = farthest.filter(|_| self.best.len() >= self.limit);
+        let farthest = self.farthest_metres().filter(|_| self.best.len() >= self.limit);
         let is_beyond = |search: &Self, metres: u32| {
             search.is_too_far(metres) || farthest.is_some_and(|last| metres > last)
         };

@@ -205,6 +205,7 @@ impl PutFacility {
         for clues in record.aliases.iter().map(|alias| alias.clues).chain([record.clues]) {
             context.state.directory.insert(clues, id);
         }
+        let services: Vec<_> = record.services.iter().map(|(_, service)| *service).collect();
         if new {
             context.state.facilities.insert(u64::from(id.0), record);
         } else {
@@ -215,6 +216,8 @@ impl PutFacility {
         for put in &self.services {
             put.write(context, id);
         }
+        // The facility may have moved.
+        services.into_iter().for_each(|service| context.state.list_service(service));
     }
 }
 

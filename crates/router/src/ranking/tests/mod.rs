@@ -4,6 +4,7 @@ mod country;
 mod legal_basis;
 mod needs;
 mod oracle;
+mod waits;
 mod weights;
 pub(crate) mod world;
 

@@ -1,0 +1,105 @@
+//! The second stage of a search for appointments. The nearest services with free slots have been
+//! found, but a farther one may be better because its wait is shorter.
+//!
+//! This stage takes the ledger's regions in the order of the lowest cost that their distance and
+//! earliest opening allow, so its work does not grow with the number of services that have waits.
+
+use super::Search;
+use crate::geo::service_index::{IndexedService, ServiceIndex};
+use crate::geo::sphere::{self, Point};
+use ledger::Region;
+use ledger::model::{Position, ServiceId};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+/// Initial capacity of the queue of regions, sized for a typical search.
+const QUEUE_CAPACITY: usize = 64;
+
+/// The regions that could still contain one of the best candidates.
+struct RegionQueue<'a> {
+    near: Position,
+    from: Point,
+    /// The distance within which every service has been considered already.
+    visited_metres: u32,
+    regions: Vec<Region<'a>>,
+    /// The lowest possible cost of each queued region, and its index in `regions`.
+    order: BinaryHeap<Reverse<(u32, usize)>>,
+}
+
+impl<'a> Search<'a> {
+    /// Considers every service that could still rank among the best, and whose squared chord
+    /// distance from `near` is at least `unvisited`.
+    pub(super) fn search_sooner(&mut self, index: &ServiceIndex, near: Position, unvisited: f64) {
+        let (view, query) = (self.evaluator.view, self.evaluator.query);
+        let (class, from) = (query.need.kind.class(), sphere::point(near));
+        let unvisited_entry = |id| {
+            let is_unvisited = |entry: &&IndexedService| entry.squared_from(&from) >= unvisited;
+            index.service(id).filter(|entry| entry.kind.class() == class).filter(is_unvisited)
+        };
+        // Regions ignore walk-in slots, which a requester can book at their own facility's counter.
+        let counter = query.booker.counter;
+        let own = counter.and_then(|id| view.facility(id)).into_iter();
+        for (_, id) in own.flat_map(|facility| facility.services.iter()) {
+            self.consider_entries(unvisited_entry(*id).as_slice(), &from);
+        }
+        let mut queue = RegionQueue {
+            near,
+            from,
+            visited_metres: sphere::chord_squared_to_metres(unvisited),
+            regions: Vec::with_capacity(QUEUE_CAPACITY),
+            order: BinaryHeap::with_capacity(QUEUE_CAPACITY),
+        };
+        self.enqueue(&mut queue, view.openings_by_region(class).into_iter());
+        loop {
+            let services = std::iter::from_fn(|| self.next_service(&mut queue));
+            let new = services.filter(|id| self.best.iter().all(|best| best.service != *id));
+            let entries = new.filter_map(unvisited_entry);
+            let others = entries.filter(|entry| Some(entry.facility) != counter);
+            let batch: Vec<_> = others.take(self.limit).collect();
+            if batch.is_empty() {
+                return;
+            }
+            view.prefetch(batch.iter().map(|entry| (entry.service, entry.facility)), 1);
+            self.consider_entries(&batch, &from);
+        }
+    }
+
+    /// Returns the service with the lowest possible cost, unless that is too high.
+    fn next_service(&self, queue: &mut RegionQueue<'a>) -> Option<ServiceId> {
+        loop {
+            let Reverse((cost, at)) = queue.order.pop()?;
+            if self.is_outranked(|_| cost) {
+                return None;
+            }
+            let region = queue.regions[at];
+            match region.service() {
+                Some(id) => return Some(id),
+                None => self.enqueue(queue, region.parts()),
+            }
+        }
+    }
+
+    fn enqueue(&self, queue: &mut RegionQueue<'a>, regions: impl Iterator<Item = Region<'a>>) {
+        regions.for_each(|region| {
+            let metres = sphere::min_metres_to_box(queue.near, &queue.from, region.corners());
+            let metres = metres.max(queue.visited_metres);
+            let cost = self.evaluator.min_cost(Some(metres), 0, region.opens.max(self.earliest()));
+            if !self.is_outranked(|_| cost) && !self.is_too_far(metres) {
+                queue.order.push(Reverse((cost, queue.regions.len())));
+                queue.regions.push(region);
+            }
+        });
+    }
+
+    /// Considers those of the services that pass the prefilter. The outward search counts the rest.
+    fn consider_entries(&mut self, entries: &[&IndexedService], from: &Point) {
+        for entry in entries {
+            let metres = entry.metres_from(from);
+            if let Ok(load) = self.prefilter().check(entry)
+                && !self.is_too_far(metres)
+            {
+                self.consider_service(entry, Some(metres), load);
+            }
+        }
+    }
+}
