@@ -107,7 +107,7 @@ impl SyntheticCountry {
         let index = self.random(self.slots_per_agenda) as u16;
         let place = Place::Slot(SlotId { agenda, index });
         Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![place] }],
+            items: [HoldItem::new([place])].into(),
             terms: Terms::Book,
             arrival_seconds: 0,
             person: NonZeroU128::new(u128::from(self.random(u64::MAX)) << 64 | 1).map(PersonId),

@@ -180,7 +180,7 @@ impl PeopleBench {
                 PatientKind::ByConsent => Some(self.random(CONSENT_COUNT.min(self.people))),
             };
             command(Operation::Hold(Hold {
-                items: vec![HoldItem { candidates: vec![Place::Slot(SlotId { agenda, index })] }],
+                items: [HoldItem::new([Place::Slot(SlotId { agenda, index })])].into(),
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: number.map(person),

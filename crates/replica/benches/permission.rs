@@ -168,7 +168,7 @@ fn booking(provider: Provider) -> Operation {
     let facility = 2 * half as u32 + u32::from(provider == Provider::ByConsent);
     let slot = SlotId { agenda: AgendaId(facility), index: (random() % SLOTS_PER_AGENDA) as u16 };
     Operation::Hold(Hold {
-        items: vec![HoldItem { candidates: vec![Place::Slot(slot)] }],
+        items: [HoldItem::new([Place::Slot(slot)])].into(),
         terms: Terms::Book,
         arrival_seconds: 0,
         person: Some(person(random() % PERSON_COUNT)),

@@ -103,7 +103,7 @@ impl SyntheticCountry {
             request: self.next_request_id(),
             author: Some(DESK_AUTHOR),
             ..Command::without_request_id(Operation::Hold(Hold {
-                items: vec![HoldItem { candidates: vec![place] }],
+                items: [HoldItem::new([place])].into(),
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: NonZeroU128::new(person).map(PersonId),

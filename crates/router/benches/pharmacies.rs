@@ -150,7 +150,7 @@ fn book(ledger: &mut Ledger, people: u32, rng: &mut SeededRng) -> Duration {
         let (number, index) = (rng.below(people), nth % SLOTS);
         let slot = SlotId { agenda: AgendaId(number % PHARMACIES), index };
         Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![Place::Slot(slot)] }],
+            items: [HoldItem::new([Place::Slot(slot)])].into(),
             terms: Terms::Book,
             arrival_seconds: 0,
             person: Some(person(number)),

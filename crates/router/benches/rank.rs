@@ -313,7 +313,7 @@ impl SyntheticCountry {
 
 fn book(place: Place) -> Hold {
     Hold {
-        items: vec![HoldItem { candidates: vec![place] }],
+        items: [HoldItem::new([place])].into(),
         terms: Terms::Book,
         arrival_seconds: 0,
         person: None,

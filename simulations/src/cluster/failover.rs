@@ -158,9 +158,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: DowntimeTracker, mut rn
         let operation = match granted.take() {
             Some(commitment) => Operation::Cancel(Cancel { commitment }),
             None => Operation::Hold(Hold {
-                items: vec![HoldItem {
-                    candidates: slots.choose_multiple(&mut rng, 4).copied().collect(),
-                }],
+                items: [HoldItem::new(slots.choose_multiple(&mut rng, 4).copied())].into(),
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: None,

@@ -23,14 +23,13 @@ impl CommandDraft<'_> {
             8 => 3,
             _ => 1,
         };
-        let mut items: Vec<_> =
-            (0..items).map(|_| HoldItem { candidates: self.candidates() }).collect();
+        let mut items: Vec<_> = (0..items).map(|_| HoldItem::new(self.candidates())).collect();
         if items.len() > 1 && self.rng.once_in(3) {
             items[1] = items[0].clone();
         }
         let over_capacity = self.rng.once_in(25);
         Operation::Hold(Hold {
-            items,
+            items: items.into(),
             terms: self.terms(),
             arrival_seconds: self.arrival_seconds(),
             person: self.optional_person(),

@@ -175,10 +175,8 @@ impl CommandDraft<'_> {
     }
 
     fn book_visit(&mut self, service: ServiceId, slots: usize) -> Operation {
-        let legs = self
-            .upcoming_slots(service, slots)
-            .into_iter()
-            .map(|place| HoldItem { candidates: vec![place] });
+        let legs =
+            self.upcoming_slots(service, slots).into_iter().map(|place| HoldItem::new([place]));
         let person = (!self.rng.once_in(4)).then(|| self.pick_returning_patient(service));
         Operation::Hold(Hold {
             items: legs.collect(),

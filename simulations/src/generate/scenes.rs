@@ -129,9 +129,7 @@ impl CommandDraft<'_> {
         scene.fencing = Revision(scene.next_revision);
         let books = self.rng.once_in(2);
         let hold = Hold {
-            items: vec![HoldItem {
-                candidates: vec![scene.place, self.pick_place(), self.pick_place()],
-            }],
+            items: [HoldItem::new([scene.place, self.pick_place(), self.pick_place()])].into(),
             terms: if books { Terms::Book } else { Terms::Hold { seconds: 300 } },
             arrival_seconds: 0,
             person: (!self.rng.once_in(10)).then_some(scene.person),

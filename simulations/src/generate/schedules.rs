@@ -161,10 +161,10 @@ impl CommandDraft<'_> {
         let Some((first, hours)) = self.rng.pick(&slots) else { return self.book_in_session() };
         let all = self.model.services.keys().flat_map(|id| self.model.slots_of(*id));
         let overlapping = all.filter(|(_, slot)| slot.start < hours.end && hours.start < slot.end);
-        let candidates = overlapping.map(|(slot, _)| Place::Slot(slot)).take(8).collect();
+        let item = HoldItem::new(overlapping.map(|(slot, _)| Place::Slot(slot)).take(8));
         let mut hold =
             Hold::with_defaults(vec![Place::Slot(first)], Terms::Book, self.optional_person());
-        hold.items.push(HoldItem { candidates });
+        hold.items.push(item);
         Operation::Hold(hold)
     }
 

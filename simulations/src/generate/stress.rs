@@ -278,7 +278,7 @@ pub(super) fn facility(services: Vec<PutService>) -> PutFacility {
 
 pub(super) fn build_hold(places: &[Place], terms: Terms) -> Hold {
     Hold {
-        items: places.iter().map(|place| HoldItem { candidates: vec![*place] }).collect(),
+        items: places.iter().map(|place| HoldItem::new([*place])).collect(),
         terms,
         arrival_seconds: 0,
         person: None,

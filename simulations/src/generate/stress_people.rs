@@ -275,7 +275,7 @@ fn hold(person: PersonId, bed: ServiceId) -> Command {
 
 fn request_bed(person: PersonId, bed: ServiceId, terms: Terms) -> Command {
     let hold = Hold {
-        items: vec![HoldItem { candidates: vec![Place::Bed(bed)] }],
+        items: [HoldItem::new([Place::Bed(bed)])].into(),
         terms,
         arrival_seconds: 0,
         person: Some(person),

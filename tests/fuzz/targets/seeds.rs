@@ -45,7 +45,7 @@ fn operations() -> Vec<Operation> {
         Operation::PutFacility(facility),
         Operation::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
         Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![slot] }],
+            items: [HoldItem::new([slot])].into(),
             terms: Terms::Book,
             arrival_seconds: 0,
             person: None,

@@ -47,7 +47,7 @@ pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
 /// | integer, `bool` | its bits, zero-extended; `u128` is two words, low first |
 /// | struct, tuple | its fields, in declaration order |
 /// | enum, `Option` | its discriminant, unless it has a single variant; then its fields |
-/// | slice, array, `Vec` | its length, then its items |
+/// | slice, array, `Vec`, `SmallVec` | its length, then its items |
 /// | items that are integers | packed little-endian, then their size in bytes |
 /// | `str` | its bytes, packed like integer items, then `0xff` |
 /// | other `alloc` collections | their length, then each entry |

@@ -1,4 +1,4 @@
-//! [`Digestible`] for the types of the standard library and of `imbl`.
+//! [`Digestible`] for the types of the standard library and of `imbl` and `smallvec`.
 
 use super::{Digester, Digestible};
 use alloc::boxed::Box;
@@ -6,6 +6,7 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU16, NonZeroU32, NonZeroU64, NonZeroU128};
+use smallvec::{Array, SmallVec};
 
 macro_rules! integers {
     ($($integer:ty as $unsigned:ty),*) => {$(
@@ -94,6 +95,12 @@ impl<T: Digestible, const N: usize> Digestible for [T; N] {
 }
 
 impl<T: Digestible> Digestible for Vec<T> {
+    fn feed(&self, digester: &mut Digester) {
+        self[..].feed(digester);
+    }
+}
+
+impl<A: Array<Item: Digestible>> Digestible for SmallVec<A> {
     fn feed(&self, digester: &mut Digester) {
         self[..].feed(digester);
     }

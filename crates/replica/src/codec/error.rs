@@ -66,6 +66,7 @@ pub enum DecodeError {
 
 impl DecodeError {
     /// Prepends `name` to the error's field path.
+    #[cold]
     #[must_use]
     pub(super) fn within(mut self, name: &'static str) -> Self {
         match &mut self {

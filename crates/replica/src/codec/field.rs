@@ -5,6 +5,7 @@ use super::error::DecodeError;
 use super::value::Value;
 use super::wire::{Input, check_wire_type, read_delimited, write_delimited, write_key};
 use prost::encoding::WireType;
+use smallvec::{Array, SmallVec};
 use std::collections::BTreeSet;
 
 /// Writes a field, even if its value is zero.
@@ -225,6 +226,18 @@ impl<V: Value> Collection for Vec<V> {
     }
 
     fn add(&mut self, item: V) {
+        self.push(item);
+    }
+}
+
+impl<A: Array<Item: Value>> Collection for SmallVec<A> {
+    type Item = A::Item;
+
+    fn items(&self) -> impl Iterator<Item = &A::Item> {
+        self.iter()
+    }
+
+    fn add(&mut self, item: A::Item) {
         self.push(item);
     }
 }

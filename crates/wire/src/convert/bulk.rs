@@ -64,15 +64,14 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, F
         let problem = Problem::TooManyItems { actual: further, max: HOLD_ITEMS_MAX - 1 };
         return Err(FieldError::new("further_legs", problem).within(outer));
     }
-    let mut items = Vec::with_capacity(1 + further);
-    items.push(HoldItem { candidates: parse_places(outer, &input.candidates)? });
-    for (index, item) in input.further_legs.iter().enumerate() {
+    let first = HoldItem { candidates: parse_places(outer, &input.candidates)? };
+    let others = input.further_legs.iter().enumerate().map(|(index, item)| {
         let candidates = parse_places(outer, &item.candidates);
         let candidates = candidates.map_err(|error| error.within_item("further_legs", index))?;
-        items.push(HoldItem { candidates });
-    }
+        Ok(HoldItem { candidates })
+    });
     Ok(Hold {
-        items,
+        items: std::iter::once(Ok(first)).chain(others).collect::<Result<_, FieldError>>()?,
         terms,
         arrival_seconds: input.arrival_seconds,
         person: request::parse_person_id("person", &input.person)
@@ -86,7 +85,7 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, F
     })
 }
 
-fn parse_places(outer: &str, numbers: &[u64]) -> Result<Vec<Place>, FieldError> {
+fn parse_places<C: FromIterator<Place>>(outer: &str, numbers: &[u64]) -> Result<C, FieldError> {
     let place = |number: &u64| place::from_number("candidates", *number);
     check_count("candidates", numbers.len(), CANDIDATES_MAX)
         .and_then(|()| numbers.iter().map(place).collect())

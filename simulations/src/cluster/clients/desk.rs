@@ -246,7 +246,7 @@ impl Desk {
         let items = (0..items).map(|_| {
             let count = self.rng.random_range(1..=3);
             let all = places();
-            HoldItem { candidates: all.choose_multiple(&mut self.rng, count).copied().collect() }
+            HoldItem::new(all.choose_multiple(&mut self.rng, count).copied())
         });
         let items: Vec<_> = items.collect();
         let held = self.rng.random_ratio(1, 2);
@@ -257,7 +257,7 @@ impl Desk {
         let request_consent = self.rng.random_ratio(1, 3);
         let principal = self.next_principal();
         let hold = Hold {
-            items: items.clone(),
+            items: items.clone().into(),
             terms,
             arrival_seconds: 0,
             person,

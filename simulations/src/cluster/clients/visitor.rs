@@ -86,9 +86,9 @@ impl Visitor {
 
 /// Generates a short anonymous hold with two random candidates.
 fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
-    let candidates = places().choose_multiple(rng, 2).copied().collect();
+    let item = HoldItem::new(places().choose_multiple(rng, 2).copied());
     Hold {
-        items: vec![HoldItem { candidates }],
+        items: [item].into(),
         terms: Terms::Hold { seconds: 10 },
         arrival_seconds: 0,
         person: None,

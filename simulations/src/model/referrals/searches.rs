@@ -296,7 +296,7 @@ impl Model {
     ) -> Hold {
         let referral = &self.referrals[&id];
         Hold {
-            items: vec![HoldItem { candidates: candidates.to_vec() }],
+            items: [HoldItem::new(candidates.iter().copied())].into(),
             terms,
             arrival_seconds,
             person: referral.person,

@@ -90,7 +90,7 @@ fn sample_view() -> View {
         apply(Some(author(1, Role::Operator)), Operation::FeedAffiliations(feed));
     }
     let book = |place: u32, person| {
-        let items = vec![HoldItem { candidates: vec![Place::Bed(ServiceId(place))] }];
+        let items = [HoldItem::new([Place::Bed(ServiceId(place))])].into();
         let (terms, triage, request_consent, overcapacity) = (Terms::Book, None, false, None);
         Operation::Hold(Hold {
             items,

@@ -1,5 +1,6 @@
 //! Hold or book one or more places atomically, each chosen from a list of candidates.
 
+use super::place_search::PlaceSearch;
 use crate::limit_kind::Limit;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT,
@@ -12,11 +13,10 @@ use crate::model::{
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
-use crate::state::{
-    AccessRequest, ApplyContext, BookedPlace, HeldServiceClass, Patient, QueuedRequester, State,
-};
+use crate::state::{AccessRequest, ApplyContext};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use smallvec::SmallVec;
 
 /// Atomically takes one place per item: the first candidate that has free capacity now. An outdated
 /// ranking can therefore cause a worse choice, but never overbooking. If a higher-priority referral
@@ -33,7 +33,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Hold {
     /// The places to take together, such as a teleconsultation's local room and remote specialist.
-    pub items: Vec<HoldItem>,
+    pub items: SmallVec<[HoldItem; 1]>,
     /// Whether to hold the places, and for how long, or book them directly.
     pub terms: Terms,
     /// How many seconds the patient has to arrive once the bed is booked; 0 for the default.
@@ -55,7 +55,14 @@ pub struct Hold {
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct HoldItem {
     /// The candidate places, best first.
-    pub candidates: Vec<Place>,
+    pub candidates: SmallVec<[Place; 1]>,
+}
+
+impl HoldItem {
+    /// Creates an item from its candidates, best first.
+    pub fn new(candidates: impl IntoIterator<Item = Place>) -> Self {
+        Self { candidates: candidates.into_iter().collect() }
+    }
 }
 
 /// Whether places are held or booked.
@@ -87,7 +94,7 @@ impl Hold {
     #[must_use]
     pub fn with_defaults(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
         Self {
-            items: alloc::vec![HoldItem { candidates }],
+            items: [HoldItem::new(candidates)].into(),
             terms,
             arrival_seconds: 0,
             person,
@@ -395,105 +402,5 @@ fn set_basis_reference(
 ) {
     for basis in bases.iter_mut().flatten().filter(|basis| basis.kind == kind) {
         basis.reference = reference;
-    }
-}
-
-/// A search for a place that has capacity and a legal basis.
-pub(crate) struct PlaceSearch<'a, W, T> {
-    pub state: &'a State,
-    pub now: Moment,
-    pub booker: Booker,
-    /// Whether to skip the capacity check.
-    pub overcapacity: bool,
-    pub person: Option<PersonId>,
-    pub patient: Option<Patient<'a>>,
-    /// The requester's priority, to compare with open referral invitations; `None` to ignore them.
-    pub requester: Option<QueuedRequester>,
-    /// The service classes in which the patient already has a hold.
-    pub held: &'a [HeldServiceClass],
-    /// The patient's bookings, which a new place must not conflict with.
-    pub booked: &'a [BookedPlace],
-    /// The booking being moved, if any. It does not count as keeping its practitioner busy.
-    pub moving_booking: Option<CommitmentId>,
-    /// Builds the request for a place's legal-basis check.
-    pub access: W,
-    /// Returns how many of the same command's earlier items already take a given place.
-    pub taken: T,
-}
-
-impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize>
-    PlaceSearch<'_, W, T>
-{
-    /// Returns the index and legal basis of the first acceptable candidate.
-    pub fn first_acceptable_place(
-        &self,
-        candidates: &[Place],
-    ) -> Result<(u8, Option<Basis>), Rejection> {
-        let mut best_rejection: Option<Rejection> = None;
-        for (at, place) in candidates.iter().enumerate() {
-            match self.check_candidate(*place) {
-                Ok(basis) => return Ok((at as u8, basis)),
-                Err(rejection) => {
-                    let rank = rejection_rank(&rejection);
-                    if best_rejection.as_ref().is_none_or(|best| rank > rejection_rank(best)) {
-                        best_rejection = Some(rejection);
-                    }
-                }
-            }
-        }
-        Err(best_rejection.unwrap_or(Rejection::Taken))
-    }
-
-    fn check_candidate(&self, place: Place) -> Result<Option<Basis>, Rejection> {
-        let basis = self.require_legal_basis(place)?;
-        // Check conflicts last, so that unauthorised callers cannot learn the patient's holds.
-        self.state.check_no_second_hold(place, self.held)?;
-        let is_taken = (self.taken)(&place) > 0;
-        self.state.check_slot_not_duplicated(place, self.person, is_taken, self.now)?;
-        self.state.check_no_conflict(place, self.booked)?;
-        self.state.check_daily_limit(place, self.booked)?;
-        Ok(basis)
-    }
-
-    fn require_legal_basis(&self, place: Place) -> Result<Option<Basis>, Rejection> {
-        let taken = (self.taken)(&place);
-        match (
-            self.state.check_capacity_for(self.booker, place, self.now, taken, self.overcapacity),
-            place,
-        ) {
-            (Err(Rejection::PractitionerBusy), Place::Slot(slot))
-                if self
-                    .moving_booking
-                    .is_some_and(|id| !self.state.is_practitioner_busy_ignoring(slot, &[id])) => {}
-            (result, _) => result?,
-        }
-        if let Some(requester) = self.requester.as_ref().filter(|_| !self.overcapacity) {
-            self.state.check_invitation_reserve(place, self.now, taken, requester)?;
-        }
-        let Some(patient) = &self.patient else { return Ok(None) };
-        let access = (self.access)(place)?;
-        let basis = patient.authorise(&access)?;
-        if basis.is_some_and(|basis| basis.kind != BasisKind::JudicialOrder)
-            && !patient.is_emergency(&access)
-        {
-            self.state.check_affiliate_reserve(place, taken)?;
-        }
-        Ok(basis)
-    }
-}
-
-/// Ranks a rejection by how much the caller can do about it; higher is more useful. Missing consent
-/// can be requested, a conflicting hold can be released, and a full place may be free soon.
-const fn rejection_rank(rejection: &Rejection) -> u8 {
-    match rejection {
-        _ if rejection.denial().is_some() => 5,
-        Rejection::HoldsAnother { .. }
-        | Rejection::SlotTwice { .. }
-        | Rejection::HasAnother { .. }
-        | Rejection::TooManyVisits { .. } => 4,
-        Rejection::Taken | Rejection::Reserved | Rejection::PractitionerBusy => 3,
-        Rejection::StaleFacility => 2,
-        Rejection::Blocked => 1,
-        _ => 0,
     }
 }

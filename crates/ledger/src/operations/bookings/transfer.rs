@@ -1,6 +1,6 @@
 //! Move a booking to another place in one commit.
 
-use super::hold::PlaceSearch;
+use super::place_search::PlaceSearch;
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use crate::model::{

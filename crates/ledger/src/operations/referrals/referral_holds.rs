@@ -10,7 +10,6 @@ use crate::operations::bookings::hold::{Hold, HoldItem, Terms};
 use crate::outcome::Granted;
 use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext};
-use alloc::vec;
 use alloc::vec::Vec;
 
 /// Builds the hold request for a referral.
@@ -21,7 +20,7 @@ pub(crate) fn build_hold_request(
     arrival_seconds: u32,
 ) -> Hold {
     Hold {
-        items: vec![HoldItem { candidates }],
+        items: [HoldItem::new(candidates)].into(),
         terms,
         arrival_seconds,
         person: referral.person,

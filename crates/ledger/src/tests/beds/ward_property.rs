@@ -177,7 +177,7 @@ impl Scenario {
         let capacity = (self.accepted.report.available + self.returned) as usize;
         let terms = if seconds.is_multiple_of(3) { Terms::Book } else { Terms::Hold { seconds } };
         let outcome = self.apply(Operation::Hold(Hold {
-            items: Vec::from([HoldItem { candidates: Vec::from([Place::Bed(WARD)]) }]),
+            items: [HoldItem::new([Place::Bed(WARD)])].into(),
             terms,
             arrival_seconds: 900,
             person: None,

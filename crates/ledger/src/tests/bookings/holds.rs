@@ -50,7 +50,7 @@ fn rejection_names_the_oldest_hold() {
     );
     let place = script.place("OCIMB000011/icu");
     let hold = crate::operations::Hold {
-        items: [crate::operations::HoldItem { candidates: [place].into() }].into(),
+        items: [crate::operations::HoldItem::new([place])].into(),
         terms: crate::operations::Terms::Hold { seconds: 60 },
         arrival_seconds: 0,
         person: script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person),

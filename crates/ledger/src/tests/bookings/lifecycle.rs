@@ -341,7 +341,7 @@ fn mass_expiry_is_spread_over_several_entries() {
     assert_eq!(format_outcome(&ledger.apply(at(1), &[publish], events)[0].outcome), "agenda 1");
     let hold = |index| {
         let slot = Place::Slot(SlotId { agenda: AgendaId(1), index });
-        let items = [HoldItem { candidates: [slot].into() }].into();
+        let items = [HoldItem::new([slot])].into();
         let terms = Terms::Hold { seconds: 60 };
         Command::without_request_id(Operation::Hold(Hold {
             items,

@@ -278,7 +278,7 @@ impl Script {
             "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),
             "transfer" => Operation::Transfer(Transfer {
                 commitment: commitment(),
-                candidates: self.item(&words[2..].join(" ")).candidates,
+                candidates: self.item(&words[2..].join(" ")).candidates.into_vec(),
                 arrival_seconds: small("arrival", 0),
             }),
             "exchange" => Operation::Exchange(Exchange {
@@ -309,7 +309,7 @@ impl Script {
 
     fn item(&self, text: &str) -> HoldItem {
         let candidates = text.split('|').map(str::trim).filter(|place| !place.is_empty());
-        HoldItem { candidates: candidates.map(|place| self.place(place)).collect() }
+        HoldItem::new(candidates.map(|place| self.place(place)))
     }
 
     /// Parses a place: `CLUES/service` for a bed, or `agenda-index` for a slot.

@@ -94,7 +94,9 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             method: match options.get("because") {
                 Some(&"died") => Return::Waived(ReturnReason::Died),
                 Some(_) => Return::Waived(ReturnReason::NotNeeded),
-                None => Return::Visit { candidates: script.item(&words[2..].join(" ")).candidates },
+                None => Return::Visit {
+                    candidates: script.item(&words[2..].join(" ")).candidates.into_vec(),
+                },
             },
         }),
         _ => return None,
@@ -111,7 +113,7 @@ fn offering(mode: &str, script: &Script, places: &[&str], options: &Options<'_>)
             "invite" => OfferMode::Invited,
             _ => OfferMode::Notified,
         },
-        candidates: script.item(&places.join(" ")).candidates,
+        candidates: script.item(&places.join(" ")).candidates.into_vec(),
         seconds: seconds("for"),
         arrival_seconds: seconds("arrival"),
         widened: options.contains_key("widened"),

@@ -45,7 +45,7 @@ fn country() -> SyntheticCountry {
     };
     let hold = |n, terms, triage, request_consent| {
         Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![Place::Bed(ServiceId(0))] }],
+            items: [HoldItem::new([Place::Bed(ServiceId(0))])].into(),
             terms,
             arrival_seconds: 0,
             person: Some(person(n)),

@@ -132,7 +132,7 @@ fn booking() -> Command {
         caller: CallerContext::default(),
         policy: None,
         operation: Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![Place::Bed(ServiceId(77))] }],
+            items: [HoldItem::new([Place::Bed(ServiceId(77))])].into(),
             terms: Terms::Book,
             arrival_seconds: 0,
             person: NonZeroU128::new(0xfeed_0000_0000_0000_0000_0000_0000_beef).map(PersonId),

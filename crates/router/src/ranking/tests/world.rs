@@ -120,7 +120,7 @@ impl World {
 
     pub fn book(&mut self, place: Place) {
         self.apply_ok(Operation::Hold(Hold {
-            items: vec![HoldItem { candidates: vec![place] }],
+            items: [HoldItem::new([place])].into(),
             terms: Terms::Book,
             arrival_seconds: 0,
             person: None,
