@@ -127,7 +127,7 @@ impl FromIterator<(PersonId, CommitmentId)> for CommitmentsByPerson {
     }
 }
 
-fn hash_of(person: PersonId) -> u32 {
+pub(crate) fn hash_of(person: PersonId) -> u32 {
     record_hash(0, &person) as u32
 }
 

@@ -1,10 +1,14 @@
 //! A person has at most one hold of each kind at a time.
 
-use crate::model::CommitmentId;
+use crate::model::{CommitmentId, PersonId};
+use crate::operations::{Hold, Terms};
+use crate::state::bookings::person_index::hash_of;
 use crate::tests::check;
 use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::{Command, Operation, Outcome, Rejection};
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+use core::num::NonZeroU128;
 
 #[test]
 fn second_hold_of_the_same_kind_is_rejected() {
@@ -49,16 +53,8 @@ fn rejection_names_the_oldest_hold() {
         ",
     );
     let place = script.place("OCIMB000011/icu");
-    let hold = crate::operations::Hold {
-        items: [crate::operations::HoldItem::new([place])].into(),
-        terms: crate::operations::Terms::Hold { seconds: 60 },
-        arrival_seconds: 0,
-        person: script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person),
-        triage: None,
-        request_consent: false,
-        allow_conflict: crate::model::AddedField(None),
-        overcapacity: None,
-    };
+    let person = script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person);
+    let hold = Hold::with_defaults([place].into(), Terms::Hold { seconds: 60 }, person);
     let now = script.ledger.moment();
     let applied = script.ledger.apply(
         now,
@@ -68,6 +64,28 @@ fn rejection_names_the_oldest_hold() {
     let rejection = Rejection::HoldsAnother { hold: Some(CommitmentId(1)) };
     assert_eq!(applied[0].outcome, Outcome::Rejected(rejection));
     assert_restore_round_trips(&script.ledger);
+}
+
+#[test]
+fn people_whose_ids_have_the_same_hash_are_kept_apart() {
+    let mut seen = BTreeMap::new();
+    let mut people = (1..).filter_map(NonZeroU128::new).map(PersonId);
+    let pair =
+        people.find_map(|id| Some([seen.insert(hash_of(id), id)?, id])).expect("a collision");
+    let mut script = check("");
+    let (place, now) = (script.place("OCIMB000011/icu"), script.ledger.moment());
+    let commands = pair.map(|person| {
+        let hold = Hold::with_defaults([place].into(), Terms::Hold { seconds: 60 }, Some(person));
+        Command::without_request_id(Operation::Hold(hold))
+    });
+    let applied = script.ledger.apply(now, &commands, &mut Vec::new());
+    for (person, applied) in pair.into_iter().zip(applied) {
+        let granted = applied.outcome.granted().expect("each person gets a hold");
+        assert_eq!(
+            Vec::from_iter(script.ledger.live_commitments_of_person(person)),
+            [granted.first]
+        );
+    }
 }
 
 #[test]
