@@ -44,7 +44,8 @@ impl Agenda {
         now: Moment,
     ) -> Option<(FreeSlot, u32)> {
         let mut slots = self.bookable_slots(from, before, booker, now);
-        let first @ (mut last, _, places) = slots.next()?;
+        let first = slots.next()?;
+        let (mut last, _, places) = first;
         let plain = self.plain_tail(last..self.slots_between(from, before).end);
         let mut total = u32::from(places);
         while last + 1 < plain.start {
@@ -54,8 +55,8 @@ impl Agenda {
         let counts = self.taken.slot_counts_from(last + 1).iter();
         let counts = counts.take_while(|(index, _)| *index < plain.end);
         let taken: u32 = counts.map(|(_, count)| u32::from(self.shape.capacity.min(*count))).sum();
-        let capacity = u32::from(plain.end - last - 1) * u32::from(self.shape.capacity);
-        Some((first, total + capacity - taken))
+        let places = u32::from(plain.end - last - 1) * u32::from(self.shape.capacity);
+        Some((first, total + places - taken))
     }
 
     /// Returns a tail of a nonempty range of slots in which every slot has the agenda's capacity,
@@ -140,10 +141,10 @@ mod tests {
         capacity: 2,
     };
 
-    /// A session that starts at a column of the first week, and may repeat.
+    /// One session that may repeat each week, or two sessions in the first week.
     fn sessions() -> impl Strategy<Value = Sessions> {
         let overbooking = prop_oneof![4 => Just(0_u8), 1 => Just(25)];
-        let parts = (0..4_u16, 4..12_u16, 0..3_u16, [0..3_u16, 0..3, 0..3], overbooking);
+        let parts = (0..4_u16, 4..12_u16, 0..4_u16, [0..3_u16, 0..3, 0..3], overbooking);
         parts.prop_map(|(first, last, repeats, [walk_in, desk, follow_up], overbooking)| {
             let session = Session {
                 from: SHAPE.slot_start(first),
@@ -153,7 +154,10 @@ mod tests {
                 weekly: AddedField(Some(Weekly { repeats, overbooking })),
                 practitioner: AddedField(None),
             };
-            Sessions { list: alloc::vec![session], overbooking }
+            let once = Session { weekly: AddedField(None), ..session };
+            let second = Session { from: once.until, until: SHAPE.slot_end(11), ..once };
+            let list = if repeats < 3 { alloc::vec![session] } else { alloc::vec![once, second] };
+            Sessions { list, overbooking }
         })
     }
 
