@@ -50,7 +50,7 @@ pub struct Ranking {
 /// The order is exact for the whole country. The search expands outward from the position and stops
 /// when no farther service could be better; for appointments, it skips the regions whose waits are
 /// too long. For scarce services, it scans only the few that may have free capacity. Because the
-/// search stops early, the exclusion counts cover only the services that it visited.
+/// search stops early, the exclusion counts are lower bounds.
 #[must_use]
 pub fn rank(index: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ranking {
     search(index, view, query, now, false)
@@ -159,6 +159,8 @@ impl<'a> Search<'a> {
     fn search_outward(&mut self, index: &ServiceIndex, near: Position) {
         let (class, prefilter) = (self.evaluator.query.need.kind.class(), self.prefilter());
         let mut skipped = Vec::with_capacity(SKIPPED_LIST_CAPACITY);
+        // Each step records the services that fail the prefilter. It queues the others only while
+        // the search ranks them.
         let is_ranking = Cell::new(true);
         let mut remaining =
             index.nearest(class, near, |entry, squared| match prefilter.check(entry) {
@@ -173,7 +175,7 @@ impl<'a> Search<'a> {
             return self.count_skipped(&skipped, Self::can_stop_at);
         };
         self.search_sooner(index, near, unvisited);
-        // Go on to the farthest candidate, only to count the nearer services that were skipped.
+        // Step on to the farthest candidate, so that `skipped` gets the nearer services.
         is_ranking.set(false);
         let farthest = self.farthest_metres().unwrap_or_default();
         let steps = if prefilter.query.count_exclusions { EXCLUSION_SCAN_MAX } else { 0 };
@@ -182,9 +184,9 @@ impl<'a> Search<'a> {
         self.count_skipped(&skipped, |_, metres| metres > farthest);
     }
 
-    /// Considers the services of these steps until no farther one could rank among the best. For
-    /// appointments it stops once it has enough candidates, and returns the squared distance of the
-    /// nearest service that it may have left out.
+    /// Considers the services of these steps until no farther one could rank among the best, and
+    /// then returns `None`. For appointments it stops earlier, once it has enough candidates, and
+    /// returns the squared distance from which no service has been considered.
     fn consider_nearest<'b>(&mut self, steps: &mut impl Iterator<Item = Step<'b>>) -> Option<f64> {
         let is_appointment = matches!(self.evaluator.query.need.kind, NeedKind::Slot { .. });
         let mut ahead = VecDeque::with_capacity(READ_AHEAD_STEPS);
@@ -197,6 +199,7 @@ impl<'a> Search<'a> {
             if self.can_stop_at(metres) {
                 break;
             }
+            // Finish the services at one distance first, so that each is in exactly one stage.
             if is_appointment && self.best.len() >= self.limit && squared > considered {
                 return Some(squared);
             }

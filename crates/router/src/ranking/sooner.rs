@@ -3,6 +3,9 @@
 //!
 //! This stage takes the ledger's regions in the order of the lowest cost that their distance and
 //! earliest opening allow, so its work does not grow with the number of services that have waits.
+//!
+//! The regions have each facility's current position. A facility that has just moved may therefore
+//! be missed until the service index is rebuilt.
 
 use super::Search;
 use crate::geo::service_index::{IndexedService, ServiceIndex};
@@ -91,7 +94,8 @@ impl<'a> Search<'a> {
         });
     }
 
-    /// Considers those of the services that pass the prefilter. The outward search counts the rest.
+    /// Considers the services that pass the prefilter. It does not count the others, because the
+    /// outward search counts those that are nearer than the farthest candidate.
     fn consider_entries(&mut self, entries: &[&IndexedService], from: &Point) {
         for entry in entries {
             let metres = entry.metres_from(from);
