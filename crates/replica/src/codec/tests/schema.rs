@@ -69,7 +69,9 @@ impl Schema {
     pub fn new() -> Self {
         let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
         let empty_doc = "An empty message. Only its presence matters.";
-        let mut documentation = BTreeMap::from([("Nothing".to_owned(), empty_doc.to_owned())]);
+        let entry_doc = "A log entry: a timestamp, and the commands to apply at that time.";
+        let given = [("Nothing", empty_doc), ("Entry", entry_doc)];
+        let mut documentation = given.map(|(name, doc)| (name.to_owned(), doc.to_owned())).into();
         for folder in ["ledger/src", "replica/src/codec"] {
             read_documentation(&crates.join(folder), &mut documentation);
         }
