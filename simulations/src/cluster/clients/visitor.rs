@@ -37,23 +37,20 @@ pub async fn run_visitors(context: ClientContext, rng: ChaCha8Rng, until: Instan
 pub struct Visitor {
     context: ClientContext,
     rng: ChaCha8Rng,
-    /// The principal (author number) of the last visitor. Each visitor gets a new one.
-    last_principal: u64,
 }
 
 impl Visitor {
     /// Creates a generator that has sent no request yet.
-    pub fn new(context: ClientContext, mut rng: ChaCha8Rng) -> Self {
-        let last_principal =
-            u64::from(VISITOR_CLIENT_NUMBER) << 48 | u64::from(rng.random::<u16>()) << 24;
-        Self { context, rng, last_principal }
+    pub const fn new(context: ClientContext, rng: ChaCha8Rng) -> Self {
+        Self { context, rng }
     }
 
     /// Sends the next visitor's request to a node. Returns the response's revision, or `None` if
     /// there was no response.
     pub async fn send(&mut self, replica: &Replica, timeout: Duration) -> Option<Revision> {
-        self.last_principal += 1;
-        let visitor = self.last_principal;
+        // The checkers match grants to requests by principal (author number), so it must be unique.
+        let earlier_requests = self.context.recorder.history().requests.len() as u64;
+        let visitor = u64::from(VISITOR_CLIENT_NUMBER) << 48 | earlier_requests;
         let operation = Operation::Hold(random_hold(&mut self.rng));
         let ClientContext { recorder, trace, mesh, .. } = &self.context;
         let author = Author { principal: visitor, role: Role::Citizen };
