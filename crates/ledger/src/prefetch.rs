@@ -3,8 +3,9 @@
 //! Each pass follows one pointer for every item of a batch. Those loads are independent, so the CPU
 //! overlaps their cache misses instead of stalling on each in turn.
 
+use crate::collections::hint::hint;
 use crate::ledger::Ledger;
-use crate::model::{CommitmentId, Facility, FacilityId, PersonId, Place, ServiceId};
+use crate::model::{Agenda, CommitmentId, Facility, FacilityId, PersonId, Place, ServiceId};
 use crate::operations::command::{Command, Operation};
 use crate::state::State;
 use crate::state::consent::basis_index::BasisRecord;
@@ -21,25 +22,18 @@ impl Ledger {
     ) {
         let state = self.state();
         let ids = candidates.clone().map(|(service, _)| service);
-        let openings = state.availability.agenda_openings_of_many(ids.clone());
-        let services = state.services.get_many(ids.map(|id| id.0.into()));
-        let facilities = state.facilities.get_many(candidates.map(|(_, id)| id.0.into()));
-        for service in services {
-            black_box((service.intake, service.ward.is_some(), service.unreliability));
-            black_box(service.code.as_str().bytes().next());
+        let mut openings = state.availability.agenda_opening_lookups(ids.clone());
+        let mut services = state.services.lookups(ids.map(|id| id.0.into()));
+        let mut facilities = state.facilities.lookups(candidates.map(|(_, id)| id.0.into()));
+        while openings.step() | services.step() | facilities.step() {}
+        openings.finish().for_each(|openings| hint(&openings[..]));
+        services.finish().for_each(|service| hint(service.code.as_str()));
+        for Facility { profile, .. } in facilities.finish() {
+            hint(&*profile.zone);
+            hint(&*profile.name);
         }
-        for Facility { clues, profile, .. } in facilities {
-            black_box((*clues, profile.zone.bytes().next(), profile.name.bytes().next()));
-        }
-        let ids = openings.flat_map(|openings| openings.iter().take(agendas_each));
-        let agendas = state.agendas.get_many(ids.map(|(_, id)| id.0.into()));
-        let sessions = agendas.iter().filter_map(|agenda| agenda.sessions.0.as_ref());
-        for agenda in &agendas {
-            black_box((agenda.taken.live().len(), agenda.shape.start, agenda.blocked.len()));
-        }
-        black_box(sessions.clone().map(|sessions| sessions.list.len()).sum::<usize>());
-        black_box(sessions.filter_map(|sessions| Some(sessions.list.first()?.from)).max());
-        agendas.iter().for_each(|agenda| agenda.taken.prefetch());
+        let ids = openings.finish().flat_map(|openings| openings.iter().take(agendas_each));
+        prefetch_slots(state.agendas.lookups(ids.map(|(_, id)| id.0.into())).finish());
     }
 
     /// Prefetches what [`Ledger::conflicts_of`] reads for these commitments.
@@ -64,20 +58,20 @@ impl State {
             Place::Bed(id) => Some(id.0.into()),
             Place::Slot(_) => None,
         });
-        black_box(self.services.get_many(wards));
-        let agendas = self.agendas.get_many(places.filter_map(|place| match place {
+        let mut wards = self.services.lookups(wards);
+        let mut agendas = self.agendas.lookups(places.filter_map(|place| match place {
             Place::Bed(_) => None,
             Place::Slot(slot) => Some(slot.agenda.0.into()),
         }));
-        for agenda in &agendas {
-            black_box((agenda.taken.live().len(), agenda.shape.start, agenda.blocked.len()));
-        }
-        let services = agendas.iter().map(|agenda| agenda.service);
-        for openings in self.availability.agenda_openings_of_many(services.clone()) {
-            black_box(openings.first().copied());
-        }
-        self.availability.prefetch_earliest_openings(services);
-        agendas.iter().for_each(|agenda| agenda.taken.prefetch());
+        while wards.step() | agendas.step() {}
+        let agendas = agendas.finish();
+        let services = agendas.clone().map(|agenda| agenda.service);
+        self.availability.prefetch_earliest_openings(services.clone());
+        let mut openings = self.availability.agenda_opening_lookups(services);
+        openings.finish().for_each(|openings| hint(&openings[..]));
+        prefetch_slots(agendas.clone());
+        // A booking appends to this list.
+        agendas.filter_map(|agenda| agenda.taken.live().last()).for_each(hint);
     }
 
     fn prefetch_people(&self, people: impl Iterator<Item = PersonId> + Clone) {
@@ -91,6 +85,15 @@ impl State {
             }
         }
     }
+}
+
+/// Prefetches what a scan for these agendas' free slots reads: their sessions and counts.
+fn prefetch_slots<'a>(agendas: impl Iterator<Item = &'a Agenda> + Clone) {
+    let sessions = agendas.clone().filter_map(|agenda| agenda.sessions.0.as_deref());
+    sessions.clone().for_each(hint);
+    agendas.clone().for_each(|agenda| agenda.taken.prefetch_pointers());
+    sessions.for_each(|sessions| hint(&sessions.list[..]));
+    agendas.for_each(|agenda| agenda.taken.prefetch_counts());
 }
 
 /// Returns the place that a command will most likely take.

@@ -4,7 +4,7 @@
 use super::State;
 use super::opening_tree::{Opening, OpeningTree, Region};
 use crate::collections::derived::Derived;
-use crate::collections::persistent_array::PersistentArray;
+use crate::collections::persistent_array::{Lookups, PersistentArray};
 use crate::model::{
     Agenda, AgendaId, AvailabilitySummary, Moment, Position, ServiceClass, ServiceId, SlotId,
 };
@@ -24,7 +24,8 @@ const WORDS_PER_RECORD: u64 = 8;
 /// hour.
 const OPENINGS_PER_REFRESH_MAX: usize = 16;
 
-/// An agenda, and a lower bound for the start of its next free slot. Walk-in slots are ignored.
+/// An agenda, and a lower bound for the start of its next free slot. As in
+/// [`Agenda::first_available`], the slots for walk-ins and follow-ups do not count.
 pub type AgendaOpening = (Moment, AgendaId);
 
 /// A service's earliest opening, and where the service is listed in `AvailabilityIndex::by_region`.
@@ -83,19 +84,18 @@ impl AvailabilityIndex {
         self.agenda_openings.get(u64::from(id.0)).map_or(&[], |openings| openings)
     }
 
-    /// Returns the openings of those of these services that have any. It is faster than a lookup
-    /// for each.
-    pub fn agenda_openings_of_many(
+    /// Starts to look up the openings of these services' agendas.
+    pub fn agenda_opening_lookups(
         &self,
         ids: impl Iterator<Item = ServiceId>,
-    ) -> impl Iterator<Item = &[AgendaOpening]> {
-        let found = self.agenda_openings.get_many(ids.map(|id| id.0.into()));
-        found.into_iter().map(|openings| &openings[..])
+    ) -> Lookups<'_, Derived<Arc<[AgendaOpening]>>> {
+        self.agenda_openings.lookups(ids.map(|id| id.0.into()))
     }
 
-    /// Loads these services' earliest openings into the CPU cache.
+    /// Starts to load these services' earliest openings into the CPU cache.
     pub fn prefetch_earliest_openings(&self, ids: impl Iterator<Item = ServiceId>) {
-        core::hint::black_box(self.listings.get_many(ids.map(|id| id.0.into())));
+        let mut lookups = self.listings.lookups(ids.map(|id| id.0.into()));
+        while lookups.step() {}
     }
 
     /// Returns the region that contains all services of a class that may have a free slot.

@@ -3,6 +3,7 @@
 //! With it, a search finds a farther service with an earlier slot without visiting the services in
 //! between, however long their waits are.
 
+use crate::collections::hint::hint;
 use crate::model::{Moment, Position, ServiceId};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -51,7 +52,7 @@ struct Branch {
 /// are single services.
 #[derive(Clone, Copy, Debug)]
 pub struct Region<'a> {
-    /// A lower bound for the start of any free slot in the region. Walk-in slots are ignored.
+    /// A lower bound for the earliest opening of the region's services.
     pub opens: Moment,
     south_west: Position,
     /// The square's side is two to this power, in millionths of a degree.
@@ -168,6 +169,15 @@ impl<'a> Region<'a> {
         match self.contents {
             Contents::Service(id) => Some(id),
             Contents::Node(_) => None,
+        }
+    }
+
+    /// Starts to load what [`Self::parts`] reads into the CPU cache.
+    pub fn prefetch(&self) {
+        match self.contents {
+            Contents::Node(Node::Branch(branch)) => hint(&**branch),
+            Contents::Node(Node::Leaf(openings)) => hint(&openings[..]),
+            Contents::Service(_) => {}
         }
     }
 

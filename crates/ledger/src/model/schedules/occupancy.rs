@@ -1,5 +1,6 @@
 //! The occupancy of an agenda's slots. Empty slots use no memory.
 
+use crate::collections::hint::hint;
 use crate::model::CommitmentId;
 use alloc::vec::Vec;
 use triomphe::Arc;
@@ -35,11 +36,17 @@ impl Occupancy {
         &counts[counts.partition_point(|(slot, _)| *slot < index)..]
     }
 
-    /// Loads into the CPU cache the list ends that adding a commitment usually changes.
-    pub(crate) fn prefetch(&self) {
+    /// Starts to load the lists' pointers into the CPU cache.
+    pub(crate) fn prefetch_pointers(&self) {
         if let Some(lists) = &self.0 {
-            let counts = [lists.counts.first().copied(), lists.counts.last().copied()];
-            core::hint::black_box((lists.live.last().copied(), counts));
+            hint(&**lists);
+        }
+    }
+
+    /// Starts to load the counts into the CPU cache.
+    pub(crate) fn prefetch_counts(&self) {
+        if let Some(lists) = &self.0 {
+            hint(&lists.counts[..]);
         }
     }
 

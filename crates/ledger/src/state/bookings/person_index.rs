@@ -4,10 +4,10 @@
 //! booking reads one bucket, rarely allocates, and never waits for the table to be rebuilt.
 
 use crate::collections::derived::Derived;
+use crate::collections::hint::hint;
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::record_hash;
 use crate::model::{CommitmentId, PersonId};
-use core::hint::black_box;
 use smallvec::SmallVec;
 
 /// The average number of entries per bucket above which the table grows.
@@ -53,12 +53,10 @@ impl CommitmentsByPerson {
             .map(OwnedCommitment::commitment)
     }
 
-    /// Loads these people's entries into the CPU cache.
+    /// Starts to load these people's entries into the CPU cache.
     pub fn prefetch(&self, people: impl Iterator<Item = PersonId>) {
         let numbers = people.map(|person| self.bucket_number(hash_of(person)));
-        for bucket in self.buckets.get_many(numbers) {
-            black_box([bucket.first().copied(), bucket.last().copied()]);
-        }
+        self.buckets.lookups(numbers).finish().for_each(|bucket| hint(&bucket[..]));
     }
 
     pub fn contains(&self, person: PersonId, id: CommitmentId) -> bool {

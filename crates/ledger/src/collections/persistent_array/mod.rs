@@ -2,17 +2,17 @@
 //! The published view, the checkpoint and the working state are clones of one another, so readers
 //! and the writer never block each other.
 
+mod lookups;
+
+pub(crate) use lookups::Lookups;
+
 use crate::digest::{Digest, Digestible, record_hash};
-use alloc::vec::Vec;
 use triomphe::Arc;
 
 /// Children per branch. The number is small because copying a branch updates each child's reference
 /// count, and each update may miss the CPU cache. Reads therefore traverse more levels, but the
 /// upper levels stay cached.
 const BRANCH_WIDTH: usize = 16;
-
-/// The number of lookups that [`PersistentArray::get_many`] makes without reallocating.
-const PATHS_TYPICAL: usize = 32;
 
 const _: () = assert!(BRANCH_WIDTH.is_power_of_two());
 
@@ -107,27 +107,6 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
                 Node::Leaf(records) => return records[index_in_leaf::<LEAF>(number)].as_ref(),
             }
         }
-    }
-
-    /// Returns the records that exist at these indexes, in the same order. It descends one level at
-    /// a time for all of them, so that their cache misses overlap.
-    pub fn get_many(&self, numbers: impl Iterator<Item = u64>) -> Vec<&T> {
-        let Some(root) = &self.root else { return Vec::new() };
-        let mut paths = Vec::with_capacity(PATHS_TYPICAL);
-        let held = numbers.filter(|number| overflow_bits::<LEAF>(*number, self.height) == 0);
-        paths.extend(held.map(|number| (number, Some(root))));
-        for height in (1..=self.height).rev() {
-            for (number, node) in &mut paths {
-                if let Some(Node::Branch(children)) = node {
-                    *node = children[child_index::<LEAF>(*number, height)].as_ref();
-                }
-            }
-        }
-        let records = paths.into_iter().filter_map(|(number, node)| match node? {
-            Node::Leaf(records) => records[index_in_leaf::<LEAF>(number)].as_ref(),
-            Node::Branch(_) => None,
-        });
-        records.collect()
     }
 
     /// Inserts a record at an unused index.
@@ -342,6 +321,7 @@ mod tests {
     use super::*;
     use alloc::collections::BTreeMap;
     use alloc::collections::btree_map::Entry;
+    use alloc::vec::Vec;
     use proptest::prelude::*;
 
     #[derive(Clone, Debug)]
@@ -397,7 +377,7 @@ mod tests {
                 prop_assert_eq!(listed, map.iter().map(|(n, v)| (*n, *v)).collect::<Vec<_>>());
                 let numbers = || map.keys().rev().copied().chain([0, 599, 1 << 40, u64::MAX]);
                 let expected: Vec<_> = numbers().filter_map(|n| map.get(&n)).collect();
-                prop_assert_eq!(array.get_many(numbers()), expected);
+                prop_assert_eq!(Vec::from_iter(array.lookups(numbers()).finish()), expected);
                 for from in [1, 17, 513, 20_000] {
                     let first = array.iter_from(from).next().map(|(n, _)| n);
                     prop_assert_eq!(first, map.range(from..).next().map(|(n, _)| *n));
