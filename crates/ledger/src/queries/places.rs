@@ -84,7 +84,7 @@ impl Ledger {
     }
 
     /// Returns a lower bound for the start of a service's next free slot, without scanning its
-    /// agendas. The actual slot may be later. Walk-in slots are ignored.
+    /// agendas. The actual slot may be later. Slots for walk-ins and follow-ups are ignored.
     #[must_use]
     pub fn earliest_opening(&self, id: ServiceId) -> Moment {
         self.state().availability.earliest_opening(id)
@@ -97,9 +97,10 @@ impl Ledger {
         id: ServiceId,
         booker: Booker,
     ) -> impl Iterator<Item = AgendaOpening> + Clone + use<'_> {
-        // The index ignores walk-in slots, which the facility's own counter can book.
+        // The index ignores some slots that follow-ups and the facility's own counter can book.
         let is_own = |counter| self.service(id).is_some_and(|service| service.facility == counter);
-        let latest = if booker.counter.is_some_and(is_own) { Moment::ZERO } else { Moment::MAX };
+        let is_unbounded = booker.is_follow_up || booker.counter.is_some_and(is_own);
+        let latest = if is_unbounded { Moment::ZERO } else { Moment::MAX };
         let openings = self.state().availability.agenda_openings(id).iter();
         openings.map(move |(opens, agenda)| (latest.min(*opens), *agenda))
     }

@@ -129,10 +129,10 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Returns a lower bound for the start of a service's next free slot. The stored bound ignores
-    /// walk-in slots, so this returns `Moment::ZERO` (no bound) if the requester works at the
-    /// facility's own counter and can book those slots.
+    /// the slots for walk-ins and follow-ups, so this returns `Moment::ZERO` (no bound) if the
+    /// requester can book those.
     pub fn earliest_opening(&self, service: ServiceId, at: FacilityId) -> Moment {
-        if self.query.booker.counter == Some(at) {
+        if self.query.booker.counter == Some(at) || self.query.booker.is_follow_up {
             Moment::ZERO
         } else {
             self.view.earliest_opening(service)

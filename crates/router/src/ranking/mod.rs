@@ -188,7 +188,6 @@ impl<'a> Search<'a> {
     /// then returns `None`. For appointments it stops earlier, once it has enough candidates, and
     /// returns the squared distance from which no service has been considered.
     fn consider_nearest<'b>(&mut self, steps: &mut impl Iterator<Item = Step<'b>>) -> Option<f64> {
-        let is_appointment = matches!(self.evaluator.query.need.kind, NeedKind::Slot { .. });
         let mut ahead = VecDeque::with_capacity(READ_AHEAD_STEPS);
         let mut considered = f64::NEG_INFINITY;
         while let Some((squared, found)) = self.next_step(&mut ahead, steps) {
@@ -200,7 +199,7 @@ impl<'a> Search<'a> {
                 break;
             }
             // Finish the services at one distance first, so that each is in exactly one stage.
-            if is_appointment && self.best.len() >= self.limit && squared > considered {
+            if self.has_second_stage() && self.best.len() >= self.limit && squared > considered {
                 return Some(squared);
             }
             if let Some((entry, load)) = found {
@@ -221,7 +220,6 @@ impl<'a> Search<'a> {
         if ahead.is_empty() {
             ahead.extend(remaining.take(READ_AHEAD_STEPS));
             let found = ahead.iter().filter_map(|(squared, found)| Some((*squared, (*found)?)));
-            let Evaluator { view, query, .. } = self.evaluator;
             let promising = found.filter(|(squared, (_, load))| {
                 !self.is_outranked(|evaluator| {
                     let metres = Some(sphere::chord_squared_to_metres(*squared));
@@ -230,11 +228,10 @@ impl<'a> Search<'a> {
             });
             let mut ids = Vec::with_capacity(self.limit);
             // Once a search for appointments has enough candidates, `search_sooner` takes over.
-            let is_bed = matches!(query.need.kind, NeedKind::Bed { .. });
-            let wanted = if is_bed { self.limit } else { self.limit - self.best.len() };
+            let wanted = self.limit - if self.has_second_stage() { self.best.len() } else { 0 };
             ids.extend(promising.take(wanted).map(|(_, (at, _))| (at.service, at.facility)));
             if !ids.is_empty() {
-                view.prefetch(ids.into_iter(), 1);
+                self.evaluator.view.prefetch(ids.into_iter(), 1);
             }
         }
         ahead.pop_front()
@@ -289,8 +286,7 @@ impl<'a> Search<'a> {
         Prefilter { view: self.evaluator.view, query: self.evaluator.query }
     }
 
-    /// Evaluates a service and adds it to the best candidates if it ranks among them. Skips reading
-    /// the service's record if a lower bound of its cost already rules it out.
+    /// Evaluates a service, unless a lower bound of its cost already rules it out.
     fn consider_service(
         &mut self,
         entry: &IndexedService,
@@ -302,6 +298,11 @@ impl<'a> Search<'a> {
         }) {
             return;
         }
+        self.evaluate_service(entry, metres);
+    }
+
+    /// Evaluates a service and adds it to the best candidates if it ranks among them.
+    fn evaluate_service(&mut self, entry: &IndexedService, metres: Option<u32>) {
         match self.evaluator.evaluate(entry, metres) {
             Err(reason) => self.excluded.add(reason, 1),
             Ok(candidate) => {

@@ -11,7 +11,7 @@ use super::Search;
 use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::geo::sphere::{self, Point};
 use ledger::Region;
-use ledger::model::{Position, ServiceId};
+use ledger::model::{NeedKind, Position, ServiceId};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -30,6 +30,12 @@ struct RegionQueue<'a> {
 }
 
 impl<'a> Search<'a> {
+    /// Whether the search has this stage. The regions' openings ignore the slots for follow-ups.
+    pub(super) const fn has_second_stage(&self) -> bool {
+        let query = self.evaluator.query;
+        matches!(query.need.kind, NeedKind::Slot { .. }) && !query.booker.is_follow_up
+    }
+
     /// Considers every service that could still rank among the best, and whose squared chord
     /// distance from `near` is at least `unvisited`.
     pub(super) fn search_sooner(&mut self, index: &ServiceIndex, near: Position, unvisited: f64) {
@@ -39,11 +45,13 @@ impl<'a> Search<'a> {
             let is_unvisited = |entry: &&IndexedService| entry.squared_from(&from) >= unvisited;
             index.service(id).filter(|entry| entry.kind.class() == class).filter(is_unvisited)
         };
-        // Regions ignore walk-in slots, which a requester can book at their own facility's counter.
+        // Regions ignore some slots that a requester can book at their own facility's counter.
         let counter = query.booker.counter;
         let own = counter.and_then(|id| view.facility(id)).into_iter();
         for (_, id) in own.flat_map(|facility| facility.services.iter()) {
-            self.consider_entries(unvisited_entry(*id).as_slice(), &from);
+            if let Some(entry) = unvisited_entry(*id) {
+                self.consider_entry(0, entry, &from);
+            }
         }
         let mut queue = RegionQueue {
             near,
@@ -55,20 +63,20 @@ impl<'a> Search<'a> {
         self.enqueue(&mut queue, view.openings_by_region(class).into_iter());
         loop {
             let services = std::iter::from_fn(|| self.next_service(&mut queue));
-            let new = services.filter(|id| self.best.iter().all(|best| best.service != *id));
-            let entries = new.filter_map(unvisited_entry);
-            let others = entries.filter(|entry| Some(entry.facility) != counter);
+            let new = services.filter(|(_, id)| self.best.iter().all(|best| best.service != *id));
+            let entries = new.filter_map(|(cost, id)| Some((cost, unvisited_entry(id)?)));
+            let others = entries.filter(|(_, entry)| Some(entry.facility) != counter);
             let batch: Vec<_> = others.take(self.limit).collect();
             if batch.is_empty() {
                 return;
             }
-            view.prefetch(batch.iter().map(|entry| (entry.service, entry.facility)), 1);
-            self.consider_entries(&batch, &from);
+            view.prefetch(batch.iter().map(|(_, entry)| (entry.service, entry.facility)), 1);
+            batch.into_iter().for_each(|(cost, entry)| self.consider_entry(cost, entry, &from));
         }
     }
 
-    /// Returns the service with the lowest possible cost, unless that is too high.
-    fn next_service(&self, queue: &mut RegionQueue<'a>) -> Option<ServiceId> {
+    /// Returns the lowest possible cost and its service, unless that cost is too high.
+    fn next_service(&self, queue: &mut RegionQueue<'a>) -> Option<(u32, ServiceId)> {
         loop {
             let Reverse((cost, at)) = queue.order.pop()?;
             if self.is_outranked(|_| cost) {
@@ -76,7 +84,7 @@ impl<'a> Search<'a> {
             }
             let region = queue.regions[at];
             match region.service() {
-                Some(id) => return Some(id),
+                Some(id) => return Some((cost, id)),
                 None => self.enqueue(queue, region.parts()),
             }
         }
@@ -88,22 +96,23 @@ impl<'a> Search<'a> {
             let metres = metres.max(queue.visited_metres);
             let cost = self.evaluator.min_cost(Some(metres), 0, region.opens.max(self.earliest()));
             if !self.is_outranked(|_| cost) && !self.is_too_far(metres) {
+                region.prefetch();
                 queue.order.push(Reverse((cost, queue.regions.len())));
                 queue.regions.push(region);
             }
         });
     }
 
-    /// Considers the services that pass the prefilter. It does not count the others, because the
-    /// outward search counts those that are nearer than the farthest candidate.
-    fn consider_entries(&mut self, entries: &[&IndexedService], from: &Point) {
-        for entry in entries {
-            let metres = entry.metres_from(from);
-            if let Ok(load) = self.prefilter().check(entry)
-                && !self.is_too_far(metres)
-            {
-                self.consider_service(entry, Some(metres), load);
-            }
+    /// Evaluates a service whose cost is at least `min_cost`, if it passes the prefilter. A service
+    /// that fails is not counted, because the outward search counts those that are nearer than the
+    /// farthest candidate.
+    fn consider_entry(&mut self, min_cost: u32, entry: &IndexedService, from: &Point) {
+        let metres = entry.metres_from(from);
+        if !self.is_outranked(|_| min_cost)
+            && !self.is_too_far(metres)
+            && self.prefilter().check(entry).is_ok()
+        {
+            self.evaluate_service(entry, Some(metres));
         }
     }
 }

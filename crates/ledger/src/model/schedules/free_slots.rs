@@ -77,13 +77,14 @@ impl Agenda {
         start.clamp(slots.start, slots.end)..slots.end
     }
 
-    /// Returns the start of the first available slot in `from..before`. Slots reserved for walk-in
-    /// patients are ignored, because they cannot be booked ahead and so look free even at a fully
-    /// booked clinic.
+    /// Returns the start of the first available slot in `from..before`. Slots reserved for walk-ins
+    /// and follow-ups are ignored. Hardly any search may offer them, so they stay free at a clinic
+    /// that is otherwise fully booked.
     #[must_use]
     pub fn first_available(&self, from: Moment, before: Moment) -> Option<Moment> {
         let mut slots = self.scan(from, before, |session| {
-            session.and_then(|(session, seconds)| session.quota_at(seconds)) != Some(Quota::WalkIn)
+            let quota = session.and_then(|(session, seconds)| session.quota_at(seconds));
+            !matches!(quota, Some(Quota::WalkIn | Quota::FollowUp))
         });
         slots.next().map(|(_, start, _)| start)
     }

@@ -6,17 +6,18 @@ use super::{services, slot_query};
 use crate::{Exclusion, Query, ServiceIndex, rank};
 use ledger::Operation;
 use ledger::model::{
-    AgendaShape, Booker, FacilityId, Moment, Position, ServiceId, ServiceKind, Specialty,
+    AddedField, AgendaShape, Booker, FacilityId, FeatureLevel, Horizon, Moment, Position, Quotas,
+    ServiceId, ServiceKind, Session, Sessions, Specialty, Timetable,
 };
-use ledger::operations::{PublishAgenda, PutFacility};
+use ledger::operations::{PublishAgenda, PutFacility, PutSchedule, RaiseLevel};
 use proptest::prelude::*;
+use std::sync::Arc;
 
 const DAY: u64 = 86_400;
 
-/// Adds a clinic that has two slots, the first of them this many seconds after `START`.
-fn add_clinic(world: &mut World, kilometres: i32, wait_seconds: u64) -> ServiceId {
-    let service = world.facility(kilometres, ServiceKind::Outpatient(Specialty(8)), "IMB");
-    let shape = AgendaShape {
+/// Returns two slots, the first of them this many seconds after `START`.
+fn two_slots(wait_seconds: u64) -> AgendaShape {
+    AgendaShape {
         start: START.plus_seconds(wait_seconds),
         step_seconds: 7_200,
         length_seconds: 1_200,
@@ -24,7 +25,13 @@ fn add_clinic(world: &mut World, kilometres: i32, wait_seconds: u64) -> ServiceI
         row_seconds: 0,
         rows: 1,
         capacity: 1,
-    };
+    }
+}
+
+/// Adds a clinic that has [`two_slots`].
+fn add_clinic(world: &mut World, kilometres: i32, wait_seconds: u64) -> ServiceId {
+    let service = world.facility(kilometres, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    let shape = two_slots(wait_seconds);
     world.apply_ok(Operation::PublishAgenda(PublishAgenda { service, shape }));
     service
 }
@@ -57,6 +64,45 @@ fn farther_clinic_with_shorter_wait_wins_and_nearer_exclusions_are_counted() {
     assert_eq!(services(&ranking), [sooner]);
     assert_eq!(ranking.excluded.iter().collect::<Vec<_>>(), [(Exclusion::NoSlots, 1)]);
     assert_eq!(services(&world.rank(&Query { radius_metres: 59_000, ..best_one() })), [nearest]);
+}
+
+/// Follow-up slots stay free at a clinic that is otherwise full. If they counted as its opening,
+/// every search would evaluate that clinic.
+#[test]
+fn follow_up_slot_is_no_opening_but_is_offered_to_those_who_may_book_it() {
+    let mut world = World::new();
+    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
+    let nearest = add_clinic(&mut world, 1, 10 * DAY);
+    add_clinic(&mut world, 2, 10 * DAY);
+    let service = world.facility(20, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    let one_slot = |day| AgendaShape { columns: 1, ..two_slots(day * DAY) };
+    let session = Session {
+        from: one_slot(1).start,
+        until: one_slot(1).end(),
+        step_seconds: one_slot(1).step_seconds,
+        quotas: Quotas { follow_up: 1, ..Quotas::default() },
+        weekly: AddedField(None),
+        practitioner: AddedField(None),
+    };
+    let horizon = Horizon { until: Moment::MAX, ..Horizon::default() };
+    world.apply_ok(Operation::PutSchedule(PutSchedule {
+        service,
+        timetable: Arc::new(Timetable { horizon, ..Timetable::default() }),
+        shapes: vec![one_slot(1), one_slot(30)],
+        sessions: AddedField(Some(Sessions { list: vec![session], overbooking: 0 })),
+        practitioners: AddedField(None),
+        allow_stranding: false,
+    }));
+    assert_eq!(world.ledger.earliest_opening(service), one_slot(30).start);
+    let best_for = |booker| {
+        let best = world.rank(&Query { booker, ..best_one() }).candidates[0];
+        (best.service, u64::from(best.cost_inputs.wait_seconds) / DAY)
+    };
+    let counter = world.ledger.service(service).map(|service| service.facility);
+    assert_eq!(best_for(Booker::default()), (nearest, 10));
+    assert_eq!(best_for(Booker { counter, ..Booker::default() }), (service, 1));
+    assert_eq!(best_for(Booker { is_follow_up: true, ..Booker::default() }), (service, 1));
+    assert_eq!(world.ledger.find_violation(), None);
 }
 
 #[test]
