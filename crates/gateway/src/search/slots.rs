@@ -2,6 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::limits::PAGE_SIZE_MAX;
+use calendar::limits::PATTERN_DAYS_MAX;
 use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
 use ledger::View;
 use ledger::model::{Agenda, AgendaId, Author, Booker, Moment, Place, Service, ServiceId, SlotId};
@@ -102,9 +103,12 @@ impl TimePreference for HoursFilter {
         {
             return Arc::clone(result);
         }
-        let result = Zone::parse(zone).map(|zone| self.hours.intervals(zone, earliest, latest));
-        let result: Arc<[_]> =
-            result.into_iter().flatten().map(|entry| (entry.from, entry.until)).collect();
+        let mut result = Vec::with_capacity(PATTERN_DAYS_MAX.into());
+        if let Ok(zone) = Zone::parse(zone) {
+            let days = self.hours.intervals(zone, earliest, latest);
+            days.for_each(|day| result.push((day.from, day.until)));
+        }
+        let result: Arc<[_]> = result.into();
         cache.push((zone.to_owned(), window, Arc::clone(&result)));
         result
     }
