@@ -42,6 +42,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// so an unthrottled catch-up would take CPU from bookings. The resulting sixteenth of a core is
 /// more than enough for the country's 1,000 events per second.
 const SLEEP_TO_WORK_RATIO: u32 = 15;
+/// The same ratio on a quiet node, so that a backlog or a rebuild takes minutes instead of hours.
+const QUIET_SLEEP_TO_WORK_RATIO: u32 = 1;
+/// A node is quiet once it has needed more than [`QUIET_PERIOD`] to apply this many commands.
+const BUSY_COMMANDS: u64 = 1_000;
+const QUIET_PERIOD: Duration = Duration::from_secs(10);
 /// The delay after a failed step.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 
@@ -84,6 +89,24 @@ pub(crate) struct IndexScheduler {
     pub failures: TaskFailures,
 }
 
+/// Tracks whether the node is busy with commands, to decide how long the indexer sleeps.
+struct Throttle {
+    /// When the node last completed [`BUSY_COMMANDS`] commands, and its revision then.
+    busy_at: (Instant, u64),
+}
+
+impl Throttle {
+    /// Returns how many times as long as it worked the indexer must sleep, given the node's current
+    /// revision.
+    fn sleep_ratio(&mut self, now: Instant, revision: u64) -> u32 {
+        if revision.saturating_sub(self.busy_at.1) >= BUSY_COMMANDS {
+            self.busy_at = (now, revision);
+        }
+        let is_quiet = now.duration_since(self.busy_at.0) > QUIET_PERIOD;
+        if is_quiet { QUIET_SLEEP_TO_WORK_RATIO } else { SLEEP_TO_WORK_RATIO }
+    }
+}
+
 /// The error returned when the node is stopping.
 struct Stopping;
 
@@ -91,8 +114,11 @@ impl IndexScheduler {
     /// Requests steps until the node stops.
     pub async fn drive(self, mut stopping: watch::Receiver<bool>) {
         let mut retention_due = Instant::now();
+        let mut throttle = Throttle { busy_at: (Instant::now(), 0) };
         loop {
-            let Ok(delay) = self.run_step(&mut retention_due).await else { return };
+            let revision = self.published.position().revision.0;
+            let sleep_ratio = throttle.sleep_ratio(Instant::now(), revision);
+            let Ok(delay) = self.run_step(&mut retention_due, sleep_ratio).await else { return };
             tokio::select! {
                 () = tokio::time::sleep(delay) => {}
                 _ = stopping.wait_for(|stopping| *stopping) => return,
@@ -101,11 +127,14 @@ impl IndexScheduler {
     }
 
     /// Performs one step and returns the time to sleep after it.
-    async fn run_step(&self, retention_due: &mut Instant) -> Result<Duration, Stopping> {
+    async fn run_step(
+        &self,
+        retention_due: &mut Instant,
+        sleep_ratio: u32,
+    ) -> Result<Duration, Stopping> {
         let started = Instant::now();
-        let delay = |events: usize| {
-            self.rate.sleep_after(events).max(started.elapsed() * SLEEP_TO_WORK_RATIO)
-        };
+        let delay =
+            |events: usize| self.rate.sleep_after(events).max(started.elapsed() * sleep_ratio);
         let Some(step) = self.call(Request::Step).await? else { return Ok(RETRY_DELAY) };
         if step.revisions_behind > 0 {
             return Ok(delay(step.events));
@@ -153,5 +182,25 @@ impl IndexScheduler {
         // the failure.
         let Ok(result) = response.await else { return Ok(None) };
         Ok(result.inspect_err(|error| self.failures.record(TASK_NAME, "", error)).ok())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn indexer_speeds_up_only_while_few_commands_arrive() {
+        let start = Instant::now();
+        let mut throttle = Throttle { busy_at: (start, 0) };
+        let mut ratio_at = |seconds, revision| {
+            throttle.sleep_ratio(start + Duration::from_secs(seconds), revision)
+        };
+        for second in 0..30 {
+            assert_eq!(ratio_at(second, second * 330), SLEEP_TO_WORK_RATIO, "second {second}");
+        }
+        assert_eq!(ratio_at(35, 9_600), SLEEP_TO_WORK_RATIO);
+        assert_eq!(ratio_at(45, 9_700), QUIET_SLEEP_TO_WORK_RATIO);
+        assert_eq!(ratio_at(46, 11_000), SLEEP_TO_WORK_RATIO);
     }
 }
