@@ -360,6 +360,9 @@ pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
     ];
     let mut metrics: BTreeMap<String, String> =
         metrics.map(|(name, value)| (name.to_owned(), value)).into();
+    if let Some(revision) = status.indexed_revision {
+        metrics.insert("history.revision".to_owned(), revision.0.to_string());
+    }
     if let Some(attestation) = &gateway.settings.attestation {
         let key = audit::to_hex(&attestation.signer.public_key());
         metrics.insert("signing.key".to_owned(), key);

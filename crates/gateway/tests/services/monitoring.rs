@@ -1,5 +1,6 @@
 //! Health checks and metrics of an in-process cluster.
 
+use crate::schedules::eventually;
 use crate::world::{World, book, ward};
 use gateway::{BackupProgress, ReloadStatus, Settings};
 use ledger::model::Moment;
@@ -29,6 +30,20 @@ async fn wait_for_condition(world: &World, condition: &str, holds: bool) -> Vec<
     };
     let problems = tokio::time::timeout(Duration::from_secs(60), poll).await;
     problems.unwrap_or_else(|_| panic!("{condition} did not become {holds}"))
+}
+
+#[tokio::test]
+async fn status_reports_how_far_the_history_is_indexed() {
+    let world = World::new(1).await;
+    world.hospital("OCIMB000011", 10).await;
+    let revision = world.nodes[0].replica.status().revision.0;
+    let has_caught_up = async || {
+        let status = world.cluster().await.get_status(v1::GetStatusRequest {}).await.ok()?;
+        let status = status.into_inner();
+        let indexed: u64 = status.figures.get("history.revision")?.parse().expect("a number");
+        (indexed >= revision).then_some(indexed)
+    };
+    assert!(eventually(has_caught_up).await <= world.nodes[0].replica.status().revision.0);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
