@@ -9,7 +9,8 @@ use super::search::run_on_one_thread;
 use super::test_bed::TestBed;
 use super::visitors::{SEARCHES_PER_BOOKING, Visitors};
 use crate::arguments::AppointmentArgs;
-use demo::DemoError;
+use demo::bootstrap::wait_for_server;
+use demo::{Connections, DemoError};
 use ledger::model::Moment;
 use serde_json::json;
 use std::sync::Arc;
@@ -24,6 +25,12 @@ const ECHO_DURATION_MAX: Duration = Duration::from_secs(2);
 /// The time that the servers may need to index the events of one facility's setup.
 const INDEXING_PER_FACILITY: Duration = Duration::from_millis(20);
 
+/// How often the servers are asked how far they have indexed.
+const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// How long the servers must then be idle.
+const IDLE_INTERVAL: Duration = Duration::from_secs(5);
+
 impl TestBed {
     /// Benchmarks the 8:00 peak of searches and bookings. `booked` is the number of bookings that
     /// the cluster already has.
@@ -37,11 +44,14 @@ impl TestBed {
         let (duration, addresses) = (args.size.seconds, self.addresses.clone());
         // The setup wrote days' worth of events within seconds. Let the servers index them first.
         let timeout = processes::IDLE_TIMEOUT + INDEXING_PER_FACILITY * args.size.facilities;
-        let started_idle =
-            processes::wait_until_idle(&self.servers, Duration::from_secs(5), timeout).await;
-        let (first, alone) = (addresses[..1].to_vec(), Visitors::new(&places, now, 1));
+        let is_indexed = tokio::time::timeout(timeout, self.wait_until_indexed()).await;
+        let is_idle =
+            processes::wait_until_idle(&self.servers, IDLE_INTERVAL, processes::IDLE_TIMEOUT);
+        let started_idle = is_indexed.ok().transpose()?.is_some() && is_idle.await;
+        // This also makes every server build its search index, before its CPU time is counted.
+        let (all, alone) = (addresses.clone(), Visitors::new(&places, now, 1));
         let [alone, _] = run_on_one_thread(async move || {
-            alone.without_bookings().run_closed_loop(&first, 1, duration).await
+            alone.without_bookings().run_closed_loop(&all, 1, duration).await
         })
         .await?;
         report(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
@@ -61,6 +71,22 @@ impl TestBed {
         });
         report(&searches.to_json("rush-search", &parameters));
         report(&bookings.to_json("rush-booking", &parameters));
+        Ok(())
+    }
+
+    /// Waits until every server's history index has reached that server's revision.
+    async fn wait_until_indexed(&self) -> Result<(), DemoError> {
+        let connections = Connections::new(&self.addresses, 1)?;
+        for server in 0..self.addresses.len() {
+            loop {
+                let status = wait_for_server(&connections.channel(server), true).await?;
+                let indexed = status.figures.get("history.revision");
+                if indexed.and_then(|text| text.parse().ok()) >= Some(status.revision) {
+                    break;
+                }
+                tokio::time::sleep(INDEX_POLL_INTERVAL).await;
+            }
+        }
         Ok(())
     }
 }
