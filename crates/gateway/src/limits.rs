@@ -362,6 +362,10 @@ pub const OCCUPANCY_CACHE_AGE: Duration = Duration::from_secs(1);
 /// How often a node checks whether a sample of the bed totals is due.
 pub const OCCUPANCY_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
+/// How often it checks once no ward has reported for this long, as in a cluster that only books
+/// appointments. Each of those checks scans every facility.
+pub const OCCUPANCY_IDLE_POLL_INTERVAL: Duration = Duration::from_secs(60);
+
 /// The maximum staleness at which a node still samples bed occupancy. Sampling therefore continues
 /// during a leader election, but stops during a long network partition.
 pub const OCCUPANCY_STALENESS_MAX: Duration = Duration::from_secs(60);

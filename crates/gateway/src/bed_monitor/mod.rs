@@ -2,7 +2,10 @@
 
 pub(crate) mod snapshot;
 
-use crate::limits::{OCCUPANCY_CACHE_AGE, OCCUPANCY_POLL_INTERVAL, OCCUPANCY_STALENESS_MAX};
+use crate::limits::{
+    OCCUPANCY_CACHE_AGE, OCCUPANCY_IDLE_POLL_INTERVAL, OCCUPANCY_POLL_INTERVAL,
+    OCCUPANCY_STALENESS_MAX,
+};
 use ledger::View;
 use ledger::model::Moment;
 use occupancy::History;
@@ -10,6 +13,7 @@ use replica::{Clock, Instant, Replica};
 use snapshot::Snapshot;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 use tokio::task::spawn_blocking;
 
 /// The sampling task's name in logs and failure reports.
@@ -53,8 +57,11 @@ impl BedMonitor {
         if let Some(directory) = data.map(PathBuf::from) {
             self.publish(Arc::new(run_blocking(move || load(&directory)).await));
         }
+        let mut time_without_reports = Duration::ZERO;
         loop {
-            tokio::time::sleep(OCCUPANCY_POLL_INTERVAL).await;
+            let is_idle = time_without_reports >= OCCUPANCY_IDLE_POLL_INTERVAL;
+            let wait = if is_idle { OCCUPANCY_IDLE_POLL_INTERVAL } else { OCCUPANCY_POLL_INTERVAL };
+            tokio::time::sleep(wait).await;
             let (now, mut history) = (clock.now(), self.history());
             let is_current = replica.staleness().is_some_and(|age| age < OCCUPANCY_STALENESS_MAX);
             if !is_current || !history.is_due(now.seconds()) {
@@ -62,8 +69,10 @@ impl BedMonitor {
             }
             let snapshot = self.snapshot(&replica.view(), now, true).await;
             if snapshot.wards.iter().all(|ward| ward.totals.beds.reporting == 0) {
+                time_without_reports += wait;
                 continue;
             }
+            time_without_reports = Duration::ZERO;
             let directory = data.map(PathBuf::from);
             let (history, saved) = run_blocking(move || {
                 let wards = snapshot.wards.iter();
