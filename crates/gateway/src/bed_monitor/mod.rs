@@ -28,12 +28,14 @@ pub(crate) struct BedMonitor {
 
 impl BedMonitor {
     /// Returns a recent snapshot of all wards' beds. Concurrent callers share one scan of the
-    /// wards. If `is_exact`, the snapshot is at least as new as `view`.
-    pub async fn snapshot(&self, view: &View, now: Moment, is_exact: bool) -> Arc<Snapshot> {
+    /// wards. The snapshot is at least as new as `view`, or lacks only changes that are younger
+    /// than `age_max`.
+    pub async fn snapshot(&self, view: &View, now: Moment, age_max: Duration) -> Arc<Snapshot> {
+        let age = |time: Moment| Duration::from_micros(now.micros().saturating_sub(time.micros()));
         let mut latest = self.latest.lock().await;
         if let Some((taken_at, snapshot)) = &*latest
             && taken_at.elapsed() < OCCUPANCY_CACHE_AGE
-            && (!is_exact || snapshot.revision >= view.revision())
+            && (snapshot.revision >= view.revision() || age(snapshot.revision_time) < age_max)
         {
             return Arc::clone(snapshot);
         }
@@ -67,7 +69,7 @@ impl BedMonitor {
             if !is_current || !history.is_due(now.seconds()) {
                 continue;
             }
-            let snapshot = self.snapshot(&replica.view(), now, true).await;
+            let snapshot = self.snapshot(&replica.view(), now, Duration::ZERO).await;
             if snapshot.wards.iter().all(|ward| ward.totals.beds.reporting == 0) {
                 time_without_reports += wait;
                 continue;

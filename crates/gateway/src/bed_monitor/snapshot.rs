@@ -73,6 +73,8 @@ pub(crate) struct WardRow {
 pub(crate) struct Snapshot {
     /// The revision that was read.
     pub revision: Revision,
+    /// The timestamp of that revision's log entry. Every change that the snapshot lacks is later.
+    pub revision_time: Moment,
     /// When the snapshot was taken.
     pub time: Moment,
     /// The open wards of open facilities.
@@ -114,7 +116,8 @@ impl Snapshot {
         let searching = count_referrals(view, [Stage::Requested, Stage::Searching, Stage::Offered]);
         let travelling =
             count_referrals(view, [Stage::Accepted, Stage::TransportArranged, Stage::Departed]);
-        Self { revision: view.revision(), time: now, wards, clinics, searching, travelling }
+        let (revision, revision_time) = (view.revision(), view.moment());
+        Self { revision, revision_time, time: now, wards, clinics, searching, travelling }
     }
 }
 

@@ -6,6 +6,7 @@ use gateway::Settings;
 use occupancy::limits::DAY_SECONDS;
 use occupancy::{Beds, History};
 use std::path::Path;
+use std::time::Duration;
 use tonic::{Code, Status};
 use wire::v1;
 use wire::v1::occupancy_service_client::OccupancyServiceClient;
@@ -80,6 +81,22 @@ async fn totals_count_neither_reserved_nor_unreported_beds_as_free() {
     let default = v1::GetOccupancyRequest { area: 0, ..request("") };
     let intensive = get(&world, default).await.expect("read the default area");
     assert_eq!((intensive.states.len(), intensive.areas.len()), (0, 1));
+}
+
+#[tokio::test]
+async fn cached_totals_are_no_older_than_the_requested_staleness() {
+    let world = World::new(1).await;
+    world.hospital(OAXACA, 10).await;
+    let staleness = Duration::from_millis(200);
+    let want = Some(v1::consistency::Want::MaxStaleness(staleness.try_into().expect("short")));
+    let recent =
+        v1::GetOccupancyRequest { consistency: Some(v1::Consistency { want }), ..request("") };
+    for free in 1..4 {
+        world.report(OAXACA, free.into(), free).await;
+        tokio::time::sleep(staleness).await;
+        let total = get(&world, recent.clone()).await.expect("read the country").total;
+        assert_eq!(total.and_then(|total| total.beds).map(|beds| beds.free), Some(free));
+    }
 }
 
 #[tokio::test]

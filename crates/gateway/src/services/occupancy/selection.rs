@@ -10,9 +10,10 @@ use ledger::model::{BedArea, FacilityId};
 use occupancy::{Beds, Region};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 use wire::convert::service;
 use wire::v1::consistency::Want;
-use wire::{FieldError, Problem, names, v1};
+use wire::{FieldError, Problem, names, time, v1};
 
 /// The requested region and bed area (type of ward), with the data to compute their occupancy from.
 pub(super) struct Selection {
@@ -62,9 +63,12 @@ impl Selection {
             let state = state.ok_or_else(|| FieldError::new("region", problem()))?;
             (Region::State(state.clues_prefix.to_owned()), None)
         };
-        let want = consistency.and_then(|consistency| consistency.want);
-        let is_exact = matches!(want, Some(Want::Linearizable(_) | Want::MinRevision(_)));
-        let snapshot = gateway.bed_monitor.snapshot(&view, gateway.now(&view), is_exact).await;
+        let age_max = match consistency.and_then(|consistency| consistency.want) {
+            Some(Want::Linearizable(_) | Want::MinRevision(_)) => Duration::ZERO,
+            Some(Want::MaxStaleness(age)) => time::duration("consistency.max_staleness", &age)?,
+            None => Duration::MAX,
+        };
+        let snapshot = gateway.bed_monitor.snapshot(&view, gateway.now(&view), age_max).await;
         Ok(Self { view, snapshot, region, facility, area })
     }
 
