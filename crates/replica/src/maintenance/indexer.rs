@@ -44,7 +44,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 const SLEEP_TO_WORK_RATIO: u32 = 15;
 /// The same ratio on a quiet node, so that a backlog or a rebuild takes minutes instead of hours.
 const QUIET_SLEEP_TO_WORK_RATIO: u32 = 1;
-/// A node is quiet once it has needed more than [`QUIET_PERIOD`] to apply this many commands.
+/// A node that applies this many commands within [`QUIET_PERIOD`] counts as busy for that period.
 const BUSY_COMMANDS: u64 = 1_000;
 const QUIET_PERIOD: Duration = Duration::from_secs(10);
 /// The delay after a failed step.
@@ -91,18 +91,29 @@ pub(crate) struct IndexScheduler {
 
 /// Tracks whether the node is busy with commands, to decide how long the indexer sleeps.
 struct Throttle {
-    /// When the node last completed [`BUSY_COMMANDS`] commands, and its revision then.
-    busy_at: (Instant, u64),
+    /// When the current count of commands began, and the node's revision then.
+    count_start: (Instant, u64),
+    /// When the node was last found busy.
+    busy_at: Instant,
 }
 
 impl Throttle {
+    /// Creates the throttle of a node that starts at `now`. A starting node counts as busy.
+    const fn new(now: Instant) -> Self {
+        Self { count_start: (now, 0), busy_at: now }
+    }
+
     /// Returns how many times as long as it worked the indexer must sleep, given the node's current
     /// revision.
     fn sleep_ratio(&mut self, now: Instant, revision: u64) -> u32 {
-        if revision.saturating_sub(self.busy_at.1) >= BUSY_COMMANDS {
-            self.busy_at = (now, revision);
+        let (since, first_revision) = self.count_start;
+        if revision.saturating_sub(first_revision) >= BUSY_COMMANDS {
+            if now.duration_since(since) <= QUIET_PERIOD {
+                self.busy_at = now;
+            }
+            self.count_start = (now, revision);
         }
-        let is_quiet = now.duration_since(self.busy_at.0) > QUIET_PERIOD;
+        let is_quiet = now.duration_since(self.busy_at) > QUIET_PERIOD;
         if is_quiet { QUIET_SLEEP_TO_WORK_RATIO } else { SLEEP_TO_WORK_RATIO }
     }
 }
@@ -114,7 +125,7 @@ impl IndexScheduler {
     /// Requests steps until the node stops.
     pub async fn drive(self, mut stopping: watch::Receiver<bool>) {
         let mut retention_due = Instant::now();
-        let mut throttle = Throttle { busy_at: (Instant::now(), 0) };
+        let mut throttle = Throttle::new(Instant::now());
         loop {
             let revision = self.published.position().revision.0;
             let sleep_ratio = throttle.sleep_ratio(Instant::now(), revision);
@@ -192,7 +203,7 @@ mod tests {
     #[test]
     fn indexer_speeds_up_only_while_few_commands_arrive() {
         let start = Instant::now();
-        let mut throttle = Throttle { busy_at: (start, 0) };
+        let mut throttle = Throttle::new(start);
         let mut ratio_at = |seconds, revision| {
             throttle.sleep_ratio(start + Duration::from_secs(seconds), revision)
         };
@@ -200,7 +211,11 @@ mod tests {
             assert_eq!(ratio_at(second, second * 330), SLEEP_TO_WORK_RATIO, "second {second}");
         }
         assert_eq!(ratio_at(35, 9_600), SLEEP_TO_WORK_RATIO);
-        assert_eq!(ratio_at(45, 9_700), QUIET_SLEEP_TO_WORK_RATIO);
-        assert_eq!(ratio_at(46, 11_000), SLEEP_TO_WORK_RATIO);
+        for second in 0..100 {
+            let ratio = ratio_at(45 + second, 9_700 + second * 90);
+            assert_eq!(ratio, QUIET_SLEEP_TO_WORK_RATIO, "second {second}");
+        }
+        ratio_at(145, 20_000);
+        assert_eq!(ratio_at(146, 21_000), SLEEP_TO_WORK_RATIO);
     }
 }
