@@ -44,10 +44,14 @@ impl TestBed {
         let (duration, addresses) = (args.size.seconds, self.addresses.clone());
         // The setup wrote days' worth of events within seconds. Let the servers index them first.
         let timeout = processes::IDLE_TIMEOUT + INDEXING_PER_FACILITY * args.size.facilities;
-        let is_indexed = tokio::time::timeout(timeout, self.wait_until_indexed()).await;
-        let is_idle =
-            processes::wait_until_idle(&self.servers, IDLE_INTERVAL, processes::IDLE_TIMEOUT);
-        let started_idle = is_indexed.ok().transpose()?.is_some() && is_idle.await;
+        let started_idle = match tokio::time::timeout(timeout, self.wait_until_indexed()).await {
+            Ok(indexed) => {
+                indexed?;
+                processes::wait_until_idle(&self.servers, IDLE_INTERVAL, processes::IDLE_TIMEOUT)
+                    .await
+            }
+            Err(_timed_out) => false,
+        };
         // This also makes every server build its search index, before its CPU time is counted.
         let (all, alone) = (addresses.clone(), Visitors::new(&places, now, 1));
         let [alone, _] = run_on_one_thread(async move || {
