@@ -30,7 +30,8 @@ struct RegionQueue<'a> {
 }
 
 impl<'a> Search<'a> {
-    /// Whether the search has this stage. The regions' openings ignore the slots for follow-ups.
+    /// Whether [`Self::search_sooner`] may take over from the outward search. It would miss the
+    /// slots for follow-ups, because the regions' openings ignore them.
     pub(super) const fn has_second_stage(&self) -> bool {
         let query = self.evaluator.query;
         matches!(query.need.kind, NeedKind::Slot { .. }) && !query.booker.is_follow_up
