@@ -1,6 +1,6 @@
 ### Bed occupancy: the service and `cupo occupancy`.
 
-occupancy-region-unknown = give a state's two-letter code (such as OC) or facilities/CLUES, or leave it empty for the whole country
+occupancy-region-unknown = must be a state's two-letter code (such as OC) or facilities/CLUES; leave it empty for the whole country
 
 occupancy-help-about = Show bed occupancy and its history
 occupancy-help-show = Show the current occupancy of the states, or of one state's hospitals

@@ -1,6 +1,6 @@
 ### Bed occupancy: the service and `cupo occupancy`.
 
-occupancy-region-unknown = escribe la clave de dos letras de un estado (como OC) o facilities/CLUES, o déjalo vacío para todo el país
+occupancy-region-unknown = debe ser la clave de dos letras de un estado (como OC) o facilities/CLUES; déjalo vacío para todo el país
 
 occupancy-help-about = Consulta la ocupación de camas y su historial
 occupancy-help-show = Muestra la ocupación actual de los estados, o de los hospitales de un estado
