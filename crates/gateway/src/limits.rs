@@ -362,8 +362,9 @@ pub const OCCUPANCY_CACHE_AGE: Duration = Duration::from_secs(1);
 /// How often a node checks whether a sample of the bed totals is due.
 pub const OCCUPANCY_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// How often it checks once no ward has reported for this long, as in a cluster that only books
-/// appointments. Each of those checks scans every facility.
+/// Replaces [`OCCUPANCY_POLL_INTERVAL`] once a node has found no reporting ward for this long, as
+/// in a cluster that only books appointments. Until a sample succeeds, each poll scans every
+/// facility.
 pub const OCCUPANCY_IDLE_POLL_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The maximum staleness at which a node still samples bed occupancy. Sampling therefore continues

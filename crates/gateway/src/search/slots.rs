@@ -103,6 +103,7 @@ impl TimePreference for HoursFilter {
         {
             return Arc::clone(result);
         }
+        // The iterator has no size hint, so collecting it would reallocate several times.
         let mut result = Vec::with_capacity(PATTERN_DAYS_MAX.into());
         if let Ok(zone) = Zone::parse(zone) {
             let days = self.hours.intervals(zone, earliest, latest);

@@ -97,7 +97,8 @@ impl Ledger {
         id: ServiceId,
         booker: Booker,
     ) -> impl Iterator<Item = AgendaOpening> + Clone + use<'_> {
-        // The index ignores some slots that follow-ups and the facility's own counter can book.
+        // The index ignores walk-in and follow-up slots, so it gives no bound to a booker who may
+        // take them.
         let is_own = |counter| self.service(id).is_some_and(|service| service.facility == counter);
         let is_unbounded = booker.is_follow_up || booker.counter.is_some_and(is_own);
         let latest = if is_unbounded { Moment::ZERO } else { Moment::MAX };

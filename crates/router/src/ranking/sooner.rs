@@ -46,7 +46,7 @@ impl<'a> Search<'a> {
             let is_unvisited = |entry: &&IndexedService| entry.squared_from(&from) >= unvisited;
             index.service(id).filter(|entry| entry.kind.class() == class).filter(is_unvisited)
         };
-        // Regions ignore some slots that a requester can book at their own facility's counter.
+        // Regions ignore walk-in and follow-up slots, which a facility's own counter can book.
         let counter = query.booker.counter;
         let own = counter.and_then(|id| view.facility(id)).into_iter();
         for (_, id) in own.flat_map(|facility| facility.services.iter()) {

@@ -78,7 +78,7 @@ impl Agenda {
     }
 
     /// Returns the start of the first available slot in `from..before`. Slots reserved for walk-ins
-    /// and follow-ups are ignored. Hardly any search may offer them, so they stay free at a clinic
+    /// and follow-ups are ignored. Most callers may not book them, so they stay free at a clinic
     /// that is otherwise fully booked.
     #[must_use]
     pub fn first_available(&self, from: Moment, before: Moment) -> Option<Moment> {
