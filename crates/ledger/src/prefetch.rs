@@ -5,7 +5,7 @@
 
 use crate::collections::hint::hint;
 use crate::ledger::Ledger;
-use crate::model::{Agenda, CommitmentId, Facility, FacilityId, PersonId, Place, ServiceId};
+use crate::model::{Agenda, CommitmentId, FacilityId, PersonId, Place, ServiceId};
 use crate::operations::command::{Command, Operation};
 use crate::state::State;
 use crate::state::consent::basis_index::BasisRecord;
@@ -26,12 +26,6 @@ impl Ledger {
         let mut services = state.services.lookups(ids.map(|id| id.0.into()));
         let mut facilities = state.facilities.lookups(candidates.map(|(_, id)| id.0.into()));
         while openings.step() | services.step() | facilities.step() {}
-        openings.finish().for_each(|openings| hint(&openings[..]));
-        services.finish().for_each(|service| hint(service.code.as_str()));
-        for Facility { profile, .. } in facilities.finish() {
-            hint(&*profile.zone);
-            hint(&*profile.name);
-        }
         let ids = openings.finish().flat_map(|openings| openings.iter().take(agendas_each));
         prefetch_slots(state.agendas.lookups(ids.map(|(_, id)| id.0.into())).finish());
     }
@@ -68,7 +62,7 @@ impl State {
         let services = agendas.clone().map(|agenda| agenda.service);
         self.availability.prefetch_earliest_openings(services.clone());
         let mut openings = self.availability.agenda_opening_lookups(services);
-        openings.finish().for_each(|openings| hint(&openings[..]));
+        while openings.step() {}
         prefetch_slots(agendas.clone());
         // A booking appends to this list.
         agendas.filter_map(|agenda| agenda.taken.live().last()).for_each(hint);
@@ -88,12 +82,11 @@ impl State {
 }
 
 /// Prefetches what a scan for these agendas' free slots reads: their sessions and counts.
-fn prefetch_slots<'a>(agendas: impl Iterator<Item = &'a Agenda> + Clone) {
-    let sessions = agendas.clone().filter_map(|agenda| agenda.sessions.0.as_deref());
-    sessions.clone().for_each(hint);
-    agendas.clone().for_each(|agenda| agenda.taken.prefetch_pointers());
-    sessions.for_each(|sessions| hint(&sessions.list[..]));
-    agendas.for_each(|agenda| agenda.taken.prefetch_counts());
+fn prefetch_slots<'a>(agendas: impl Iterator<Item = &'a Agenda>) {
+    for agenda in agendas {
+        agenda.sessions.0.as_deref().into_iter().for_each(hint);
+        agenda.taken.prefetch();
+    }
 }
 
 /// Returns the place that a command will most likely take.

@@ -220,7 +220,8 @@ impl CommandDraft<'_> {
             let before = 99_000_000 * u64::from(first.step_seconds);
             first.from = Moment::from_micros(first.from.micros().saturating_sub(before));
         }
-        AddedField(Some(Sessions { list, overbooking: self.rng.one_of([0, 1, 20, 255]) }))
+        let overbooking = self.rng.one_of([0, 1, 20, 255]);
+        AddedField(Some(Sessions { list: list.into(), overbooking }))
     }
 
     /// Picks a service, usually one with upcoming slots.

@@ -143,7 +143,7 @@ impl SlotLayout {
             let span = [from, self.horizon.until];
             list.extend(shift_group_sessions(schedule, calendar, lane, span)?);
         }
-        Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
+        Ok((!list.is_empty()).then(|| Sessions { list: list.into(), overbooking }))
     }
 }
 
@@ -187,7 +187,7 @@ pub fn sessions(
 ) -> Result<Option<Sessions>, PatternError> {
     let list = shift_group_sessions(schedule, calendar, ShiftGroup::All, [from, until])?;
     let overbooking = schedule.overbooking.0.unwrap_or(0);
-    Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
+    Ok((!list.is_empty()).then(|| Sessions { list: list.into(), overbooking }))
 }
 
 fn shift_group_sessions(

@@ -7,6 +7,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU16, NonZeroU32, NonZeroU64, NonZeroU128};
 use smallvec::{Array, SmallVec};
+use smol_str::SmolStr;
 
 macro_rules! integers {
     ($($integer:ty as $unsigned:ty),*) => {$(
@@ -68,6 +69,12 @@ impl Digestible for str {
     fn feed(&self, digester: &mut Digester) {
         u8::feed_slice(self.as_bytes(), digester);
         digester.word(0xff);
+    }
+}
+
+impl Digestible for SmolStr {
+    fn feed(&self, digester: &mut Digester) {
+        self.as_str().feed(digester);
     }
 }
 

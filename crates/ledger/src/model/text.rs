@@ -1,12 +1,13 @@
 //! Short text with a length limit in its type.
 
-use alloc::boxed::Box;
 use core::fmt;
 use core::ops::Deref;
+use smol_str::SmolStr;
 
-/// Text of at most `MAX` bytes of UTF-8 without control characters.
+/// Text of at most `MAX` bytes of UTF-8 without control characters. Short texts, such as codes and
+/// time zone names, are stored inline, so reading one causes no further cache miss.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
-pub struct Text<const MAX: usize>(Box<str>);
+pub struct Text<const MAX: usize>(SmolStr);
 
 /// The reason why a text is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,9 +8,9 @@ use crate::collections::persistent_array::{Lookups, PersistentArray};
 use crate::model::{
     Agenda, AgendaId, AvailabilitySummary, Moment, Position, ServiceClass, ServiceId, SlotId,
 };
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
+use smallvec::SmallVec;
 
 /// Services per 64-bit word, at four bits each.
 const SERVICES_PER_WORD: u64 = 16;
@@ -27,6 +27,9 @@ const OPENINGS_PER_REFRESH_MAX: usize = 16;
 /// An agenda, and a lower bound for the start of its next free slot. As in
 /// [`Agenda::first_available`], the slots for walk-ins and follow-ups do not count.
 pub type AgendaOpening = (Moment, AgendaId);
+
+/// The openings of a service's agendas. A service usually has one agenda for each day of the week.
+pub(crate) type AgendaOpenings = SmallVec<[AgendaOpening; 6]>;
 
 /// A service's earliest opening, and where the service is listed in `AvailabilityIndex::by_region`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +55,7 @@ pub(crate) struct AvailabilityIndex {
     bits: PersistentArray<[u64; WORDS_PER_RECORD as usize], 32>,
     /// The openings of each appointment service's agendas, earliest first. With them, a search
     /// reads only the agendas that it needs, and skips the slots that are already booked.
-    agenda_openings: PersistentArray<Derived<Arc<[AgendaOpening]>>>,
+    agenda_openings: PersistentArray<Derived<AgendaOpenings>>,
     /// The earliest of each service's `agenda_openings`, packed for searches that compare many.
     listings: PersistentArray<Derived<Listing>, 128>,
     /// For each service class, the same openings by position.
@@ -88,7 +91,7 @@ impl AvailabilityIndex {
     pub fn agenda_opening_lookups(
         &self,
         ids: impl Iterator<Item = ServiceId>,
-    ) -> Lookups<'_, Derived<Arc<[AgendaOpening]>>> {
+    ) -> Lookups<'_, Derived<AgendaOpenings>> {
         self.agenda_openings.lookups(ids.map(|id| id.0.into()))
     }
 
@@ -199,11 +202,11 @@ impl State {
         self.set_openings(id, service.agendas.iter().filter_map(opening).collect());
     }
 
-    fn set_openings(&mut self, id: ServiceId, mut openings: Vec<AgendaOpening>) {
+    fn set_openings(&mut self, id: ServiceId, mut openings: AgendaOpenings) {
         openings.sort_unstable();
         let table = &mut self.availability.agenda_openings;
         table.remove(id.0.into());
-        table.insert(id.0.into(), Derived(openings.into()));
+        table.insert(id.0.into(), Derived(openings));
         self.list_service(id);
     }
 
@@ -211,7 +214,6 @@ impl State {
     fn move_opening(&mut self, id: ServiceId, at: usize, opens: Moment) {
         let index = &mut self.availability;
         let first = index.agenda_openings.update_derived(id.0.into(), |openings| {
-            let openings = Arc::make_mut(openings);
             openings[at].0 = opens;
             openings.sort_unstable();
             openings[0].0

@@ -145,5 +145,6 @@ fn random_sessions(
             practitioner: AddedField(None),
         });
     }
-    (AgendaShape::from_planned_slots(slots), AddedField(Some(Sessions { list, overbooking: 0 })))
+    let sessions = Sessions { list: list.into(), overbooking: 0 };
+    (AgendaShape::from_planned_slots(slots), AddedField(Some(sessions)))
 }

@@ -162,7 +162,7 @@ impl Model {
             let (end, is_new) = (last_slot_end(&agenda.shape), id.0 >= first);
             let mut own = given.cloned().unwrap_or_default();
             own.list.retain(|item| item.from < end && agenda.shape.start < item.until);
-            own.list = agenda.filter_sessions(own.list, given);
+            own.list = agenda.filter_sessions(own.list.into_vec(), given).into();
             own.overbooking = own.overbooking.min(half.min(20) as u8);
             let mut changes = is_new;
             if agenda.evicted_weeks.is_some() {
@@ -171,7 +171,7 @@ impl Model {
                         (0..agenda.slot_count() as u16).filter(|index| agenda.has_slot(*index));
                     all.any(|index| (item.from..item.until).contains(&agenda.slot_start(index)))
                 };
-                own.list.retain(is_used);
+                own.list.retain(|item| is_used(item));
                 changes |= !own.list.is_empty();
                 for item in &mut own.list {
                     // The overbooking rate determines which slots of a session have an extra place.
@@ -194,7 +194,7 @@ impl Model {
                 let mut retained = agenda.sessions.clone().unwrap_or_default().list;
                 retained.retain(|item| is_used(item) && (!is_new || item.until <= self.moment));
                 retained.retain(|item| own.list.iter().all(|later| item.until <= later.from));
-                own.list.splice(..0, retained);
+                own.list.insert_from_slice(0, &retained);
                 let rates = own.list.iter().filter_map(|item| item.weekly.0);
                 own.overbooking = rates.map(|item| item.overbooking).max().unwrap_or(0);
             }

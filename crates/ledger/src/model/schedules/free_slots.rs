@@ -158,7 +158,7 @@ mod tests {
             let once = Session { weekly: AddedField(None), ..session };
             let second = Session { from: once.until, until: SHAPE.slot_end(11), ..once };
             let list = if repeats < 3 { alloc::vec![session] } else { alloc::vec![once, second] };
-            Sessions { list, overbooking }
+            Sessions { list: list.into(), overbooking }
         })
     }
 

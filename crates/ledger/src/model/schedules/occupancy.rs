@@ -3,7 +3,12 @@
 use crate::collections::hint::hint;
 use crate::model::CommitmentId;
 use alloc::vec::Vec;
+use smallvec::SmallVec;
 use triomphe::Arc;
+
+/// The number of counts that are stored inline, where a search reads them without a further cache
+/// miss. With them, the lists fill two cache lines.
+const INLINE_COUNTS: usize = 20;
 
 /// The live commitments of an agenda, and their count per slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,7 +19,7 @@ struct OccupancyLists {
     /// Each commitment and its slot index, in grant order.
     live: Vec<(CommitmentId, u16)>,
     /// The index and commitment count of each occupied slot, sorted by index.
-    counts: Vec<(u16, u8)>,
+    counts: SmallVec<[(u16, u8); INLINE_COUNTS]>,
 }
 
 impl Occupancy {
@@ -36,17 +41,10 @@ impl Occupancy {
         &counts[counts.partition_point(|(slot, _)| *slot < index)..]
     }
 
-    /// Starts to load the lists' pointers into the CPU cache.
-    pub(crate) fn prefetch_pointers(&self) {
+    /// Starts to load the inline counts and the lists' pointers into the CPU cache.
+    pub(crate) fn prefetch(&self) {
         if let Some(lists) = &self.0 {
             hint(&**lists);
-        }
-    }
-
-    /// Starts to load the counts into the CPU cache.
-    pub(crate) fn prefetch_counts(&self) {
-        if let Some(lists) = &self.0 {
-            hint(&lists.counts[..]);
         }
     }
 

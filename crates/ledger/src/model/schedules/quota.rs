@@ -5,6 +5,7 @@ use crate::limits::{
 };
 use crate::model::{AddedField, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
+use smallvec::SmallVec;
 
 /// The kind of booking for which a slot is reserved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,8 +132,9 @@ impl Session {
 /// The sessions (occurrences of a shift) that have slot quotas or allow overbooking.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Sessions {
-    /// The sessions, sorted by time; in a command, by practitioner and then time.
-    pub list: Vec<Session>,
+    /// The sessions, sorted by time; in a command, by practitioner and then time. A weekly agenda
+    /// usually has one, which repeats.
+    pub list: SmallVec<[Session; 1]>,
     /// The percentage by which the sessions are overbooked. In a weekly agenda each session has its
     /// own percentage, and this is the highest of them.
     pub overbooking: u8,

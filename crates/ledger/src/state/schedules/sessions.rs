@@ -9,6 +9,7 @@ use crate::model::{
 use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use smallvec::SmallVec;
 
 impl State {
     /// Returns the `Booker` for a caller who works at `caller_facility`. It determines which slot
@@ -97,6 +98,8 @@ impl ApplyContext<'_> {
                 let rates = list.iter().filter_map(|item| Some(item.weekly.0?.overbooking));
                 overbooking = rates.max().unwrap_or(0);
             }
+            // Copy the list, because converting it would keep a single session on the heap.
+            let list = SmallVec::from_slice(&list);
             let sessions = (!list.is_empty()).then(|| Arc::new(Sessions { list, overbooking }));
             if sessions != existing.sessions.0 {
                 self.apply_schedule_event(ScheduleEvent::QuotasSet { agenda, sessions });

@@ -81,7 +81,7 @@ fn service_operation(
     let horizon = Horizon { until, next, ..Horizon::default() };
     let rows = shapes();
     let sessions = AddedField(options.get("quotas").map(|digits| Sessions {
-        list: sessions(&rows, digits, staff.first().copied()),
+        list: sessions(&rows, digits, staff.first().copied()).into(),
         overbooking: option("overbook", 0) as u8,
     }));
     let numbers = staff.iter().flat_map(|item| rows.iter().map(|_| *item)).collect();

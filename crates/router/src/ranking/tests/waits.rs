@@ -89,7 +89,7 @@ fn follow_up_slot_is_no_opening_but_is_offered_to_those_who_may_book_it() {
         service,
         timetable: Arc::new(Timetable { horizon, ..Timetable::default() }),
         shapes: vec![one_slot(1), one_slot(30)],
-        sessions: AddedField(Some(Sessions { list: vec![session], overbooking: 0 })),
+        sessions: AddedField(Some(Sessions { list: [session].into(), overbooking: 0 })),
         practitioners: AddedField(None),
         allow_stranding: false,
     }));
