@@ -7,9 +7,9 @@ use calendar::{LocalDate, Zone};
 use clap::Args;
 use errors::{Exit, LocalError};
 use i18n::{localize, t};
-use input::values;
 use input::values::hours::{self, DayPart};
 use input::values::time::TimeInput;
+use input::{shifts, values};
 use ledger::model::Clues;
 use output::tables;
 use wire::v1::capacity_service_client::CapacityServiceClient;
@@ -18,10 +18,9 @@ use wire::v1::{self, ListSlotsRequest};
 /// A filter on weekdays and hours.
 #[derive(Clone, Debug, Default, Args)]
 pub struct HoursFilter {
-    #[arg(long, value_parser = hours::parse_weekday, value_delimiter = ',',
-        value_name = "thursday,…",
+    #[arg(long, value_parser = shifts::parse_days, value_name = "thursday,…",
         help = localize(t!("help-place-suiting-weekday")))]
-    pub weekday: Vec<i32>,
+    pub weekday: Vec<shifts::Days>,
     #[arg(long, value_parser = hours::parse_day_part, value_name = "8:00-12:00|morning|…",
         help = localize(t!("help-place-suiting-hours")))]
     pub hours: Option<DayPart>,
@@ -34,7 +33,7 @@ impl HoursFilter {
         let is_unfiltered = self.weekday.is_empty() && self.hours.is_none();
         let DayPart { from_minute, until_minute } = self.hours.unwrap_or_default();
         (!is_unfiltered).then(|| v1::Hours {
-            weekdays: self.weekday.clone(),
+            weekdays: self.weekday.concat(),
             from_minute,
             until_minute,
         })
@@ -161,4 +160,23 @@ async fn first_free_date(
 
 fn to_timestamp(moment: ledger::model::Moment) -> Option<prost_types::Timestamp> {
     wire::time::timestamp(moment)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::{Command, FromArgMatches};
+
+    #[test]
+    fn weekday_filter_takes_lists_ranges_and_repeated_flags() {
+        let weekdays = |flags: &[&str]| {
+            let command = HoursFilter::augment_args(Command::new("find").no_binary_name(true));
+            let filter = HoursFilter::from_arg_matches(&command.try_get_matches_from(flags).ok()?);
+            Some(filter.ok()?.to_message()?.weekdays)
+        };
+        assert_eq!(weekdays(&["--weekday=jueves,sábados"]), Some(vec![4, 6]));
+        assert_eq!(weekdays(&["--weekday=mon-wed", "--weekday=friday"]), Some(vec![1, 2, 3, 5]));
+        assert_eq!(weekdays(&["--weekday=lun-vie excepto mar,jue"]), Some(vec![1, 3, 5]));
+        assert_eq!(weekdays(&["--weekday=mañana"]), None);
+    }
 }
