@@ -20,7 +20,7 @@ help-place-sheet-near = Sort by distance from this point
 help-place-sheet-to = The output HTML file; it is replaced atomically
 help-place-sheet-every = How often the list is updated
 
-help-place-suiting-weekday = Only these days of the week: thursday, mon,tue or mon-fri
+help-place-suiting-weekday = Only these days of the week: a list (mon,thu) or a range (mon-fri)
 help-place-suiting-hours = Only at these hours, in the facility's local time: 8:00-12:00, morning, afternoon or evening
 help-place-slots-place = A place from the results of place find, or facilities/CLUES/services/CODE
 help-place-slots-day = Show the slots of this day [default: the next days with free slots]

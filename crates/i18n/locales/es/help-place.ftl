@@ -20,7 +20,7 @@ help-place-sheet-near = Ordena por cercanía a este punto
 help-place-sheet-to = Archivo HTML de salida; se reemplaza completo
 help-place-sheet-every = Cada cuánto se actualiza la lista
 
-help-place-suiting-weekday = Solo estos días de la semana: jueves, lun,mar o lun-vie
+help-place-suiting-weekday = Solo estos días de la semana: una lista (lun,jue) o un rango (lun-vie)
 help-place-suiting-hours = Solo en este horario, en hora local de la unidad: 8:00-12:00, mañana, tarde o noche
 help-place-slots-place = Un lugar de los resultados de place find, o facilities/CLUES/services/CLAVE
 help-place-slots-day = Muestra los horarios de este día [predeterminado: los próximos días con disponibilidad]
