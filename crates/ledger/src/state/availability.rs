@@ -28,7 +28,8 @@ const OPENINGS_PER_REFRESH_MAX: usize = 16;
 /// [`Agenda::first_available`], the slots for walk-ins and follow-ups do not count.
 pub type AgendaOpening = (Moment, AgendaId);
 
-/// The openings of a service's agendas. A service usually has one agenda for each day of the week.
+/// The openings of a service's agendas. A service usually has one agenda for each working day, so
+/// six are stored inline.
 pub(crate) type AgendaOpenings = SmallVec<[AgendaOpening; 6]>;
 
 /// A service's earliest opening, and where the service is listed in `AvailabilityIndex::by_region`.
