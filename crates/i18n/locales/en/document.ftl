@@ -32,3 +32,5 @@ document-accepted = Accepted by
 document-legal-basis = Legal basis
 # Column of the blank transfer log, marked once the transfer is entered in cupo.
 document-entered = Entered
+document-all-hospitals = All hospitals, with or without free beds
+document-file-number = File or wristband

@@ -24,3 +24,5 @@ document-clues-ward = A (CLUES y servicio)
 document-accepted = Aceptó
 document-legal-basis = Fundamento
 document-entered = Capturado
+document-all-hospitals = Todos los hospitales, con o sin camas libres
+document-file-number = Expediente o pulsera

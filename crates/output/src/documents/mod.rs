@@ -12,4 +12,4 @@ pub mod sealed;
 pub mod slip;
 pub mod transfer;
 
-pub use regional::{RegionalBedList, Ward};
+pub use regional::{Region, RegionalBedList};

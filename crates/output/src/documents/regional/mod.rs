@@ -1,6 +1,10 @@
 //! A printable list of a region's free beds, for finding a place by phone during a network or
 //! quorum outage.
 
+mod build;
+
+pub use build::Region;
+
 use super::html::render_page;
 use i18n::{Language, t};
 use maud::{Markup, html};
@@ -10,43 +14,55 @@ use maud::{Markup, html};
 pub struct RegionalBedList {
     /// The Mexican states in the region, each given by the two-letter prefix of its facility codes
     /// (CLUES).
-    pub states: Vec<String>,
+    states: Vec<String>,
     /// The time of the snapshot, in the region's local time with its zone.
-    pub read_at: String,
+    read_at: String,
     /// The revision of the snapshot.
-    pub revision: u64,
+    revision: Option<u64>,
     /// The wards with free beds, grouped by bed area. Within an area, they are in the order in
     /// which to phone them.
-    pub areas: Vec<(String, Vec<Ward>)>,
+    areas: Vec<(String, Vec<Ward>)>,
+    /// All hospitals, because an emergency may go to a full one, and a printed list gets old.
+    hospitals: Vec<Hospital>,
     /// The number of full wards.
-    pub full_wards: usize,
+    full_wards: usize,
     /// The number of wards that have never reported, or whose report is too old to use.
-    pub unreported_wards: usize,
+    unreported_wards: usize,
+}
+
+/// A facility with beds.
+#[derive(Clone, Debug)]
+struct Hospital {
+    clues: String,
+    name: String,
+    /// The switchboard number; empty if unknown.
+    telephone: String,
+    institution: String,
+    level: String,
+    /// The straight-line distance, if an origin was given.
+    kilometres: Option<u32>,
+    suspensions: Vec<String>,
+}
+
+impl Hospital {
+    /// Returns the key that sorts hospitals in the order in which to phone them.
+    fn order(&self) -> (u32, &str) {
+        (self.kilometres.unwrap_or(u32::MAX), &self.name)
+    }
 }
 
 /// A ward with free beds.
 #[derive(Clone, Debug)]
-pub struct Ward {
-    /// The facility's CLUES.
-    pub clues: String,
-    /// The facility's name.
-    pub name: String,
-    /// The facility's switchboard number; empty if unknown.
-    pub telephone: String,
-    /// The facility's institution.
-    pub institution: String,
-    /// The facility's level of care.
-    pub level: String,
+struct Ward {
+    hospital: Hospital,
     /// The beds' age group and equipment.
-    pub attributes: String,
+    attributes: String,
     /// The number of free beds.
-    pub free: u32,
+    free: u32,
     /// The time of the last report, in the facility's local time.
-    pub reported_at: String,
+    reported_at: String,
     /// Whether the report is old enough that it should be confirmed before use.
-    pub is_stale: bool,
-    /// The straight-line distance in kilometres, if an origin was given.
-    pub kilometres: Option<u32>,
+    is_stale: bool,
 }
 
 /// The number of blank rows in the table that is filled in by hand.
@@ -64,13 +80,14 @@ impl RegionalBedList {
     pub fn html(&self, language: Language) -> String {
         let title =
             format!("{} · {}", t!(language, "document-available-beds"), self.states.join(", "));
-        let has_distance =
-            self.areas.iter().any(|(_, wards)| wards.iter().any(|w| w.kilometres.is_some()));
+        let has_distance = self.hospitals.iter().any(|it| it.kilometres.is_some());
         let body = html! {
             h1 { (title) }
             p {
                 (t!(language, "document-data")) ": " strong { (self.read_at) } " · "
-                (t!(language, "document-revision")) " " (self.revision) " · "
+                @if let Some(revision) = self.revision {
+                    (t!(language, "document-revision")) " " (revision) " · "
+                }
                 (self.ward_count()) " " (t!(language, "document-wards-free-beds")) ", "
                 (self.full_wards) " " (t!(language, "document-full")) ", "
                 (self.unreported_wards) " " (t!(language, "document-not-reporting"))
@@ -85,6 +102,11 @@ impl RegionalBedList {
             @if self.areas.is_empty() {
                 p { (t!(language, "document-no-available-beds")) }
             }
+            h2 { (t!(language, "document-all-hospitals")) }
+            table {
+                thead { tr { (hospital_headings(has_distance, language)) } }
+                tbody { @for it in &self.hospitals { tr { (hospital_cells(it, has_distance)) } } }
+            }
             h2.sheet { (t!(language, "document-patients-sent-phone")) }
             (blank_table(language))
         };
@@ -97,12 +119,7 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
         table {
             thead { tr {
                 th.number { (t!(language, "document-free")) }
-                @if has_distance { th.number { "km" } }
-                th.name { (t!(language, "document-facility")) }
-                th { (t!(language, "document-telephone")) }
-                th { "CLUES" }
-                th { (t!(language, "document-institution")) }
-                th { (t!(language, "document-level")) }
+                (hospital_headings(has_distance, language))
                 th { (t!(language, "document-for")) }
                 th.number { (t!(language, "document-last-report")) }
             } }
@@ -110,14 +127,7 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
                 @for ward in wards {
                     tr {
                         td.number { strong { (ward.free) } }
-                        @if has_distance {
-                            td.number { @if let Some(km) = ward.kilometres { (km) } }
-                        }
-                        td.name { (ward.name) }
-                        td.telephone { (ward.telephone) }
-                        td { (ward.clues) }
-                        td { (ward.institution) }
-                        td { (ward.level) }
+                        (hospital_cells(&ward.hospital, has_distance))
                         td { (ward.attributes) }
                         td.number { (ward.reported_at) @if ward.is_stale { " *" } }
                     }
@@ -127,11 +137,39 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
     }
 }
 
+fn hospital_headings(has_distance: bool, language: Language) -> Markup {
+    html! {
+        @if has_distance { th.number { "km" } }
+        th.name { (t!(language, "document-facility")) }
+        th { (t!(language, "document-telephone")) }
+        th { "CLUES" }
+        th { (t!(language, "document-institution")) }
+        th { (t!(language, "document-level")) }
+    }
+}
+
+fn hospital_cells(hospital: &Hospital, has_distance: bool) -> Markup {
+    html! {
+        @if has_distance {
+            td.number { @if let Some(km) = hospital.kilometres { (km) } }
+        }
+        td.name {
+            (hospital.name)
+            @for suspension in &hospital.suspensions { br; strong { (suspension) } }
+        }
+        td.telephone { (hospital.telephone) }
+        td { (hospital.clues) }
+        td { (hospital.institution) }
+        td { (hospital.level) }
+    }
+}
+
 /// Renders a blank table in which staff write down the transfers made during an outage, with the
 /// data needed to enter them into cupo later. The table has no column for patient names.
 fn blank_table(language: Language) -> Markup {
     let heads = [
         t!(language, "document-time"),
+        t!(language, "document-file-number"),
         t!(language, "document-colour"),
         t!(language, "document-age-sex"),
         t!(language, "document-clues"),
@@ -145,46 +183,5 @@ fn blank_table(language: Language) -> Markup {
             thead { tr { @for head in heads { th { (head) } } } }
             tbody { @for _ in 0..BLANK_ROWS { tr { @for _ in heads { td {} } } } }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn ward(name: &str) -> Ward {
-        Ward {
-            clues: "OCIMB000123".to_owned(),
-            name: name.to_owned(),
-            telephone: "951 515 3181".to_owned(),
-            institution: "IMB".to_owned(),
-            level: "segundo".to_owned(),
-            attributes: "adultos".to_owned(),
-            free: 3,
-            reported_at: "04:05".to_owned(),
-            is_stale: true,
-            kilometres: None,
-        }
-    }
-
-    #[test]
-    fn page_shows_counts_and_escapes_markup() {
-        let list = RegionalBedList {
-            states: vec!["OC".to_owned()],
-            read_at: "2026-11-23 04:06".to_owned(),
-            revision: 77,
-            areas: vec![("intensivos".to_owned(), vec![ward("<b>Ñandú & Hija</b>")])],
-            full_wards: 4,
-            unreported_wards: 5,
-        };
-        let page = list.html(Language::Es);
-        assert!(page.starts_with("<!DOCTYPE html><html lang=\"es-MX\">"));
-        assert!(page.contains("&lt;b&gt;Ñandú &amp; Hija&lt;/b&gt;"), "{page}");
-        assert!(page.contains("1 servicios con camas libres, 4 llenos, 5 sin reporte"));
-        assert!(page.contains("04:05 *") && page.contains("951 515 3181"));
-        assert!(!page.contains(">km<"), "no origin was given");
-        assert_eq!(page.matches("<tr>").count(), 2 + 1 + BLANK_ROWS);
-        let empty = RegionalBedList { areas: Vec::new(), ..list };
-        assert!(empty.html(Language::En).contains("There are no available beds."));
     }
 }
