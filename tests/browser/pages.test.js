@@ -15,6 +15,7 @@ import { consentTasks } from "./consents.js";
 import { startBrowser, startDemo, startQuietDemo } from "./demo.js";
 import { deskTasks } from "./desk.js";
 import { diversionTasks } from "./diversion.js";
+import { downtimeTasks } from "./downtime.js";
 import { createRunner } from "./fixture.js";
 import { guards } from "./guards.js";
 import { incidentTasks } from "./incidents.js";
@@ -51,6 +52,7 @@ const roleTasks = Object.entries({
   ...serviceTasks,
   ...jobTasks,
   ...diversionTasks,
+  ...downtimeTasks,
   ...pathwayTasks,
   ...incidentTasks,
   ...accountTasks,

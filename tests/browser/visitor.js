@@ -225,6 +225,9 @@ async function auditPage(page, devtools, name) {
     `axe.run(${JSON.stringify(options)}).then((all) => all.violations)`,
   );
   found.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
+  const needsHelp = !/^\/(web\/(help\/.*)?)?$/.test(new URL(page.url()).pathname);
+  if (needsHelp && !(await page.locator('a[rel="help"][href*="#"]').count()))
+    found.push(`no guide has a section for ${page.url()}`);
   const bytes = await pageBytes(page);
   if (page.url().includes("/citizen/") && bytes > CITIZEN_BYTES_MAX) found.push(`${bytes} bytes`);
   return found;

@@ -18,7 +18,7 @@ async function reportedBeds(demo) {
 }
 
 /** Reports the general ward's beds. @param {Fixture["demo"]} demo @param {number} free */
-async function reportBeds(demo, free, occupied = 2) {
+export async function reportBeds(demo, free, occupied = 2) {
   const { facility } = await demo.call("ward", "caller");
   const counts = [{ name: `${facility}/services/bed-general-adult`, beds: { free, occupied } }];
   await demo.call("ward", "capacities:report", { counts });
@@ -28,7 +28,7 @@ async function reportBeds(demo, free, occupied = 2) {
  * Ends the general ward's reservations, which a desk's task may have left.
  * @param {Fixture["demo"]} demo
  */
-async function clearReservations(demo) {
+export async function clearReservations(demo) {
   const { facility } = await demo.call("ward", "caller");
   const query = "page_size=1000&consistency.linearizable=true";
   const { commitments = [] } = await demo.call("ward", `${facility}/bookings?${query}`);

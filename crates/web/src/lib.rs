@@ -4,7 +4,7 @@
 //! The entry point is [`WebUi`]. A request gets a context (`request`), is authenticated (`login`),
 //! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. They
 //! share `components`, and the pages of `care`. Their texts are the `web-*` messages of the `i18n`
-//! crate, and `translation` loads additional languages.
+//! crate, and `translation` loads additional languages. `help` serves the user `guides`.
 //!
 //! Invariants: a page can read and do only what the user's session may, because it calls the
 //! services with that session; every page works without JavaScript; no URL identifies a person; a
@@ -26,7 +26,10 @@ mod care;
 mod citizen;
 mod components;
 mod desk;
+mod downtime;
 mod front;
+mod guides;
+mod help;
 mod imports;
 mod incidents;
 mod limits;

@@ -8,7 +8,7 @@ use crate::request::portal::{Portal, ROOT};
 use crate::start_page;
 use crate::state::WebUi;
 use crate::state::assets::Asset;
-use crate::{accounts, auditor, citizen, desk, incidents, message_link, operator, ward};
+use crate::{accounts, auditor, citizen, desk, guides, help, incidents, message_link, operator, ward};
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
 use tonic::body::Body;
@@ -77,6 +77,8 @@ impl WebUi {
                 page if let Some(token) = page.strip_prefix("m/") => {
                     Box::pin(message_link::page(context, token)).await
                 }
+                "help" => layout::redirect(guides::PATH),
+                page if let Some(name) = page.strip_prefix("help/") => help::page(context, name),
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
                 page => {
                     layout::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../demo.js";
 
-const FOLDER = join(root, "crates/web/guides/pictures");
+const FOLDER = process.env.TEST_GUIDE_PICTURES ?? join(root, "crates/web/guides/pictures");
 const MARGIN = 8;
 /** A taller picture would not fit on a printed page with its steps. */
 const HEIGHT_MAX = 720;

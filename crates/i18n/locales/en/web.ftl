@@ -207,3 +207,11 @@ web-workplace-ward = Ward
 # The name of the operators' section of the site, which shows national occupancy.
 web-workplace-operations = Operations room
 web-workplace-auditor = Audit
+web-guide = Help
+web-guides = User guides
+web-guide-contents = Contents
+web-guide-downtime = What to do if cupo does not respond
+web-downtime-sheet = Downtime sheet
+web-downtime-hint = The sheet has a state's free beds and hospital telephone numbers, and no patient data. Download it at the start of each shift: it opens and prints without a network.
+web-downtime-download = Download the sheet
+web-downtime-no-hospitals = No hospital of that state takes part in cupo. Choose another state.

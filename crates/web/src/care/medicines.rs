@@ -168,7 +168,10 @@ async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult
             (frame::patient_box(context, "medicines"))
         }
         @if is_pharmacy {
-            p { a href="stock" { (t!(context, "web-care-stock")) } }
+            div.actions {
+                a href="stock" { (t!(context, "web-care-stock")) }
+                button type="button" data-print { (t!(context, "web-booking-print")) }
+            }
             (forms::list_with_count(t!(context, "web-care-set-aside-here"),
                 here.into_iter().map(row)))
         }

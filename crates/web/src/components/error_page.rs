@@ -1,6 +1,6 @@
 //! Describes an error to the user and offers the next step.
 
-use crate::components::forms;
+use crate::components::{forms, help_link};
 use crate::components::layout::Layout;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
@@ -94,6 +94,7 @@ pub fn page_with_action(
             p { a.button.main href=(back) autofocus { (t!(context, "web-go-back")) } }
         }
         (action)
+        @if failure.is_retryable() { p { (help_link::render_downtime(context)) } }
         p { a href=(context.home_path()) { (t!(context, "web-go-home-page")) } }
     };
     let title = if failure.is_retryable() {

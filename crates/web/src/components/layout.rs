@@ -1,6 +1,6 @@
 //! The common page layout, and responses other than pages.
 
-use crate::components::{card, forms, tabs};
+use crate::components::{card, forms, help_link, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
@@ -136,6 +136,7 @@ impl RequestContext<'_> {
                     @if self.caller.manages_accounts && self.portal != Some(Portal::Operations) {
                         a href={ (self.home_path()) "accounts" } { (t!(self, "web-account-tab")) }
                     }
+                    (help_link::render(self))
                     @for (tag, name) in others {
                         a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) {
                             (name)

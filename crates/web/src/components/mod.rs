@@ -11,6 +11,7 @@ pub(crate) mod error_page;
 pub(crate) mod events;
 pub(crate) mod facility_status;
 pub(crate) mod forms;
+pub(crate) mod help_link;
 pub(crate) mod hours;
 pub(crate) mod icalendar;
 pub(crate) mod layout;

@@ -50,6 +50,18 @@ pub fn facility_label(facility: &v1::Facility) -> Markup {
     }
 }
 
+/// Renders the `state` field, whose value is a state's CLUES prefix.
+pub fn state_select(context: &RequestContext<'_>, selected: &str) -> Markup {
+    html! { label {
+        (t!(context, "web-operator-state"))
+        select name="state" { @for state in &geography::STATES {
+            option value=(state.clues_prefix) selected[state.clues_prefix == selected] {
+                (state.name)
+            }
+        } }
+    } }
+}
+
 /// Describes a type of bed as a phrase. It omits an age group that the area implies.
 fn bed_label(language: &impl Localize, area: String, bed: v1::BedType) -> String {
     use v1::AgeGroup::{Adult, Paediatric, Unspecified};
@@ -68,6 +80,14 @@ fn bed_label(language: &impl Localize, area: String, bed: v1::BedType) -> String
 }
 
 impl RequestContext<'_> {
+    /// Returns the `state` field, or else the CLUES prefix of the user's facility.
+    pub fn chosen_state(&self) -> &str {
+        match self.fields.text("state") {
+            "" => wire::names::last_segment(&self.caller.facility).get(..2).unwrap_or_default(),
+            state => state,
+        }
+    }
+
     /// Describes a kind of service.
     pub fn kind_label(&self, kind: Option<v1::ServiceKind>) -> String {
         match kind.and_then(|kind| kind.kind) {

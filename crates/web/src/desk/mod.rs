@@ -2,6 +2,7 @@
 //! the credential and the need, then presses Enter to search, again to hold the best place, and
 //! again to confirm it.
 
+mod agreed;
 mod case;
 mod codes;
 mod consents;
@@ -39,6 +40,8 @@ routes! {
     POST "case" => need::submit;
     GET "hours" => results::hours_page;
     POST "keep" => take::hold;
+    GET "agreed" => agreed::page;
+    GET "downtime" => crate::downtime::page;
     POST "move" => reservation::move_to;
     GET "several" => multi_booking::page;
     POST "series" => multi_booking::submit_series;

@@ -99,6 +99,9 @@ pub async fn render(
                     small.end.scripted { (t!(context, "web-desk-use-choose-enter-take")) }
                 }
             }
+            @if matches!(case_need.need.kind, Some(v1::need::Kind::Bed(_))) { p {
+                a href=(need::query(context).to_url("agreed")) { (t!(context, "web-desk-agreed")) }
+            } }
             @if !results.exclusions.is_empty() { details {
                 summary { (t!(context, "web-desk-excluded-places")) }
                 ul { @for entry in &results.exclusions { li {

@@ -1,7 +1,7 @@
 //! Holds or books a place for the patient at the desk, or creates a referral.
 
 use super::need::{self, CaseWithNeed};
-use super::{destination, summary};
+use super::{agreed, destination, summary};
 use crate::components::{error_page, forms, hours, layout};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
@@ -13,6 +13,7 @@ use wire::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 
 /// Holds a place, requesting consent if needed. In an emergency, books it at once. An emergency bed
 /// is booked through a referral, which tracks the transfer and which colleagues can continue.
+/// A ward that was agreed by phone is booked directly, because a referral could choose another.
 pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let mut case_need = CaseWithNeed::read(context).await?;
     let place = match context.fields.text("place") {
@@ -21,6 +22,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     };
     if let Some(Kind::Bed(bed)) = &mut case_need.need.kind
         && context.fields.has("now")
+        && !context.fields.has("agreed")
     {
         let without = context.fields.text("without");
         if context.fields.has("emergency") {
@@ -40,12 +42,13 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let triage = case_need.triage;
     let ask_person = true;
     let another = context.fields.has("another");
+    let overcapacity_reason = agreed::overcapacity_reason(context);
     let granted = if context.fields.has("now") {
-        rpc_write!(context, Bookings.book(BookRequest { legs, person, triage, another }))
+        rpc_write!(context, Bookings.book(BookRequest { legs, person, triage, another, overcapacity_reason }))
     } else {
         rpc_write!(
             context,
-            Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person, another })
+            Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person, another, overcapacity_reason })
         )
     };
     let granted = match granted {
@@ -60,6 +63,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
                 forms::button("keep", fields, t!(context, "web-desk-book-despite-conflict"));
             return Ok(error_page::page_with_action(context, &failure, &button));
         }
+        Err(failure) if context.fields.has("agreed") => return agreed::rejected(context, failure),
         granted => granted?,
     };
     let other = granted.in_the_way.first().map_or("", |name| last_segment(name));

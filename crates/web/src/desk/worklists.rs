@@ -277,6 +277,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
                 p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
                 p { a href="medicines" { (t!(context, "web-care-all")) } }
                 p { a href="incidents" { (t!(context, "incident-all")) } }
+                p { a href="downtime" { (t!(context, "web-downtime-sheet")) } }
             }
         }
     };

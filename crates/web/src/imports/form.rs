@@ -154,13 +154,7 @@ async fn render_filters(context: &RequestContext<'_>) -> Result<Markup, PageErro
     institutions.retain(|it| scope::includes_institution(context, &it.name));
     let fields = &context.fields;
     Ok(html! {
-        label {
-            (t!(context, "web-operator-state"))
-            select name="state" { @for state in &geography::STATES {
-                @let code = state.clues_prefix;
-                option value=(code) selected[fields.text("state") == code] { (state.name) }
-            } }
-        }
+        (places::state_select(context, fields.text("state")))
         label {
             (t!(context, "web-import-institution"))
             select name="institution" { @for institution in &institutions {

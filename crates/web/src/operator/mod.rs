@@ -26,6 +26,7 @@ routes! {
     POST "resume" => facility_status::resume;
     GET "occupancy.csv" => region::export_current;
     GET "history.csv" => region::export_history;
+    GET "downtime" => crate::downtime::page;
     GET "health" => health::page;
     GET "shortages" => shortages::page;
     GET "holidays" => holidays::page;

@@ -14,7 +14,7 @@ const DEFAULT_LOGO: &str = files!("icon.svg");
 /// Each stylesheet's name and its own CSS, which is appended to the common CSS. Each portal has a
 /// stylesheet named after it, and `cupo.css` is for pages that need no sign-in.
 const STYLES: [(&str, &str); 6] = [
-    ("cupo.css", files!("map.css", "front.css", "message.css")),
+    ("cupo.css", files!("map.css", "front.css", "help.css", "message.css")),
     ("citizen.css", files!("care.css", "citizen.css")),
     (
         "desk.css",

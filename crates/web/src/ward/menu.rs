@@ -13,6 +13,7 @@ use wire::v1::{Job, Role};
 /// Renders the menu.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let links = tabs::ward_sections(context.has_beds).into_iter().map(|tab| tab.link(context));
+    let links = links.chain([(t!(context, "web-downtime-sheet"), "downtime".to_owned())]);
     let job = i32::from(tabs::current_job(context));
     let body = html! {
         div.menu-links { (forms::link_list(links)) }

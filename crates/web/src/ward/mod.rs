@@ -41,6 +41,7 @@ routes! {
     GET "beds" => bed_board::page;
     GET "beds-live" => bed_board::stream;
     GET "patients" => patients::admitted_page;
+    GET "downtime" => crate::downtime::page;
     GET "queue" => queue::page;
     POST "queue" => queue::save;
     GET "disputes" => disputes::page;

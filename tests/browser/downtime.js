@@ -1,0 +1,80 @@
+// Staff read their guides, prepare for an outage, and enter its work afterwards.
+
+import assert from "node:assert/strict";
+import { registerMember } from "./patients.js";
+import { cancelBooking, getBooking } from "./steps.js";
+import { clearReservations, reportBeds } from "./ward.js";
+
+/** @typedef {import("./steps.js").Fixture} Fixture @typedef {Fixture["desk"]} Visitor */
+
+const GENERAL_WARD = 'details[open] li:has([value$="/bed-general-adult"])';
+
+/** @param {Visitor} desk */
+export async function downloadSheet(desk) {
+  await desk.open("/web/desk/");
+  await desk.activate("Hoja de contingencia");
+  await desk.expectText("se abre y se imprime sin red", "desk-downtime");
+  return desk.download("Descargar la hoja");
+}
+
+/**
+ * Opens the wards of the demo's hospital for a new patient's transfer.
+ * @param {Visitor} desk @param {Fixture["demo"]} demo @param {string} need
+ */
+export async function openAgreedTransfer(desk, demo, need) {
+  const { curp } = await registerMember(demo);
+  const { facility } = await demo.call("ward", "caller");
+  await desk.open("/web/desk/");
+  await desk.submit(curp);
+  await desk.submit(need);
+  await desk.activate("Capturar un traslado acordado por teléfono");
+  await desk.expand(facility.split("/")[1]);
+  await desk.expectText("Elige el hospital", "desk-agreed");
+}
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
+export const downtimeTasks = {
+  async "a page's help opens its section without a session"({ ward, visit }) {
+    await ward.open("/web/ward/patients");
+    const url = await ward.page.getByRole("link", { name: "Ayuda" }).getAttribute("href");
+    const reader = await visit({});
+    await reader.open(url ?? "");
+    assert.equal(await reader.page.locator(":target").innerText(), "Registrar un egreso");
+    const pictures = reader.page.locator("article img");
+    const widths = await pictures.evaluateAll((all) =>
+      all.map((it) => /** @type {HTMLImageElement} */ (it).naturalWidth),
+    );
+    assert.ok(widths.length > 0 && !widths.includes(0), `${widths}`);
+    await reader.expectText("Guía de hospitalización", "help-ward");
+    await reader.activate("bitácora");
+    await reader.expectText("Reconocer la falla", "help-downtime");
+    await reader.activate("Guías de uso");
+    await reader.expectText("Guía de farmacia", "help");
+  },
+
+  async "a desk saves the downtime sheet"({ desk, demo }) {
+    await reportBeds(demo, 5);
+    const { facility } = await demo.call("ward", "caller");
+    const [beds, hospitals] = (await downloadSheet(desk)).split("Todos los hospitales");
+    for (const part of [beds, hospitals]) assert.ok(part.includes(facility.split("/")[1]), part);
+  },
+
+  async "a desk enters transfers to the ward that accepted them by phone"({ desk, demo }) {
+    const { facility } = await demo.call("ward", "caller");
+    await clearReservations(demo);
+    for (const triage of ["rojo", "verde"]) {
+      await reportBeds(demo, 0);
+      await openAgreedTransfer(desk, demo, `cama adulto ${triage}`);
+      await desk.activate(/./, GENERAL_WARD);
+      await desk.expectText("Tal vez ya contó a tu paciente");
+      await desk.activate("Ya lo aceptaron: reservar con sobrecupo");
+      if (triage === "verde") await desk.activate("Confirmar");
+      const booking = await getBooking(demo, new URL(desk.page.url()).searchParams.get("id") ?? "");
+      assert.equal(booking.service, `${facility}/services/bed-general-adult`);
+      assert.match(booking.status, /BOOKED$/);
+      assert.equal(booking.overcapacityReason, "Traslado acordado por teléfono");
+      await cancelBooking(desk);
+    }
+    await reportBeds(demo, 5);
+  },
+};
