@@ -3,7 +3,7 @@
 use super::call_kind::CallKind;
 use super::reason::reason_of;
 use super::status::{describe, timed_out_text};
-use auth::{FileError, FileProblem, TlsError};
+use auth::{CertificateRejection, FileError, FileProblem, TlsError};
 use calendar::Zone;
 use configuration::ConfigurationError;
 use errors::{Code, Exit, Explain, Explanation, Metadata};
@@ -263,12 +263,19 @@ fn explain_unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explana
 }
 
 fn explain_tls_failure(address: &str, why: &TlsError, request: Uuid) -> Explanation {
+    let hint = match why {
+        TlsError::OwnCertificateRejected(CertificateRejection::Expired)
+        | TlsError::PeerCertificateRejected(CertificateRejection::Expired) => {
+            t!("client-renew-certificate")
+        }
+        _ => t!("client-check-certificate-authority"),
+    };
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
         t!("client-cannot-establish-secure", address),
         why.texts(),
-        t!("client-check-certificate-authority"),
+        hint,
     );
     explanation.request = Some(request);
     explanation
@@ -382,5 +389,23 @@ fn explain_rejection(status: &Status, request: Uuid) -> Explanation {
         hint: entry.cli_hint(&metadata),
         request: Some(request),
         ..Explanation::new(exit, &code, Texts::untranslated(what), why, Texts::default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_expired_certificate_suggests_renewal() {
+        for (cause, expected) in [
+            (TlsError::OwnCertificateRejected(CertificateRejection::Expired), true),
+            (TlsError::PeerCertificateRejected(CertificateRejection::Expired), true),
+            (TlsError::OwnCertificateRejected(CertificateRejection::Revoked), false),
+        ] {
+            let hint = explain_tls_failure("127.0.0.1:7401", &cause, Uuid::nil()).hint;
+            assert_eq!(hint.en.contains("cupo setup NAME --renew"), expected, "{cause}");
+            assert_eq!(hint.es.contains("cupo setup NOMBRE --renew"), expected, "{cause}");
+        }
     }
 }

@@ -192,7 +192,12 @@ impl LoadedTls {
             keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(&files.key))?;
         let own = trust.verify(&chain, CertificateUsage::ServerAuth, UnixTime::now());
         let own_certificate = own.map_err(|reason| {
-            FileProblem::InvalidCertificate(reason).in_file(&files.certificate)
+            let problem = if reason == CertificateRejection::Expired {
+                FileProblem::InvalidRequest(t!("auth-node-certificate-expired").into())
+            } else {
+                FileProblem::InvalidCertificate(reason)
+            };
+            problem.in_file(&files.certificate)
         })?;
         if own_certificate.subject != *node {
             let found = own_certificate.subject.to_string();

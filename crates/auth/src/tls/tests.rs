@@ -342,3 +342,20 @@ fn check_reports_node_certificates_that_fail_on_connection() {
     let error = Tls::check(&files, &name, None).expect_err("peers would reject it");
     assert!(error.to_string().ends_with("serverAuth and clientAuth"), "{error}");
 }
+
+#[test]
+fn expired_node_certificate_error_names_the_renewal_command() {
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let three = authority(&folder, "three");
+    let name = node_subject(&three, 1);
+    let (certificate, key) =
+        write_self_signed(&folder, "old", |old| old.not_after = date_time_ymd(2001, 1, 1));
+    let files = TlsFiles { certificate, key, ..issue(&three, name.clone()) };
+    let on_check = Tls::check(&files, &name, None).expect_err("it has expired");
+    let on_start = Tls::open(files, name).expect_err("it has expired");
+    for error in [on_check, on_start] {
+        let texts = error.problem.texts();
+        assert!(texts.en.contains("cupo setup NAME --renew"), "{error}");
+        assert!(texts.es.contains("cupo setup NOMBRE --renew"), "{error}");
+    }
+}

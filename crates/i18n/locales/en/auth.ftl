@@ -54,6 +54,7 @@ auth-peer-not-node = the peer is { $found }, not node { $wanted }
 
 auth-cannot-connect-other-nodes = the certificate cannot be used to connect to other nodes: issue it with serverAuth and clientAuth
 auth-not-valid-node-address = the certificate is not valid for the node's address: issue it with --address { $host }
+auth-node-certificate-expired = the certificate has expired: renew it with cupo setup NAME --renew, and deploy again
 
 auth-webhook-must-https-url = a webhook must be an https:// URL, or http:// on this machine
 auth-secret-must-bytes-base64 = the secret must be { $least } to { $most } bytes in base64; generate one with: { $make }

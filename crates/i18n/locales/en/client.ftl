@@ -22,6 +22,7 @@ client-no-server-responding = no server is responding
 client-contact-cluster-operators = contact the cluster's operators, or specify the servers with --cluster; from another machine, --authority is also required
 client-cannot-establish-secure = cannot establish a secure connection to { $address }
 client-check-certificate-authority = check --certificate and --authority with cupo certificate show; the cluster's operators can issue a new certificate
+client-renew-certificate = check this computer's date; an operator renews the nodes' certificates and their own with cupo setup NAME --renew, and the others with cupo certificate
 client-no-response-within = no response within { $timeout }
 client-not-respond-time = { $address } did not respond in time; the query changes nothing
 client-retry-command-longer = retry the command with a longer --timeout or with other servers in --cluster

@@ -44,6 +44,7 @@ auth-peer-not-node = el otro extremo es { $found }, no el nodo { $wanted }
 
 auth-cannot-connect-other-nodes = el certificado no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
 auth-not-valid-node-address = el certificado no es válido para la dirección del nodo: expídelo con --address { $host }
+auth-node-certificate-expired = el certificado ya venció: renuévalo con cupo setup NOMBRE --renew y vuelve a desplegar
 
 auth-webhook-must-https-url = el webhook debe ser una URL https://, o http:// en esta máquina
 auth-secret-must-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64; genera uno con: { $make }

@@ -21,6 +21,7 @@ client-no-server-responding = ningún servidor responde
 client-contact-cluster-operators = avisa al operador del clúster, o indica los servidores con --cluster; desde otra máquina también se necesita --authority
 client-cannot-establish-secure = no se pudo establecer una conexión segura con { $address }
 client-check-certificate-authority = revisa --certificate y --authority con cupo certificate show; el operador del clúster puede emitir otro certificado
+client-renew-certificate = revisa la fecha de este equipo; el operador renueva los certificados de los nodos y el suyo con cupo setup NOMBRE --renew, y los demás con cupo certificate
 client-no-response-within = no hubo respuesta en { $timeout }
 client-not-respond-time = { $address } no respondió a tiempo; la consulta no modifica nada
 client-retry-command-longer = repite el comando con un --timeout mayor o con otros servidores en --cluster
