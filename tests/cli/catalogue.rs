@@ -25,6 +25,34 @@ async fn published_catalogue_and_bookings_survive_restart() {
     import_book_and_restart(published_files).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn import_by_state_leaves_other_states_unchanged() {
+    let mut cluster = Cluster::start().await;
+    let file = cluster.directory().join("states.csv");
+    let name = file.display().to_string();
+    fs::write(&file, "CLUES,UNIDAD,NIVEL ATENCION\nPLIMB000011,Original,2\n").expect("a new file");
+    cluster.cli(&["facility", "import", &name]).await.expect_success();
+    let rows = "CLUES,UNIDAD,NIVEL ATENCION\nPLIMB000011,Renamed,2\nPLIMB000023,,2\n\
+        OCIMB000011,First,2\nTLIMB000011,Second,2\n";
+    fs::write(&file, rows).expect("a writable file");
+
+    let import = ["--lang", "en", "facility", "import", &name, "--state"];
+    let output = cluster.cli(&[&import[..], &["OC,Jalisco"]].concat()).await;
+    assert_eq!(output.code, Some(2), "{}", output.err);
+    assert!(output.err.contains("no row of JC"), "{}", output.err);
+
+    let output = cluster.cli(&[&import[..], &["Oaxaca,29", "-o", "json"]].concat()).await;
+    assert_eq!(output.code, Some(0), "{}", output.err);
+    assert!(output.err.contains("other states, left out: 2"), "{}", output.err);
+    let counts = output.json();
+    assert_eq!(counts["imported"], 2);
+    assert_eq!(counts["other_states"], 2);
+    cluster.wait_until_converged().await;
+    let listed = cluster.cli(&["facility", "list", "-o", "csv"]).await.expect_success();
+    assert_eq!(listed.lines().count(), 1 + 3, "{listed}");
+    assert!(listed.contains("Original"), "{listed}");
+}
+
 async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     let mut cluster = Cluster::start().await;
     let (files, min_facilities) = files(cluster.directory());

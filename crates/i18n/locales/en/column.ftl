@@ -698,6 +698,7 @@ column-summary-imported = imported
 column-summary-unchanged = unchanged
 column-summary-warned = with warnings
 column-summary-skipped = skipped
+column-summary-other-states = of other states
 column-summary-refused = rejected
 column-summary-report = report
 

@@ -36,6 +36,7 @@ help-facility-new-service-isolation = The ward's beds are isolation beds
 help-facility-new-service-ventilator = The ward's beds have ventilators
 
 help-facility-import-file = The sheet or catalogue, .xlsx or CSV; - for stdin
+help-facility-import-states = Import only these states, by name, INEGI number or the first two letters of the CLUES
 help-facility-import-dry-run = Validate the file without changing anything
 
 help-facility-list-closed = Include closed and merged facilities

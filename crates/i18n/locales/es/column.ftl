@@ -584,6 +584,7 @@ column-summary-imported = importados
 column-summary-unchanged = sin cambios
 column-summary-warned = con advertencias
 column-summary-skipped = omitidos
+column-summary-other-states = de otras entidades
 column-summary-refused = rechazados
 column-summary-report = informe
 

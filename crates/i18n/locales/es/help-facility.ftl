@@ -36,6 +36,7 @@ help-facility-new-service-isolation = Las camas de la sala son de aislamiento
 help-facility-new-service-ventilator = Las camas de la sala tienen ventilador
 
 help-facility-import-file = La hoja o el catálogo, .xlsx o CSV; - para stdin
+help-facility-import-states = Importa solo estas entidades, por nombre, clave del INEGI o las dos primeras letras de la CLUES
 help-facility-import-dry-run = Valida el archivo sin cambiar nada
 
 help-facility-list-closed = Incluye las unidades cerradas y las fusionadas

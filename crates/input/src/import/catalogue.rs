@@ -2,8 +2,9 @@
 
 use super::columns::Column;
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
-use super::row::{ParsedRow, lacks_type_columns, read};
+use super::row::{ParsedRow, first_clues, lacks_type_columns, read};
 use super::service_sheet::{self, ServiceSheet};
+use super::state_filter::StateFilter;
 use crate::table::{self, TableError, TableLine, Warnings};
 use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
@@ -21,6 +22,8 @@ pub struct Catalogue {
     pub diagnostics: Vec<Diagnostic>,
     /// The total number of rows.
     pub row_count: u64,
+    /// The states whose rows were read.
+    pub states: StateFilter,
     /// Whether the file has no columns for the facility type or level, as is the case in plain
     /// lists of hospitals. If so, the cluster's existing data takes precedence.
     pub lacks_types: bool,
@@ -59,11 +62,23 @@ impl Catalogue {
     /// # Errors
     /// Fails if the file as a whole cannot be parsed. Problems in single rows become diagnostics.
     pub fn read(bytes: &[u8], since: Moment) -> Result<Self, TableError> {
-        let mut catalogue = Self::default();
+        Self::read_states(bytes, since, &[])
+    }
+
+    /// Like [`Self::read`], but only for the states with these CLUES prefixes, or for all if there
+    /// are none. Rows of other states are counted, but not validated.
+    ///
+    /// # Errors
+    /// Fails if the file as a whole cannot be parsed.
+    pub fn read_states(bytes: &[u8], since: Moment, states: &[String]) -> Result<Self, TableError> {
+        let mut catalogue = Self { states: StateFilter::new(states), ..Self::default() };
         let mut unread = Vec::new();
         let mut sheet: Option<service_sheet::Reader> = None;
         let warnings = table::read::<Column>(bytes, |line, row| {
             catalogue.row_count += 1;
+            if !catalogue.states.admit(line, row.as_ref().ok()) {
+                return;
+            }
             let reading = match row {
                 Ok(row) if service_sheet::is_service_sheet(&row) => {
                     let sheet = sheet.get_or_insert_with(|| service_sheet::Reader::new(&row));
@@ -174,10 +189,4 @@ impl Catalogue {
         self.diagnostics.extend(diagnostics);
         self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
     }
-}
-
-/// Returns the first CLUES among the fields, or an empty string.
-fn first_clues<'a>(fields: impl IntoIterator<Item = &'a str>) -> String {
-    let mut fields = fields.into_iter().map(|field| field.trim().trim_matches('"'));
-    fields.find(|field| Clues::parse(field).is_ok()).unwrap_or_default().to_owned()
 }

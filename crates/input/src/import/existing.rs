@@ -3,7 +3,8 @@
 //! facility.
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
-use super::diagnostic::{SkipReason, Warning};
+use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
+use i18n::t;
 use ledger::model::Alias;
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,6 +57,13 @@ impl Catalogue {
             };
             if let Some(skip) = skip_reason(row, facility) {
                 add_diagnostic(DiagnosticKind::Skipped(skip));
+                return false;
+            }
+            // A former code can lead to another state's facility, which the row would overwrite.
+            let clues = current_code(facility);
+            if clues != row.clues.as_str() && !self.states.includes(clues) {
+                let problem = Problem::Conflict(t!("import-changes-other-state", clues));
+                add_diagnostic(DiagnosticKind::Rejected(RowRejection { column: None, problem }));
                 return false;
             }
             for service in matching_services(row, facility).flatten() {
@@ -124,6 +132,7 @@ fn current_code(facility: &Facility) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use ledger::model::Moment;
     use synthetic::SyntheticCountry;
     use wire::convert::catalogue::facility_record;
 
@@ -173,6 +182,21 @@ mod tests {
                 assert_eq!(compare(&row, &[existing.clone()]), (vec![], 1, 0), "a service is new");
             }
             assert!(facility_profile(&Facility { position: None, ..existing }).is_err());
+        }
+    }
+
+    #[test]
+    fn state_filter_rejects_a_row_that_changes_another_state() {
+        let other = PutFacility::example("PLSSA000120", Vec::new());
+        let existing = ExistingFacilities::new(vec![facility_message(&other)]);
+        let file = b"CLUES,CLUES ANTERIOR,UNIDAD\nOCIMB000123,PLSSA000120,Hospital\n";
+        for (states, is_rejected) in [("OC", true), ("OC PL", false), ("", false)] {
+            let states: Vec<String> = states.split_whitespace().map(String::from).collect();
+            let mut catalogue =
+                Catalogue::read_states(file, Moment::ZERO, &states).expect("a table");
+            catalogue.compare_with(&existing);
+            assert_eq!(catalogue.has_rejections(), is_rejected, "{states:?}");
+            assert_eq!(catalogue.facilities.is_empty(), is_rejected, "{states:?}");
         }
     }
 

@@ -18,6 +18,7 @@ pub(crate) mod position;
 mod row;
 mod service_sheet;
 mod services;
+mod state_filter;
 mod telephone;
 
 #[cfg(test)]
@@ -28,3 +29,4 @@ pub use diagnostic::{Problem, RowRejection};
 pub use existing::ExistingFacilities;
 pub use feed::read_feed;
 pub use service_sheet::{ConfirmedBeds, ServiceSheet, service_changes, template};
+pub use state_filter::StateFilter;

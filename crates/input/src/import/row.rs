@@ -64,6 +64,12 @@ pub fn read_clues(row: &Row<'_>) -> Result<Clues, RowRejection> {
     FacilityRow(row).clues(&mut Vec::new())
 }
 
+/// Returns the first CLUES among the fields, or an empty string.
+pub fn first_clues<'a>(fields: impl IntoIterator<Item = &'a str>) -> String {
+    let mut fields = fields.into_iter().map(|field| field.trim().trim_matches('"'));
+    fields.find(|field| Clues::parse(field).is_ok()).unwrap_or_default().to_owned()
+}
+
 /// A facility as described by a row.
 struct FacilityRow<'a>(&'a Row<'a>);
 

@@ -410,3 +410,38 @@ fn line_break_separates_capabilities() {
     assert_eq!(diagnostics("tomografía\r\nhemodinamia"), diagnostics("tomografía; hemodinamia"));
     assert_ne!(diagnostics("tomografía\nhemodinamia"), diagnostics("tomografía hemodinamia"));
 }
+
+#[test]
+fn state_filter_ignores_invalid_rows_of_other_states_only() {
+    let states = ["OC", "JC"].map(String::from);
+    // Each case has a row, the number of rows left out, and whether the row is rejected.
+    for (second, excluded, is_rejected) in [
+        (row(&[(0, "PLIMB000123"), (2, "21")]), 1, false),
+        (row(&[(0, "plimb000123"), (4, "")]), 1, false),
+        (row(&[(0, "PLIMB1"), (2, "")]), 1, false),
+        (row(&[(0, ""), (2, "21")]), 1, false),
+        (row(&[(0, "PLIMB000123"), (11, "1,2,3")]), 1, false),
+        (row(&[(0, "OCIMB000135"), (4, "")]), 0, true),
+        (row(&[(0, "PLIMB1")]), 0, true),
+        (row(&[(0, "Ñ"), (2, "")]), 0, true),
+    ] {
+        let text = format!("{HEADING}\n{}\n{second}\n", row(&[]));
+        let catalogue = Catalogue::read_states(text.as_bytes(), ALIASES_VALID_SINCE, &states);
+        let catalogue = catalogue.expect("valid heading");
+        assert_eq!(catalogue.accepted_count(), 1, "{second}");
+        assert_eq!(catalogue.states.excluded_count, excluded, "{second}");
+        assert_eq!(catalogue.has_rejections(), is_rejected, "{second}");
+        assert_eq!(catalogue.states.unmatched(), ["JC"]);
+    }
+}
+
+#[test]
+fn state_filter_applies_to_a_service_sheet() {
+    let sheet = b"CLUES,Facility name,Bed type,Beds\nPLIMB000123,Other,hammock,4\n\
+        OCIMB000123,Hospital,general,40\nOCIMB000123,,intensive,6\n";
+    let catalogue = Catalogue::read_states(sheet, ALIASES_VALID_SINCE, &["OC".to_owned()]);
+    let catalogue = catalogue.expect("valid heading");
+    assert!(!catalogue.has_rejections(), "{:?}", catalogue.diagnostics);
+    assert_eq!(catalogue.states.excluded_count, 1);
+    assert_eq!(catalogue.facilities[0].1.services.len(), 2);
+}

@@ -7,12 +7,13 @@ use client::import::{
     BATCH_ROWS, confirm_beds, fetch_confirmed_beds, fetch_facilities, fetch_profile, import_batch,
     put_institutions,
 };
-use errors::{Exit, Explain};
+use errors::{Exit, Explain, LocalError};
 use i18n::{Language, Texts, localize, t};
 use input::files::invalid_file_error;
 use input::import::{
     Catalogue, ConfirmedBeds, Diagnostic, DiagnosticKind, ExistingFacilities, Problem, RowRejection,
 };
+use input::values;
 use ledger::model::Moment;
 use output::{Cell, Format, Row, progress, sheet};
 use std::collections::BTreeMap;
@@ -25,6 +26,10 @@ pub struct Import {
     #[arg(value_name = "CSV",
         help = localize(t!("help-facility-import-file")))]
     pub file: PathBuf,
+    #[arg(long = "state", value_name = "OC,PL,…", value_delimiter = ',',
+        value_parser = values::parse_state,
+        help = localize(t!("help-facility-import-states")))]
+    pub states: Vec<String>,
     #[arg(long, help = localize(t!("help-facility-import-dry-run")))]
     pub dry_run: bool,
 }
@@ -63,6 +68,7 @@ sheet! {
         "warned" t!("column-summary-warned") => Cell::Count(counts.warned);
         "skipped" t!("column-summary-skipped") => Cell::Count(counts.skipped);
         "refused" t!("column-summary-refused") => Cell::Count(counts.rejected_rows);
+        "other_states" t!("column-summary-other-states") => Cell::Count(counts.other_states);
         "report" t!("column-summary-report") => Cell::Records(REMARK.with_rows(report));
     }
 }
@@ -79,11 +85,16 @@ const SHEET_BATCH_FACILITIES: usize = 50;
 /// report goes to stdout, the counts and a progress bar to stderr.
 ///
 /// # Errors
-/// Fails if the file cannot be parsed or the cluster rejects the import.
+/// Fails if the file cannot be parsed, a selected state has no row, or the cluster rejects the
+/// import.
 pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit, CommandError> {
     let bytes = crate::commands::table_files::read_table(&args.file)?;
-    let mut catalogue = Catalogue::read(&bytes, today)?;
+    let mut catalogue = Catalogue::read_states(&bytes, today, &args.states)?;
     context.warn(&catalogue.warnings);
+    let states = catalogue.states.unmatched().join(", ");
+    if !states.is_empty() {
+        return Err(LocalError::impossible(t!("import-no-rows-of-states", states)).into());
+    }
     let mut sheet_summary = None;
     if catalogue.service_sheet.is_some() {
         sheet_summary = Some(import_service_sheet(context, &mut catalogue, args).await?);
@@ -109,6 +120,9 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     }
     let omitted = catalogue.diagnostics.len() - shown_count.min(catalogue.diagnostics.len());
     context.print_notice(sheet_summary.unwrap_or_else(|| counts.summary(args.dry_run)));
+    if catalogue.states.is_active() {
+        context.print_notice(t!("import-rows-of-other-states", count = counts.other_states));
+    }
     if omitted > 0 {
         context.print_notice(t!("cli-report-more-lines", left = omitted));
     }
@@ -123,10 +137,13 @@ async fn import_catalogue(
     if catalogue.lacks_types {
         preserve_existing_profiles(context, catalogue).await?;
     }
-    // The existing facilities only improve the report, so continue without them if the fetch fails,
-    // for example because the catalogue changed while it was being listed.
-    let existing =
-        ExistingFacilities::new(fetch_facilities(&context.session).await.unwrap_or_default());
+    // The fetch can fail because the catalogue changed while it was being listed. A state filter
+    // needs the result to protect other states' facilities; otherwise it only improves the report.
+    let existing = match fetch_facilities(&context.session).await {
+        Ok(facilities) => ExistingFacilities::new(facilities),
+        Err(error) if catalogue.states.is_active() => return Err(error.into()),
+        Err(_) => ExistingFacilities::default(),
+    };
     let unchanged = catalogue.compare_with(&existing);
     send(context, catalogue, BATCH_ROWS).await?;
     let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
@@ -249,6 +266,7 @@ struct ImportCounts {
     warned: u64,
     skipped: u64,
     rejected_rows: u64,
+    other_states: u64,
 }
 
 impl ImportCounts {
@@ -269,12 +287,13 @@ impl ImportCounts {
             warned: count(|finding| matches!(finding, DiagnosticKind::Warned(_))),
             skipped: count(|finding| matches!(finding, DiagnosticKind::Skipped(_))),
             rejected_rows: count(|finding| matches!(finding, DiagnosticKind::Rejected(_))),
+            other_states: catalogue.states.excluded_count,
         }
     }
 
     /// Formats the counts for display.
     fn summary(self, dry_run: bool) -> Texts<String> {
-        let Self { rows, imported, unchanged, warned, skipped, rejected_rows } = self;
+        let Self { rows, imported, unchanged, warned, skipped, rejected_rows, .. } = self;
         let texts = match dry_run {
             true => t!("cli-imported"),
             false => t!("cli-imported-2"),
