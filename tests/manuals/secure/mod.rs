@@ -38,6 +38,15 @@ pages! {
     upgrade_guide_works: "upgrade.md";
 }
 
+/// The pilot guide sets up its own cluster, so it starts in an empty shell.
+#[tokio::test]
+async fn pilot_guide_works() {
+    let steps = read_steps("pilot.md");
+    assert!(!steps.is_empty(), "pilot.md has no steps");
+    let mut shell = Shell::open().await;
+    steps.iter().for_each(|step| step.run(&mut shell));
+}
+
 async fn run_page(page: &str, headings: &[&str]) {
     let mut steps = read_steps(page);
     for heading in headings {
