@@ -52,7 +52,7 @@ pub(super) const GROUPS: &[(Message, &[&str])] = &[
     ),
     (
         t!("help-group-everyone"),
-        &["demo", "login", "logout", "whoami", "context", "completions", "version", "help"],
+        &["demo", "login", "logout", "whoami", "context", "completions", "man", "version", "help"],
     ),
 ];
 

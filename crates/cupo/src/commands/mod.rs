@@ -34,6 +34,7 @@ mod hold;
 mod incident;
 mod keys;
 mod login;
+mod man;
 mod message;
 mod nodes;
 mod occupancy;
@@ -134,6 +135,8 @@ pub enum Command {
     Version,
     #[command(about = localize(t!("help-completions-about")))]
     Completions(Completions),
+    #[command(about = localize(t!("help-man-about")))]
+    Man(man::Man),
     #[command(about = localize(t!("help-help-about")))]
     Help {
         #[arg(value_name = "COMMAND",
@@ -270,6 +273,7 @@ pub fn run(
         Command::Remind(args) => remind::run(common, &args),
         Command::Version => version::run(common),
         Command::Completions(args) => completions::run(args, cli_definition()),
+        Command::Man(args) => man::run(&args, cli_definition()),
         // Handled during argument parsing.
         Command::Help { .. } => Ok(Exit::Success),
         Command::Online(command) => {

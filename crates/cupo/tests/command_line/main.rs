@@ -7,6 +7,7 @@ use std::process::{self, Stdio};
 use tokio::net::TcpSocket;
 
 mod login;
+mod man;
 mod startup_errors;
 
 fn cupo() -> Command {
