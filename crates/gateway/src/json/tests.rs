@@ -231,6 +231,7 @@ fn bindings_are_unambiguous() {
 fn openapi_document_lists_every_method() {
     let output: Value =
         serde_json::from_slice(&openapi::document_bytes()).expect("the document is valid JSON");
+    assert_eq!(output["info"]["version"], env!("CARGO_PKG_VERSION"));
     let paths = output["paths"].as_object().expect("the document has paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
     let operation_ids: BTreeSet<&str> =
