@@ -1,5 +1,6 @@
 //! The manuals: their commands run, their links resolve, and the generated pages are current.
 
+mod apps;
 mod examples;
 mod links;
 mod reference;
