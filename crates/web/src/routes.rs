@@ -8,7 +8,9 @@ use crate::request::portal::{Portal, ROOT};
 use crate::start_page;
 use crate::state::WebUi;
 use crate::state::assets::Asset;
-use crate::{accounts, auditor, citizen, desk, guides, help, incidents, message_link, operator, ward};
+use crate::{
+    accounts, auditor, citizen, desk, guides, help, incidents, message_link, operator, ward,
+};
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
 use tonic::body::Body;

@@ -1,7 +1,7 @@
 //! Describes an error to the user and offers the next step.
 
-use crate::components::{forms, help_link};
 use crate::components::layout::Layout;
+use crate::components::{forms, help_link};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;

@@ -44,11 +44,21 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let another = context.fields.has("another");
     let overcapacity_reason = agreed::overcapacity_reason(context);
     let granted = if context.fields.has("now") {
-        rpc_write!(context, Bookings.book(BookRequest { legs, person, triage, another, overcapacity_reason }))
+        rpc_write!(
+            context,
+            Bookings.book(BookRequest { legs, person, triage, another, overcapacity_reason })
+        )
     } else {
         rpc_write!(
             context,
-            Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person, another, overcapacity_reason })
+            Bookings.create_hold(CreateHoldRequest {
+                legs,
+                person,
+                triage,
+                ask_person,
+                another,
+                overcapacity_reason
+            })
         )
     };
     let granted = match granted {

@@ -17,8 +17,17 @@ static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/guides");
 
 /// The guides, in the order of the index.
 const NAMES: [&str; 11] = [
-    "citizen", "desk", "ward", "clinic", "pharmacy", "laboratory", "incidents", "manager",
-    "operations", "auditor", "downtime",
+    "citizen",
+    "desk",
+    "ward",
+    "clinic",
+    "pharmacy",
+    "laboratory",
+    "incidents",
+    "manager",
+    "operations",
+    "auditor",
+    "downtime",
 ];
 
 /// All guides.
