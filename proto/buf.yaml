@@ -1,4 +1,8 @@
 version: v2
+modules:
+  - path: .
+    # The examples install packages that contain .proto files.
+    excludes: [examples]
 lint:
   use:
     - STANDARD

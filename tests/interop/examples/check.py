@@ -1,0 +1,236 @@
+#!/usr/bin/env python3
+"""Follows proto/examples/README.md in a copy of proto/, lints both apps, and kills the leader while
+each books. Needs venv, Node.js 20, a package index, and the binary's path in CUPO."""
+
+import json
+import os
+import re
+import select
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import urllib.error
+import urllib.request
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any, TypeVar
+
+HERE = Path(__file__).resolve()
+PROTO = HERE.parents[3] / "proto"
+CURP = "XEXA880314HDFBBB02"
+TIMEOUT_SECONDS = 120
+LINT = {
+    "TypeScript": "npm run lint",
+    "Python": f"cp '{HERE}' .; ruff format --diff *.py; ruff check *.py; mypy --strict *.py",
+}
+
+T = TypeVar("T")
+
+
+def commands(heading: str) -> list[str]:
+    """Returns the README's commands under a heading."""
+    section = (PROTO / "examples/README.md").read_text().split(f"## {heading}\n")[1]
+    return section.split("```sh\n")[1].split("```")[0].splitlines()
+
+
+def shell(*lines: str) -> None:
+    subprocess.run(["sh", "-ec", "\n".join(lines)], check=True)
+
+
+def wait_for(what: str, probe: Callable[[], T | None]) -> T:
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while time.monotonic() < deadline:
+        with suppress(urllib.error.URLError, ConnectionError):  # A node may be restarting.
+            if result := probe():
+                return result
+        select.select([], [], [], 0.1)  # time.sleep fails under libfaketime.
+    raise TimeoutError(f"timed out waiting for {what}")
+
+
+class Process:
+    """A running command whose output goes to a file."""
+
+    def __init__(self, script: str, log: Path) -> None:
+        self.log = log
+        with log.open("w") as file:
+            self.child = subprocess.Popen(
+                ["sh", "-ec", script], stdin=subprocess.PIPE, stdout=file, stderr=file, bufsize=0
+            )
+
+    def expect(self, pattern: str) -> re.Match[str]:
+        def search() -> re.Match[str] | None:
+            running = self.child.poll() is None
+            found = re.search(pattern, self.log.read_text())
+            assert found or running, f"the process exited without printing {pattern}"
+            return found
+
+        return wait_for(pattern, search)
+
+    def enter(self, line: str) -> None:
+        assert self.child.stdin
+        self.child.stdin.write(f"{line}\n".encode())
+
+
+@contextmanager
+def start(script: str, log: str) -> Iterator[Process]:
+    process = Process(script, Path(log))
+    try:
+        yield process
+    finally:
+        process.child.terminate()
+        process.child.wait()
+        print(process.log.read_text())
+
+
+class Demo:
+    def __init__(self, process: Process) -> None:
+        self.process = process
+        self.first_pids = process.expect(r"kill -9 PID +# (.*)\n")[1].split()
+        self.phone = process.expect(r"Phone (\S+)")[1]
+        first_port = int(process.expect(r"Open http://127.0.0.1:(\d+)")[1])
+        self.ports = {node: first_port + node - 1 for node in (1, 2, 3)}
+        self.used_codes: set[str] = set()
+
+    def call(self, node: int, path: str, body: object = None) -> Any:
+        token = Path("demo/logins/operator.token").read_text().strip()
+        request = urllib.request.Request(
+            f"http://127.0.0.1:{self.ports[node]}/v1/{path}",
+            None if body is None else json.dumps(body).encode(),
+            {"authorization": f"Bearer {token}"},
+        )
+        return json.load(urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS))
+
+    def leader(self) -> int | None:
+        """Returns the leader, if all nodes are ready and agree on it."""
+        statuses = [self.call(node, "cluster") for node in self.ports]
+        leaders = {int(it.get("leaderId", 0)) if it.get("ready") else 0 for it in statuses}
+        return leaders.pop() if len(leaders) == 1 else None
+
+    def kill(self, node: int) -> None:
+        restarts = re.findall(rf"node {node} restarted, pid (\d+)", self.process.log.read_text())
+        pid = restarts[-1] if restarts else self.first_pids[node - 1]
+        os.kill(int(pid), signal.SIGKILL)
+
+    def next_code(self) -> str:
+        def unused() -> set[str]:
+            page = urllib.request.urlopen(self.phone, timeout=TIMEOUT_SECONDS).read().decode()
+            return set(re.findall(r"(\d+) es tu c", page)) - self.used_codes
+
+        code = wait_for("a code", unused).pop()
+        self.used_codes.add(code)
+        return code
+
+    def places(self, node: int) -> list[str]:
+        """Returns the live holds and bookings that the citizen made."""
+        body = {"person": {"curp": CURP}}
+        record = wait_for("the record", lambda: self.call(node, "people:getPermissions", body))
+        live = record.get("commitments", [])
+        return [it["name"] for it in live if it["author"]["role"] == "ROLE_CITIZEN"]
+
+
+class Relay:
+    """Forwards connections to a node, and can drop its responses."""
+
+    def __init__(self, target_port: int) -> None:
+        self.target = ("127.0.0.1", target_port)
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.port: int = self.listener.getsockname()[1]
+        self.drop_responses = False
+        threading.Thread(target=self.accept, daemon=True).start()
+
+    def accept(self) -> None:
+        while True:
+            app, _ = self.listener.accept()
+            threading.Thread(target=self.forward, args=[app], daemon=True).start()
+
+    def forward(self, app: socket.socket) -> None:
+        with suppress(ConnectionError), app, socket.create_connection(self.target) as node:
+            while True:
+                source = select.select([app, node], [], [])[0][0]
+                data = source.recv(65_536)
+                if not data:
+                    return
+                if source is app:
+                    node.sendall(data)
+                elif not self.drop_responses:
+                    app.sendall(data)
+
+
+def install(language: str) -> None:
+    # A shifted clock (see tests/dates.sh) would invalidate the package index's certificate.
+    setup = "unset LD_PRELOAD; export npm_config_prefer_offline=true npm_config_audit=false"
+    shell(setup, *commands(language)[:-1], LINT[language])
+
+
+def verify_phone(demo: Demo) -> None:
+    export, send, confirm = commands("Prepare the demo")
+    export = export.replace("/tmp/demo", "demo")
+    shell(export, send)
+    shell(export, confirm.replace("123456", demo.next_code()))
+
+
+def book_through_failover(demo: Demo, language: str, lose_response: bool) -> None:
+    """Kills the leader before it gets the confirmation or, with `lose_response`, after it has
+    applied it. In that case, only a retry with the same request ID succeeds."""
+    leader = wait_for("a leader", demo.leader)
+    followers = [node for node in demo.ports if node != leader]
+    relay = Relay(demo.ports[leader])
+    ports = iter([relay.port, *(demo.ports[node] for node in followers)])
+    change_directory, *_, run = commands(language)
+    run = re.sub(r"740\d", lambda _: str(next(ports)), run)
+    with start(f"{change_directory}; PATH=$PWD/.venv/bin:$PATH; exec {run}", "app.log") as app:
+        app.expect("CURP: ")
+        app.enter(CURP)
+        app.expect("Code: ")
+        app.enter(demo.next_code())
+        app.expect("Book it")
+        [hold] = demo.places(leader)
+        booking = hold.replace("holds/", "bookings/")
+        if lose_response:
+            relay.drop_responses = True
+            app.enter("y")
+            wait_for("the booking", lambda: booking in demo.places(leader))
+            demo.kill(leader)
+            relay.drop_responses = False
+        else:
+            demo.kill(leader)
+            app.enter("y")
+        app.expect(f"(?s):{relay.port} is unavailable.*Booked {booking}\n")
+        assert app.child.wait(TIMEOUT_SECONDS) == 0
+    places = demo.places(followers[0])
+    assert places == [booking], places
+    shell(f"cupo --cluster demo/cluster.toml --author operator:1 booking cancel {booking}")
+    print(f"ok: {language} booked once with {lose_response=}")
+
+
+def main() -> None:
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    os.environ["PATH"] = f"{Path(os.environ['CUPO']).resolve().parent}:{os.environ['PATH']}"
+    with tempfile.TemporaryDirectory() as work:
+        os.chdir(work)
+        built = shutil.ignore_patterns(".venv", "node_modules", "generated", "dist", "*_pb2*")
+        shutil.copytree(PROTO, "proto", ignore=built)
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(install, LINT))
+        script = "exec cupo --lang en demo --facilities 64 --rate 1 --for 900s --data demo"
+        with start(script, "demo.log") as process:
+            demo = Demo(process)
+            wait_for(
+                "the citizen's coverage", lambda: demo.call(1, "affiliationFeeds").get("feeds")
+            )
+            verify_phone(demo)
+            for language in LINT:
+                book_through_failover(demo, language, lose_response=False)
+                book_through_failover(demo, language, lose_response=True)
+            wait_for("the last killed node", demo.leader)
+
+
+if __name__ == "__main__":
+    main()
