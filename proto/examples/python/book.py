@@ -21,6 +21,7 @@ from cupo.v1.place_pb2 import Leg, Place, Position
 from cupo.v1.service_pb2 import SPECIALTY_FAMILY_MEDICINE
 
 OAXACA = Position(latitude=17.06, longitude=-96.72)
+MAX_SEARCHES = 5
 
 
 def sign_in(cluster: Cluster) -> bytes:
@@ -61,6 +62,21 @@ def book(cluster: Cluster, person: bytes, slots: list[Candidate]) -> None:
         print("Released")
 
 
+def search_and_book(cluster: Cluster, person: bytes) -> None:
+    """Searches again if others took all the slots first."""
+    for _ in range(MAX_SEARCHES):
+        slots = search(cluster, person)
+        if not slots:
+            break
+        try:
+            book(cluster, person, slots)
+            return
+        except grpc.RpcError as error:
+            if error.code() != grpc.StatusCode.ABORTED:
+                raise
+    sys.exit("No appointment is free")
+
+
 def describe(slot: Candidate) -> str:
     """Uses the facility's time zone, which may differ from the device's."""
     start = slot.start_time.ToDatetime(ZoneInfo(slot.time_zone))
@@ -74,10 +90,7 @@ def main() -> None:
     cluster = Cluster(urls)
     try:
         person = sign_in(cluster)
-        slots = search(cluster, person)
-        if not slots:
-            sys.exit("No appointment is free")
-        book(cluster, person, slots)
+        search_and_book(cluster, person)
     except grpc.RpcError as error:
         sys.exit(f"{error.code().name}: {error.details()}")
 

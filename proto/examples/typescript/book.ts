@@ -2,13 +2,14 @@
 
 import { createInterface } from "node:readline/promises";
 import { timestampDate, timestampFromMs } from "@bufbuild/protobuf/wkt";
-import { ConnectError } from "@connectrpc/connect";
+import { Code, ConnectError } from "@connectrpc/connect";
 import { v7 as uuid7 } from "uuid";
 import { Cluster } from "./cluster.js";
 import type { Candidate } from "./generated/cupo/v1/need_pb.js";
 import { Specialty } from "./generated/cupo/v1/service_pb.js";
 
 const OAXACA = { latitude: 17.06, longitude: -96.72 };
+const MAX_SEARCHES = 5;
 const DAY_MS = 86_400_000;
 
 const terminal = createInterface({ input: process.stdin, output: process.stdout });
@@ -62,6 +63,20 @@ async function book(cluster: Cluster, person: Uint8Array, slots: Candidate[]): P
   }
 }
 
+/** Searches again if others took all the slots first. */
+async function searchAndBook(cluster: Cluster, person: Uint8Array): Promise<void> {
+  for (let searches = 0; searches < MAX_SEARCHES; searches++) {
+    const slots = await search(cluster, person);
+    if (slots.length === 0) break;
+    try {
+      return await book(cluster, person, slots);
+    } catch (error) {
+      if (ConnectError.from(error).code !== Code.Aborted) throw error;
+    }
+  }
+  fail("No appointment is free");
+}
+
 /** Uses the facility's time zone, which may differ from the device's. */
 function describe({ startTime, timeZone, facilityDisplayName }: Candidate): string {
   const start = startTime && timestampDate(startTime).toLocaleString("es-MX", { timeZone });
@@ -78,9 +93,7 @@ if (urls.length === 0) fail("usage: node dist/book.js URL...");
 try {
   const cluster = new Cluster(urls);
   const person = await signIn(cluster);
-  const slots = await search(cluster, person);
-  if (slots.length === 0) fail("No appointment is free");
-  await book(cluster, person, slots);
+  await searchAndBook(cluster, person);
 } catch (error) {
   fail(ConnectError.from(error).message);
 }

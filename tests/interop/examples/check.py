@@ -185,7 +185,10 @@ def book_through_failover(demo: Demo, language: str, lose_response: bool) -> Non
     ports = iter([relay.port, *(demo.ports[node] for node in followers)])
     change_directory, *_, run = commands(language)
     run = re.sub(r"740\d", lambda _: str(next(ports)), run)
-    with start(f"{change_directory}; PATH=$PWD/.venv/bin:$PATH; exec {run}", "app.log") as app:
+    if language == "Python":
+        # Under libfaketime, time.sleep works only if the monotonic clock is shifted too.
+        run = f"env FAKETIME_DONT_FAKE_MONOTONIC=0 .venv/bin/{run}"
+    with start(f"{change_directory}; exec {run}", "app.log") as app:
         app.expect("CURP: ")
         app.enter(CURP)
         app.expect("Code: ")
@@ -203,7 +206,8 @@ def book_through_failover(demo: Demo, language: str, lose_response: bool) -> Non
             demo.kill(leader)
             app.enter("y")
         app.expect(f"(?s):{relay.port} is unavailable.*Booked {booking}\n")
-        assert app.child.wait(TIMEOUT_SECONDS) == 0
+        wait_for("the app to exit", lambda: app.child.poll() is not None)
+        assert app.child.returncode == 0
     places = demo.places(followers[0])
     assert places == [booking], places
     shell(f"cupo --cluster demo/cluster.toml --author operator:1 booking cancel {booking}")
