@@ -1,0 +1,134 @@
+// Follows the manager's guide and takes its pictures.
+
+import { photograph } from "./camera.js";
+import {
+  activateAccount,
+  button,
+  card,
+  chooseFile,
+  fillByLabel,
+  withHospital,
+} from "./hospital.js";
+
+/** @typedef {import("../steps.js").Visitor} Visitor @typedef {import("../demo.js").Demo} Demo */
+
+/** @param {import("playwright-core").Browser} browser */
+export async function takePictures(browser) {
+  await withHospital(browser, async (user, demo) => {
+    await activateAccount(user, demo, { job: "JOB_ADMINISTRATOR", manager: true }, "services");
+    await invite(user);
+    await revokeAndReinvite(user);
+    await addService(user);
+    await addShift(user);
+    await closeDay(user, demo);
+    await reschedule(user);
+    await importHours(user);
+    await suspend(user);
+    await readReport(user);
+  });
+}
+
+/** @param {Visitor} user */
+async function invite(user) {
+  await user.activate("Personal", "header");
+  await user.expand("Invitar a una persona");
+  const form = user.page.locator("details[open] .narrow");
+  await fillByLabel(form, { "Nombre completo": "Eva Muestra", Usuario: "eva.muestra" });
+  await form.getByLabel("Puesto").selectOption({ label: "Farmacia" });
+  await photograph(form, "manager-invite", button(user, "Crear la invitación"));
+  await user.activate("Crear la invitación");
+  await user.activate("Volver a las cuentas");
+}
+
+/** @param {Visitor} user */
+async function revokeAndReinvite(user) {
+  await user.page.getByText("Administrar eva.muestra").click();
+  const row = user.page.locator(".rows > li", { hasText: "Eva Muestra" });
+  await photograph(row, "manager-account", button(user, "Emitir una invitación nueva"));
+  await user.activate("Revocar la cuenta");
+  await user.expand("Administrar eva.muestra");
+  await user.activate("Emitir una invitación nueva");
+  await user.expectText("Enlace para Eva Muestra");
+}
+
+/** @param {Visitor} user */
+async function addService(user) {
+  await user.activate("Horarios de consulta", "header");
+  await user.activate("Agregar un servicio o una sala");
+  const form = user.page.locator("form", { hasText: "Agregar el servicio" });
+  await form.getByLabel("Clave").fill("dermatologia");
+  await form.getByLabel("Especialidad").selectOption({ label: "Dermatología" });
+  await user.activate("Agregar el servicio");
+  await user.activate("Publicar el horario del servicio");
+}
+
+/** @param {Visitor} user */
+async function addShift(user) {
+  const form = card(user, "Nuevo turno");
+  await fillByLabel(form, { Días: "lun-vie", Desde: "8:00", Hasta: "14:00" });
+  await fillByLabel(form, { "Minutos por cita": "30", Matrícula: "205" });
+  await photograph(form, "manager-shift", button(user, "Agregar el turno"));
+  await user.activate("Agregar el turno");
+  await user.expectText("Turnos 1");
+}
+
+/** Closes a day of a sample doctor who has patients. @param {Visitor} user @param {Demo} demo */
+async function closeDay(user, demo) {
+  const { facility } = await demo.call("ward", "caller");
+  const path = `${facility}/services/family-medicine/slots?by_day=true`;
+  const { days } = await demo.call("ward", path);
+  await user.activate("Horarios de consulta", "header");
+  await user.activate("Medicina familiar");
+  const form = card(user, "Nuevo cierre");
+  await fillByLabel(form, { "Primer día": days[1].date, "esta matrícula": "101" });
+  await photograph(form, "manager-closure", button(user, "Cerrar esos días"));
+  await user.activate("Cerrar esos días");
+  await user.activate("Sí, hacer el cambio");
+}
+
+/** @param {Visitor} user */
+async function reschedule(user) {
+  const row = user.page.locator(".rows > li", { hasText: "Reprogramar para el" }).first();
+  await photograph(row, "manager-reschedule", button(user, "Reprogramar para el"));
+  await user.activate("Reprogramar para el");
+  await user.expectText("ahora es el folio");
+  await user.activate("Volver al horario");
+  await user.activate("Quitar", "form:has([name=exception])");
+  await user.expectText("Cierres y sesiones extra 0");
+}
+
+/** @param {Visitor} user */
+async function importHours(user) {
+  await user.activate("Importar", "header");
+  await user.activate("Horarios", "main");
+  await user.download("Descargar la plantilla");
+  const headings = "Servicio,Días,Desde,Hasta,Minutos,Matrícula";
+  await chooseFile(user, "horarios.csv", headings, "dermatologia,L-V,8:00,15:00,20,205");
+  await user.activate("Revisar los cambios");
+  await photograph(user.page.locator("main"), "manager-import", button(user, "Confirmar"));
+  await user.activate("Confirmar e importar");
+  await user.expectText("Servicios que cambiaron: 1");
+}
+
+/** @param {Visitor} user */
+async function suspend(user) {
+  await user.activate("Estado", "header");
+  const link = user.page.getByRole("link", { name: "Suspender Recepción" });
+  await photograph(user.page.locator("#targets"), "manager-status", link);
+  await user.activate("Suspender Recepción");
+  await user.page.getByLabel("Saturación").check();
+  await user.activate(/^2 h/);
+  await user.activate("Reanudar Recepción");
+}
+
+/** @param {Visitor} user */
+async function readReport(user) {
+  await user.activate("Informe", "header");
+  await user.page.getByLabel("Lugar", { exact: true }).selectOption("MX");
+  await user.page.getByLabel("Institución", { exact: true }).selectOption("");
+  await user.activate("Ver informe");
+  await user.reloadUntil("Días hasta la cita, por especialidad");
+  const tiles = user.page.locator(".figure-tiles");
+  await photograph(tiles, "manager-report", tiles.getByText("Tiempo hasta la cita"));
+  await user.download("Exportar a CSV");
+}
