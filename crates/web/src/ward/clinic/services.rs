@@ -2,11 +2,11 @@
 
 use super::period::{Clinic, is_ward};
 use super::timetable;
+use crate::components::tabs::Tab;
 use crate::components::{forms, layout, service_form};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::portal::HOME;
 use i18n::t;
 use maud::html;
 use wire::names::last_segment;
@@ -75,7 +75,8 @@ async fn render_form(context: &RequestContext<'_>, failure: Option<&PageError>) 
         @if let Some(service) = added {
             (forms::success(&t!(context, "web-operator-service-added", code)))
             p { @if is_ward(service) {
-                a.button.main href=(HOME) { (t!(context, "web-clinic-report-beds")) }
+                @let (_, board) = Tab::Beds.link(context);
+                a.button.main href=(board) { (t!(context, "web-clinic-report-beds")) }
             } @else {
                 a.button.main href=(with("service", &service.name).to_url("schedule")) {
                     (t!(context, "web-clinic-publish-hours"))
