@@ -246,6 +246,8 @@ async function correctResult({ citizen, desk, ward }) {
   await ward.activate(/^Enviar$/);
   await desk.open("/web/desk/");
   await desk.reloadUntil("Resultados corregidos o retirados: 1");
+  await ward.open("/web/ward/day");
+  await ward.expectText("Resultados corregidos o retirados: 1");
   await desk.activate("Resultados corregidos o retirados");
   await desk.expectText(/José Ejemplo.*Resultado corregido \(corrección 1\)/);
   assert.equal(await openFile(desk), "Corrección de muestra");

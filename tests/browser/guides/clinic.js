@@ -113,7 +113,9 @@ async function acceptRequest(doctor, demo) {
   const need = { outpatient: { specialty: SPECIALTY } };
   const request = { origin: await addOrigin(demo), triage: "TRIAGE_GREEN", need };
   await refer(demo, "Teresa Prueba Luna", "Insuficiencia venosa", request);
-  await doctor.activate("Solicitudes", "header");
+  await doctor.activate("Citas de hoy", "header");
+  await doctor.reloadUntil("Ver solicitudes de lugar: 1");
+  await doctor.activate("Ver solicitudes de lugar");
   await doctor.reloadUntil("Insuficiencia venosa");
   await photographControl(doctor, "#offers li", "clinic-request", "Aceptar");
   await doctor.activate("Aceptar");

@@ -4,6 +4,7 @@
 use super::cases::{self, CaseDetails, Cases};
 use super::notice;
 use super::wards::Ward;
+use crate::components::tabs::Tab;
 use crate::components::{datetime, forms, layout, pathway, places};
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
@@ -17,6 +18,26 @@ use output::tables::labels;
 use wire::convert::need::ward_excludes_age;
 use wire::names::last_segment;
 use wire::v1;
+
+/// Renders a link to the requests for appointments, which could expire unseen while a clinic's
+/// staff work on another page.
+pub async fn render_appointment_alert(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+) -> Markup {
+    let parent = facility.name.clone();
+    let pending = rpc!(context, Referrals.list_offers(ListOffersRequest { parent }));
+    let mut offers = pending.unwrap_or_default().offers;
+    offers.retain(|it| {
+        let kind = it.need.as_ref().and_then(|need| need.kind.as_ref());
+        !matches!(kind, Some(v1::need::Kind::Bed(_)))
+    });
+    let offers_count = offers.chunk_by(|one, other| one.referral == other.referral).count();
+    let (_, board) = Tab::Requests.link(context);
+    html! { div id="requests" data-live { @if offers_count > 0 { p.alarm {
+        a href=(board) { (t!(context, "web-ward-see-requests-place", offers_count)) }
+    } } } }
+}
 
 /// Renders the requests.
 pub fn render_all(

@@ -6,10 +6,11 @@ use super::visits::{self, VisitList};
 use super::{appointments, check_in, practitioners};
 use crate::components::{forms, layout};
 use crate::limits::ROWS_MAX;
+use crate::referrals::worklist;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
-use crate::ward::disputes;
+use crate::ward::{disputes, offers};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use input::normalize::normalize;
@@ -73,8 +74,11 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
     let list = VisitList { context, clinic: &clinic, contacts: &contacts, back };
     let (of_day, earlier): (Vec<_>, Vec<_>) = shown.iter().partition(|one| day_of(one) == date);
     let whole_day: Vec<_> = matching.iter().copied().filter(|one| day_of(one) == date).collect();
+    let requests = Box::pin(offers::render_appointment_alert(context, &clinic.facility)).await;
+    let follow_ups = Box::pin(worklist::render_links(context)).await;
     let body = html! {
         (disputes::render_alert(context, &all))
+        div.screen { (requests) (follow_ups) }
         p.hint { (description(context, &clinic, date)) }
         @if date == clinic.today { div.screen { (check_in::form(context, None, false)) } }
         div id="notice" data-live { (list.notice(changed)) }
