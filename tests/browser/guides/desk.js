@@ -1,0 +1,124 @@
+// Follows the referral desk's guide, and takes its pictures.
+
+import { startQuietDemo } from "../demo.js";
+import { closeReferral, justifyAll } from "../desk.js";
+import { receiveCode } from "../messages.js";
+import { registerMember } from "../patients.js";
+import { cancelBooking, HOUR, LAST_DAY } from "../steps.js";
+import { createVisitor } from "../visitor.js";
+import { photograph } from "./camera.js";
+
+/** @typedef {import("../steps.js").Visitor} Visitor @typedef {import("../demo.js").Demo} Demo */
+
+/** @param {Visitor} desk @param {string} name */
+const button = (desk, name) => desk.page.getByRole("button", { name }).first();
+
+/** Leaves elements out of the next picture. @param {import("playwright-core").Locator} elements */
+const omit = (elements) =>
+  elements.evaluateAll((all) => {
+    for (const element of all) element.remove();
+  });
+
+/** @param {Visitor} desk @param {string} text */
+async function search(desk, text) {
+  await desk.open("/web/desk/");
+  await desk.submit(text);
+}
+
+/** @param {Visitor} desk @param {Demo} demo @param {string} curp */
+async function recordDetails(desk, demo, curp) {
+  await search(desk, curp);
+  await desk.activate("Sus datos");
+  await desk.page.fill("[name=full_name]", "Teresa Ejemplo Luna");
+  await desk.page.fill("[name=birth_date]", `${new Date().getFullYear() - 70}-01-01`);
+  await desk.page.selectOption("[name=sex]", { label: "Mujer" });
+  await desk.page.fill("[name=phone]", "5500000123");
+  await desk.activate("Guardar los datos");
+  const send = "Enviar un código a su celular";
+  await photograph(desk.page.locator(".columns"), "desk-details", button(desk, send));
+  await desk.page.fill("#otp", await receiveCode(demo, () => desk.activate(send)));
+  await desk.activate("Verificar el celular");
+  await desk.expectText(/Verificado/);
+}
+
+/** @param {Visitor} desk @param {string} curp */
+async function bookEmergencyBed(desk, curp) {
+  await search(desk, curp);
+  await desk.submit("UCI mujer 70 años infarto rojo");
+  await photograph(desk.page.locator(".need"), "desk-pathway", button(desk, "Código Infarto"));
+  await omit(desk.page.locator(".places > li:nth-child(n + 3)"));
+  const best = desk.page.locator(".places button.main");
+  await photograph(desk.page.locator(".results > section"), "desk-bed", best);
+  await desk.submit();
+  await desk.expectText("Cama reservada");
+}
+
+/** @param {Visitor} desk */
+async function followTransfer(desk) {
+  const { page } = desk;
+  const id = desk.id();
+  await desk.activate("Ya les avisé por teléfono");
+  await photograph(page.locator("#referral .columns"), "desk-transfer", button(desk, "Sale ahora"));
+  await desk.activate("Sale ahora");
+  await desk.open("/web/desk/");
+  await desk.reloadUntil("Llegada prevista");
+  // Only a demo has this button.
+  await omit(button(desk, "Paciente de demostración"));
+  await omit(page.locator("#lists + div, #counts"));
+  await photograph(page.locator("body"), "desk-home", page.locator("#find"));
+  await justifyAll(desk);
+  await search(desk, `referencia ${id}`);
+  await closeReferral(desk);
+}
+
+/**
+ * Holds a slot at the first facility whose row has the text `basis`.
+ * @param {Visitor} desk @param {string} curp @param {string} basis
+ */
+async function holdSlot(desk, curp, basis) {
+  await search(desk, curp);
+  await desk.submit("medicina interna");
+  await desk.activate("otro día u hora", `.places li:has-text("${basis}")`);
+  await desk.activate(/lugar/, LAST_DAY);
+  await desk.activate(HOUR, ".hours");
+}
+
+/** @param {Visitor} desk @param {string} curp */
+async function bookAndCancel(desk, curp) {
+  await holdSlot(desk, curp, "no requiere consentimiento");
+  await photograph(desk.page.locator("#booking"), "desk-appointment", button(desk, "Confirmar"));
+  await desk.activate("Confirmar");
+  await search(desk, curp);
+  await desk.activate("Sus reservas");
+  await desk.activate("Cita confirmada");
+  await cancelBooking(desk);
+  await desk.activate("Se canceló por error");
+  await cancelBooking(desk);
+}
+
+/** @param {Visitor} desk @param {string} curp */
+async function askConsent(desk, curp) {
+  await holdSlot(desk, curp, "requiere su consentimiento");
+  const accept = "El paciente acepta: confirmar";
+  await photograph(desk.page.locator("#booking .card"), "desk-consent", button(desk, accept));
+  await desk.activate(accept);
+  await desk.expectText("Cita confirmada");
+}
+
+/** @param {import("playwright-core").Browser} browser */
+export async function takePictures(browser) {
+  const demo = await startQuietDemo(100);
+  try {
+    const options = { token: demo.token("desk"), viewport: { width: 1000, height: 360 } };
+    const desk = await createVisitor(browser, demo.address, options);
+    const { curp } = await registerMember(demo);
+    await recordDetails(desk, demo, curp);
+    await bookEmergencyBed(desk, curp);
+    await followTransfer(desk);
+    await bookAndCancel(desk, curp);
+    await askConsent(desk, curp);
+    await desk.close();
+  } finally {
+    await demo.stop();
+  }
+}
