@@ -121,7 +121,10 @@ fn render_actions(context: &RequestContext<'_>, patient: &v1::IncidentPatient) -
             (t!(context, "incident-minutes"))
             input type="number" name="minutes" min="1" max="1440" required value=[minutes];
         }
-        button.main { (t!(context, "incident-depart")) }
+        button.main {
+            @if Phase::of(patient) == Phase::OnSite { (t!(context, "incident-depart")) }
+            @else { (t!(context, "web-desk-correct-arrival")) }
+        }
     };
     let levels = LEVELS.map(|(it, _)| (it as i32, context.cell_title(labels::triage(it.into()))));
     let endings = [
@@ -134,7 +137,7 @@ fn render_actions(context: &RequestContext<'_>, patient: &v1::IncidentPatient) -
         endings.map(|it| (it as i32, context.cell_title(labels::close_reason(it.into()))));
     let awaited = patient.acknowledgement.as_ref().filter(|it| it.acknowledge_time.is_none());
     html! {
-        @if Phase::of(patient) == Phase::OnSite && !patient.facility.is_empty() {
+        @if !patient.facility.is_empty() {
             (forms::form(PAGE, keys(context), departure))
         }
         @if let Some(awaited) = awaited {
