@@ -246,8 +246,6 @@ async function correctResult({ citizen, desk, ward }) {
   await ward.activate(/^Enviar$/);
   await desk.open("/web/desk/");
   await desk.reloadUntil("Resultados corregidos o retirados: 1");
-  await ward.open("/web/ward/day");
-  await ward.expectText("Resultados corregidos o retirados: 1");
   await desk.activate("Resultados corregidos o retirados");
   await desk.expectText(/José Ejemplo.*Resultado corregido \(corrección 1\)/);
   assert.equal(await openFile(desk), "Corrección de muestra");
@@ -259,6 +257,8 @@ async function correctResult({ citizen, desk, ward }) {
   assert.equal(await openFile(citizen), "Corrección de muestra");
   await ward.expand("Retirar lo enviado");
   await ward.activate("Sí, retirarlo");
+  await ward.open("/web/ward/day");
+  await ward.reloadUntil("Resultados corregidos o retirados: 1");
   await desk.open("/web/desk/documents");
   await desk.expectText("El resultado se retiró después de recibirse");
   await desk.expand("Cerrar la solicitud");

@@ -19,8 +19,8 @@ export async function takePictures(browser) {
     await photograph(sheet.locator("table").first(), "downtime-sheet");
     await sheet.close();
 
-    await desk.page.setViewportSize({ width: 660, height: 800 });
     await openAgreedTransfer(desk, demo, "cama adulto rojo");
+    await desk.page.setViewportSize({ width: 660, height: 800 });
     const hospital = desk.page.locator("details[open]");
     await photograph(hospital, "downtime-agreed", hospital.locator('[value$="bed-general-adult"]'));
     await desk.close();
