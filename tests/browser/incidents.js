@@ -70,6 +70,10 @@ export const incidentTasks = {
     await fill(desk, { minutes: "10" });
     await desk.activate("Registrar salida");
     await desk.expectText("En traslado · llega");
+    await desk.activate(`${id}-001`);
+    await fill(desk, { minutes: "25" });
+    await desk.activate("Corregir la hora de llegada");
+    await desk.expectText("En traslado · llega");
 
     const card = `li:has(a:text-is("Pulsera ${id}-001"))`;
     await ward.open("/web/ward/");
