@@ -201,7 +201,6 @@ def book_through_failover(demo: Demo, language: str, lose_response: bool) -> Non
             app.enter("y")
             wait_for("the booking", lambda: booking in demo.places(leader))
             demo.kill(leader)
-            relay.drop_responses = False
         else:
             demo.kill(leader)
             app.enter("y")
