@@ -224,7 +224,7 @@ reason-referral-needs-staff = only health staff can set a referral's triage leve
 reason-referral-needs-staff-hint = omit the triage level and the origin, and staff will assess the request; in an emergency, call 911
 
 reason-unknown-institution = there is no such institution
-reason-unknown-institution-hint = check the code, or register the institution first
+reason-unknown-institution-hint = check the code, or import one of the institution's facilities first
 reason-unknown-facility = there is no such facility
 reason-unknown-facility-hint = check the CLUES
 reason-unknown-service = there is no such service

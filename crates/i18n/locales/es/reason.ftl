@@ -224,7 +224,7 @@ reason-referral-needs-staff = solo el personal de salud puede indicar el triage 
 reason-referral-needs-staff-hint = omite el triage y la unidad de origen, y el personal valorará la solicitud; en una emergencia, llama al 911
 
 reason-unknown-institution = no existe esa institución
-reason-unknown-institution-hint = revisa la clave o registra primero la institución
+reason-unknown-institution-hint = revisa la clave o importa primero una unidad de esa institución
 reason-unknown-facility = no existe esa unidad médica
 reason-unknown-facility-hint = revisa la CLUES
 reason-unknown-service = no existe ese servicio

@@ -88,6 +88,17 @@ pub enum Warning {
         /// The name in the cluster.
         from: String,
     },
+    /// A catalogue changes the facility's name, level or position.
+    Overwritten {
+        /// The name in the cluster.
+        name: String,
+        /// The level in the cluster; 0 for none.
+        level: i32,
+        /// The latitude and longitude in the cluster.
+        position: String,
+    },
+    /// A catalogue says that a facility is out of operation, but it is open in the cluster.
+    StillOpen,
     /// A service sheet omits one of the facility's services, which stays open.
     ServiceOmitted {
         /// The service's code.
@@ -199,6 +210,8 @@ impl Warning {
             Self::ServiceClosed { .. } => "service-closed",
             Self::BedsChanged { .. } => "beds-changed",
             Self::Renamed { .. } => "renamed",
+            Self::Overwritten { .. } => "overwritten",
+            Self::StillOpen => "still-open",
             Self::ServiceOmitted { .. } => "service-omitted",
         }
     }
@@ -229,6 +242,10 @@ impl Warning {
             Self::ServiceClosed { name } => t!("import-closed-stays", name),
             Self::BedsChanged { from, to } => t!("setup-sheet-beds-changed", from, to),
             Self::Renamed { from } => t!("setup-sheet-renamed", from),
+            Self::Overwritten { name, level, position } => {
+                t!("import-overwritten", name, level, position)
+            }
+            Self::StillOpen => t!("import-still-open").into(),
             Self::ServiceOmitted { code } => t!("setup-sheet-service-omitted", code),
         }
     }

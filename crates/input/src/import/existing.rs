@@ -81,6 +81,43 @@ impl Catalogue {
         self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
         unchanged
     }
+
+    /// Warns where a published catalogue disagrees with the cluster about where to send patients: a
+    /// row overwrites a name, level or position, or an open facility is out of operation.
+    pub fn warn_of_differences(&mut self, existing: &ExistingFacilities) {
+        let mut warnings = Vec::new();
+        for skipped in &self.diagnostics {
+            if skipped.kind == DiagnosticKind::Skipped(SkipReason::OutOfOperation)
+                && let Some(index) = existing.codes.get(&skipped.clues)
+                && current_code(&existing.facilities[*index]) == skipped.clues
+                && existing.facilities[*index].status() == FacilityStatus::Open
+            {
+                let kind = DiagnosticKind::Warned(Warning::StillOpen);
+                warnings.push(Diagnostic { kind, ..skipped.clone() });
+            }
+        }
+        for (line, row) in &self.facilities {
+            if let Some(warning) = existing.find(row).and_then(|old| overwritten(row, old)) {
+                let kind = DiagnosticKind::Warned(warning);
+                warnings.push(Diagnostic { line: *line, clues: row.clues.to_string(), kind });
+            }
+        }
+        self.diagnostics.extend(warnings);
+        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+    }
+}
+
+/// Returns a warning with the old values, if the row changes the name, level or position.
+fn overwritten(row: &PutFacility, existing: &Facility) -> Option<Warning> {
+    let old = facility_profile(existing).ok()?;
+    let new = old.with_update(&row.profile);
+    let position = existing.position?;
+    let differs = old.name != new.name || old.level != new.level || old.position != new.position;
+    differs.then(|| Warning::Overwritten {
+        name: existing.display_name.clone(),
+        level: existing.level,
+        position: format!("{},{}", position.latitude, position.longitude),
+    })
 }
 
 /// Returns why the row must be skipped, if at all: the facility is closed, or the row identifies it
@@ -198,6 +235,30 @@ mod tests {
             assert_eq!(catalogue.has_rejections(), is_rejected, "{states:?}");
             assert_eq!(catalogue.facilities.is_empty(), is_rejected, "{states:?}");
         }
+    }
+
+    #[test]
+    fn overwritten_and_still_open_facilities_are_reported() {
+        let row = PutFacility::example("OCIMB000123", Vec::new());
+        let gone = facility_message(&PutFacility::example("OCIMB000135", Vec::new()));
+        let warnings = |existing: Vec<Facility>| {
+            let kind = DiagnosticKind::Skipped(SkipReason::OutOfOperation);
+            let diagnostics = vec![Diagnostic { line: 1, clues: "OCIMB000135".to_owned(), kind }];
+            let facilities = vec![(2, row.clone())];
+            let mut catalogue = Catalogue { facilities, diagnostics, ..Catalogue::default() };
+            catalogue.warn_of_differences(&ExistingFacilities::new(existing));
+            catalogue.diagnostics.into_iter().skip(1).map(|it| it.kind).collect::<Vec<_>>()
+        };
+        let closed = Facility { status: FacilityStatus::Closed.into(), ..gone.clone() };
+        assert_eq!(warnings(vec![facility_message(&row), closed]), []);
+        assert_eq!(warnings(vec![gone]), [DiagnosticKind::Warned(Warning::StillOpen)]);
+
+        let position = Some(wire::v1::Position { latitude: 16.5, longitude: -95.5 });
+        let found = warnings(vec![Facility { position, ..facility_message(&row) }]);
+        let [DiagnosticKind::Warned(Warning::Overwritten { position, .. })] = &found[..] else {
+            panic!("{found:?}")
+        };
+        assert_eq!(position, "16.5,-95.5");
     }
 
     #[test]

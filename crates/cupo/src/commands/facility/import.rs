@@ -98,7 +98,9 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     let mut sheet_summary = None;
     if catalogue.service_sheet.is_some() {
         sheet_summary = Some(import_service_sheet(context, &mut catalogue, args).await?);
-    } else if !args.dry_run {
+    } else if args.dry_run {
+        preview_catalogue(context, &mut catalogue).await?;
+    } else {
         import_catalogue(context, &mut catalogue).await?;
     }
     let shown_count = match context.format {
@@ -129,6 +131,27 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     Ok(if catalogue.has_rejections() { Exit::Other } else { Exit::Success })
 }
 
+/// Compares a published catalogue with the cluster, if it can be reached.
+async fn preview_catalogue(
+    context: &Context,
+    catalogue: &mut Catalogue,
+) -> Result<(), CommandError> {
+    let existing = match fetch_facilities(&context.session).await {
+        Ok(facilities) => ExistingFacilities::new(facilities),
+        Err(error) => {
+            let cause = CommandError::from(error).explain().description;
+            context.print_notice(t!("setup-sheet-not-compared", cause));
+            return Ok(());
+        }
+    };
+    if catalogue.lacks_types {
+        preserve_existing_profiles(context, catalogue).await?;
+    }
+    catalogue.unchanged_count = catalogue.compare_with(&existing).len() as u64;
+    catalogue.warn_of_differences(&existing);
+    Ok(())
+}
+
 /// Imports the valid rows of a published catalogue.
 async fn import_catalogue(
     context: &Context,
@@ -145,6 +168,7 @@ async fn import_catalogue(
         Err(_) => ExistingFacilities::default(),
     };
     let unchanged = catalogue.compare_with(&existing);
+    catalogue.warn_of_differences(&existing);
     send(context, catalogue, BATCH_ROWS).await?;
     let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
     catalogue.unchanged_count = old.count() as u64;
