@@ -121,8 +121,14 @@ async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError>
             @if let Some(name) = frame::full_name(context, &it.person).await { h2 { (name) } }
             (line::summary(context, it))
             (line::handover_form(context, it, &code))
+            @if !line::is_reserved_here(context, it) { (line_link(context, it)) }
         } }
     })
+}
+
+fn line_link(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
+    let url = frame::query_for(context, &line.name).to_url("line");
+    html! { a.button href=(url) { (line::title(context, line)) } }
 }
 
 async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult {
@@ -149,9 +155,7 @@ async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult
     let row = |it: &v1::Line| {
         html! {
             div { (frame::patient_name(&patients, &it.name)) (line::summary(context, it)) }
-            a.button href=(frame::query_for(context, &it.name).to_url("line")) {
-                (line::title(context, it))
-            }
+            (line_link(context, it))
         }
     };
     let code = html! {
@@ -163,7 +167,7 @@ async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult
     };
     let body = html! {
         (found)
-        div.columns {
+        div.columns.screen {
             @if is_pharmacy { div.card { (forms::form("medicines", frame::query(context), code)) } }
             (frame::patient_box(context, "medicines"))
         }
@@ -175,7 +179,10 @@ async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult
             (forms::list_with_count(t!(context, "web-care-set-aside-here"),
                 here.into_iter().map(row)))
         }
-        (forms::list_with_count(t!(context, "web-care-entered-here"), issued.into_iter().map(row)))
+        div.screen[is_pharmacy] {
+            (forms::list_with_count(t!(context, "web-care-entered-here"),
+                issued.into_iter().map(row)))
+        }
     };
     frame::page(context, "medicines", t!(context, "web-care-counter"), body).await
 }
