@@ -92,7 +92,7 @@ setup-sheet-imported = Imported ({ $contents }). Facilities added or changed: { 
 setup-sheet-dry-run = The sheet is valid ({ $contents }). Facilities that would be added or changed: { $imported }; unchanged: { $unchanged }
 setup-sheet-rejected = Nothing was imported. Correct the rejected rows, and import the sheet again
 setup-sheet-empty = the sheet has no facility to import; replace the sample rows with your hospitals
-setup-sheet-not-compared = warning: the sheet was not compared with the cluster: { $cause }
+setup-sheet-not-compared = warning: the file was not compared with the cluster: { $cause }
 # Why a row of a facility import is skipped.
 setup-sheet-sample = a sample row of the template
 setup-sheet-beds-changed = the confirmed number of beds changes from { $from } to { $to }
