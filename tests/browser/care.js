@@ -158,8 +158,12 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.expectText("No hay estudios", "citizen-studies");
   await citizen.activate("Buscar horarios");
   await citizen.expectText("Horarios con tiempo para el resultado", "citizen-study-search");
+  const search = citizen.page.url();
+  await citizen.page.fill("[name=date]", `${new Date().getFullYear() + 2}-01-15`);
+  await citizen.activate("Buscar horarios");
+  await citizen.expectText("Ningún horario libre");
   // The demo's own patients may have taken the first slot during the audit.
-  await citizen.page.reload();
+  await citizen.open(search);
   await citizen.activate("Agendar estos horarios");
   await citizen.expectText("agendado", "citizen-study");
   const id = citizen.id();

@@ -145,3 +145,4 @@ web-care-own-result-withdrawn = The facility corrected or withdrew this result. 
 web-care-store-down = The document store is not responding. Try again later; bookings and referrals still work.
 web-care-file-label = File
 web-care-file-withdrawn = The facility withdrew this file. If you opened or printed it, do not use it.
+web-care-from-day = From this day on

@@ -145,3 +145,4 @@ web-care-own-result-withdrawn = La unidad corrigió o retiró este resultado. No
 web-care-store-down = El almacén de documentos no responde. Inténtalo más tarde; las citas y las referencias siguen funcionando.
 web-care-file-label = Archivo
 web-care-file-withdrawn = La unidad retiró este archivo. Si lo abriste o lo imprimiste, no lo uses.
+web-care-from-day = A partir del día

@@ -34123,6 +34123,8 @@ pub struct SearchStudySlotsRequest {
     pub limit: i32,
     #[prost(message, optional, tag = "8")]
     pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "9")]
+    pub earliest_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "14")]
     pub author: ::core::option::Option<Author>,
 }

@@ -1,15 +1,17 @@
 //! The search for a pair of slots: a study, and the consultation that needs its result.
 
 use super::frame;
-use crate::components::{forms, places};
+use crate::components::{datetime, forms, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
+use calendar::LocalDate;
 use i18n::t;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
 use prost::bytes::Bytes;
+use prost_types::Timestamp;
 use wire::convert::service::is_study;
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, ExclusionReason, Specialty};
@@ -122,6 +124,7 @@ pub(super) async fn options(context: &RequestContext<'_>) -> Result<Markup, Page
             visit: search.visit,
             study: search.study,
             person: patient.as_ref().and_then(reference_by_id),
+            earliest_time: earliest_time(context)?,
             consistency: linearizable(),
         })
     );
@@ -145,7 +148,35 @@ pub(super) async fn options(context: &RequestContext<'_>) -> Result<Markup, Page
             p.hint { (t!(context, "web-citizen-more-with-order")) }
         }
         @if needs_consent { p.hint { (t!(context, "web-care-more-with-consent")) } }
+        (later_form(context, &found.options))
     })
+}
+
+/// Renders the form that repeats the search from a later day, in the time zone of the first option.
+fn later_form(context: &RequestContext<'_>, options: &[v1::StudyOption]) -> Markup {
+    let visit = options.first().and_then(|it| it.visit.as_ref());
+    let zone = visit.map_or(context.fields.text("zone"), |it| &it.time_zone);
+    let fields = context.fields.only(&["case", "id", "kind", "visit"]).with("zone", zone);
+    html! { form.narrow action="study-search" {
+        (forms::hidden_inputs(&fields))
+        label {
+            (t!(context, "web-care-from-day"))
+            input type="date" name="date" value=(context.fields.text("date"));
+        }
+        div.actions { button { (t!(context, "web-care-find-slots")) } }
+    } }
+}
+
+/// Returns the start of the day that [`later_form`] submitted, if any.
+fn earliest_time(context: &RequestContext<'_>) -> Result<Option<Timestamp>, PageError> {
+    if !context.fields.has("date") {
+        return Ok(None);
+    }
+    let date = LocalDate::parse(context.fields.text("date")).ok();
+    let start = date.and_then(|date| datetime::zone(context.fields.text("zone")).midnight(date));
+    start
+        .map(wire::time::timestamp)
+        .ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))
 }
 
 fn option(context: &RequestContext<'_>, option: &v1::StudyOption) -> Markup {

@@ -50,12 +50,14 @@ pub(super) async fn search(
     let mut wanted = parse_wanted(gateway, call, &view, input)?;
     let result_seconds = study::parse_result_seconds(input.result_duration.as_ref())?;
     wanted.result_seconds = result_seconds.unwrap_or(wanted.result_seconds);
+    let earliest = input.earliest_time.map(|it| time::moment("earliest_time", &it)).transpose()?;
     let listed = if super::is_citizen(call) { None } else { wanted.person };
     gateway.record_listed_people(call, listed);
 
     let booker = slots::booker_for_caller(&view, call, call.caller.author);
     let consistency = input.consistency;
-    let search = PairSearch { gateway, call, view: &view, consistency, booker, wanted, limit };
+    let search =
+        PairSearch { gateway, call, view: &view, consistency, booker, wanted, earliest, limit };
     let mut response = search.run().await?;
     response.options.truncate(limit);
     Ok(response)
@@ -164,6 +166,8 @@ struct PairSearch<'a> {
     consistency: Option<v1::Consistency>,
     booker: Booker,
     wanted: Wanted,
+    /// The time before which no new slot may start.
+    earliest: Option<Moment>,
     limit: usize,
 }
 
@@ -242,11 +246,14 @@ impl PairSearch<'_> {
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let earlier =
             |start: Moment| start.seconds().saturating_sub(self.wanted.result_seconds.into());
-        let latest_time =
-            visit_start.and_then(|it| time::timestamp(Moment::from_seconds(earlier(it))));
+        let latest = visit_start.map(|it| Moment::from_seconds(earlier(it)));
+        if self.earliest.zip(latest).is_some_and(|(earliest, latest)| earliest >= latest) {
+            return Ok(v1::SearchPlacesResponse::default());
+        }
+        let earliest_time = self.earliest.and_then(time::timestamp);
+        let latest_time = latest.and_then(time::timestamp);
         let specialty = self.wanted.specialty.0.into();
-        let kind =
-            Some(Kind::Outpatient(v1::SlotNeed { specialty, earliest_time: None, latest_time }));
+        let kind = Some(Kind::Outpatient(v1::SlotNeed { specialty, earliest_time, latest_time }));
         let need = v1::Need { kind, level: 0, ..self.wanted.visit_need.clone() };
         self.places(need, self.limit, self.wanted.is_study_ordered).await
     }
@@ -260,7 +267,8 @@ impl PairSearch<'_> {
         let mut need = self.wanted.visit_need.clone();
         if let Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot)) = &mut need.kind {
             let asked = slot.earliest_time.and_then(|it| time::moment("", &it).ok());
-            slot.earliest_time = time::timestamp(ready.max(asked.unwrap_or(ready)));
+            slot.earliest_time =
+                time::timestamp(ready.max(asked.max(self.earliest).unwrap_or(ready)));
         }
         self.places(need, limit, self.wanted.is_visit_ordered).await
     }
