@@ -97,3 +97,4 @@ web-referral-change-return = Para cambiar o cancelar el regreso, llama a la unid
 web-referral-hint-waive = Revisa antes la contrarreferencia: al cerrar, ya no se puede escribir ni corregir.
 web-referral-patient = Paciente referido
 web-referral-next-note-visit = Falta la nota para el especialista.
+web-referral-return-needs-consent = El regreso requiere el consentimiento del paciente. Pide a la mesa de la unidad de origen que lo registre y vuelve a intentarlo.

@@ -12,12 +12,16 @@ use wire::v1::{self, DeliveryStatus, Sex};
 /// The patients that a staff user may see, keyed by the resource name of their case: a hold,
 /// booking or referral.
 #[derive(Default)]
-pub struct PatientsByCase(BTreeMap<String, v1::Patient>);
+pub struct PatientsByCase {
+    by_case: BTreeMap<String, v1::Patient>,
+    /// Whether a call failed, so that a missing name may exist.
+    is_incomplete: bool,
+}
 
 impl PatientsByCase {
     /// Returns the details of the patient of `case`, which names a hold, booking or referral.
     pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
-        self.0.get(case)?.details.as_ref()
+        self.by_case.get(case)?.details.as_ref()
     }
 
     /// Returns the full name of the patient of `case`, which names a hold, booking or referral.
@@ -28,7 +32,7 @@ impl PatientsByCase {
     /// Returns the patient's age and sex and the reason for care in `case`, which names a hold,
     /// booking or referral.
     pub fn summary(&self, case: &str) -> Option<&v1::CaseSummary> {
-        self.0.get(case)?.summary.as_ref()
+        self.by_case.get(case)?.summary.as_ref()
     }
 
     /// Returns the age of the patient of `case`, which names a hold, booking or referral.
@@ -49,8 +53,11 @@ impl RequestContext<'_> {
             let names = names.to_vec();
             let consistency = self.read_consistency();
             match rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency })) {
-                Ok(response) => patients.0.extend(response.patients),
-                Err::<_, PageError>(_) => break,
+                Ok(response) => patients.by_case.extend(response.patients),
+                Err::<_, PageError>(_) => {
+                    patients.is_incomplete = true;
+                    break;
+                }
             }
         }
         patients
@@ -58,7 +65,10 @@ impl RequestContext<'_> {
 
     /// Returns a patient's name, or a placeholder text if no name is available.
     pub fn patient_name<'a>(&self, patients: &'a PatientsByCase, case: &str) -> &'a str {
-        patients.name(case).unwrap_or(t!(self, "web-patient-no-name"))
+        patients.name(case).unwrap_or(match patients.is_incomplete {
+            true => t!(self, "web-desk-name-unavailable"),
+            false => t!(self, "web-patient-no-name"),
+        })
     }
 
     /// Formats an age and sex as `70 años · mujer`, omitting what is unknown.

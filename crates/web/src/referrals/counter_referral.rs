@@ -148,6 +148,12 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let changed = rpc_write!(
         context,
         Referrals.return_referral(ReturnReferralRequest { name, candidates, reason })
-    )?;
+    );
+    let changed = changed.map_err(|failure| match failure.reason() {
+        Some(v1::ErrorReason::NeedsPermission) => {
+            context.input_error(t!("web-referral-return-needs-consent"))
+        }
+        _ => failure,
+    })?;
     layout::redirect(&super::url(changed.id))
 }
