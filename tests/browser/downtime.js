@@ -1,7 +1,7 @@
 // Staff read their guides, prepare for an outage, and enter its work afterwards.
 
 import assert from "node:assert/strict";
-import { registerMember } from "./patients.js";
+import { newCurp, registerMember } from "./patients.js";
 import { cancelBooking, getBooking } from "./steps.js";
 import { clearReservations, reportBeds } from "./ward.js";
 
@@ -18,11 +18,10 @@ export async function downloadSheet(desk) {
 }
 
 /**
- * Opens the wards of the demo's hospital for a new patient's transfer.
- * @param {Visitor} desk @param {Fixture["demo"]} demo @param {string} need
+ * Opens the wards of the demo's hospital for a patient's transfer.
+ * @param {Visitor} desk @param {Fixture["demo"]} demo @param {string} curp @param {string} need
  */
-export async function openAgreedTransfer(desk, demo, need) {
-  const { curp } = await registerMember(demo);
+export async function openAgreedTransfer(desk, demo, curp, need) {
   const { facility } = await demo.call("ward", "caller");
   await desk.open("/web/desk/");
   await desk.submit(curp);
@@ -59,22 +58,52 @@ export const downtimeTasks = {
     for (const part of [beds, hospitals]) assert.ok(part.includes(facility.split("/")[1]), part);
   },
 
-  async "a desk enters transfers to the ward that accepted them by phone"({ desk, demo }) {
+  async "a desk enters transfers to the ward that accepted them by phone"(fixture) {
+    const { desk, demo, visit } = fixture;
     const { facility } = await demo.call("ward", "caller");
+    const colleague = await visit({
+      token: await demo.issueToken("desk:77", facility.split("/")[1]),
+    });
     await clearReservations(demo);
     for (const triage of ["rojo", "verde"]) {
       await reportBeds(demo, 0);
-      await openAgreedTransfer(desk, demo, `cama adulto ${triage}`);
+      // Another institution covers the red patient.
+      const curp = triage === "rojo" ? newCurp() : (await registerMember(demo)).curp;
+      await openAgreedTransfer(desk, demo, curp, `cama adulto ${triage}`);
       await desk.activate(/./, GENERAL_WARD);
       await desk.expectText("Tal vez ya contó a tu paciente");
       await desk.activate("Ya lo aceptaron: reservar con sobrecupo");
-      if (triage === "verde") await desk.activate("Confirmar");
-      const booking = await getBooking(demo, new URL(desk.page.url()).searchParams.get("id") ?? "");
+      await desk.activate("Confirmar");
+      const booking = await getBooking(demo, desk.id());
       assert.equal(booking.service, `${facility}/services/bed-general-adult`);
       assert.match(booking.status, /BOOKED$/);
       assert.equal(booking.overcapacityReason, "Traslado acordado por teléfono");
+
+      await reportBeds(demo, 5);
+      await openAgreedTransfer(colleague, demo, curp, `cama adulto ${triage}`);
+      await colleague.activate(/./, GENERAL_WARD);
+      await colleague.expectText(`El paciente ya tiene cama: folio ${desk.id()}.`);
+      const path = `${booking.service}/capacity?consistency.linearizable=true`;
+      assert.equal((await demo.call("ward", path)).capacity.available, 4);
       await cancelBooking(desk);
     }
-    await reportBeds(demo, 5);
+  },
+
+  async "an open referral stops the entry of a transfer"({ desk, demo }) {
+    const { curp } = await registerMember(demo);
+    await desk.open("/web/desk/");
+    await desk.submit(curp);
+    await desk.submit("cama adulto verde");
+    const search = desk.page.url();
+    await desk.activate("Referir al paciente");
+    const id = desk.id();
+    await desk.open(search);
+    await desk.activate("Capturar un traslado acordado por teléfono");
+    await desk.expectText("tiene una referencia abierta");
+    assert.equal(await desk.page.locator("[name=place]").count(), 0);
+    await desk.activate(`Referencia ${id}`);
+    await desk.expand("Cerrar la referencia");
+    await desk.activate("Fue a otra parte");
+    await openAgreedTransfer(desk, demo, curp, "cama adulto verde");
   },
 };

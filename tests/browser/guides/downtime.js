@@ -2,6 +2,7 @@
 
 import { startQuietDemo } from "../demo.js";
 import { downloadSheet, openAgreedTransfer } from "../downtime.js";
+import { newCurp } from "../patients.js";
 import { createVisitor } from "../visitor.js";
 import { photograph } from "./camera.js";
 
@@ -19,7 +20,7 @@ export async function takePictures(browser) {
     await photograph(sheet.locator("table").first(), "downtime-sheet");
     await sheet.close();
 
-    await openAgreedTransfer(desk, demo, "cama adulto rojo");
+    await openAgreedTransfer(desk, demo, newCurp(), "cama adulto rojo");
     await desk.page.setViewportSize({ width: 660, height: 800 });
     const hospital = desk.page.locator("details[open]");
     await photograph(hospital, "downtime-agreed", hospital.locator('[value$="bed-general-adult"]'));

@@ -31,6 +31,6 @@ document-clues-ward = To (CLUES and ward)
 document-accepted = Accepted by
 document-legal-basis = Legal basis
 # Column of the blank transfer log, marked once the transfer is entered in cupo.
-document-entered = Entered
+document-entered = Entered as booking
 document-all-hospitals = All hospitals, with or without free beds
-document-file-number = File or wristband
+document-patient-identifier = CURP, file or wristband

@@ -274,3 +274,6 @@ web-desk-agreed-full = This ward reports no free bed. It may already have counte
 web-desk-agreed-overcapacity = They accepted: book over capacity
 web-desk-agreed-reason = Transfer agreed by phone
 web-desk-agreed-unreported = This ward has no recent bed report. Ask it to count its beds in cupo, and try again.
+web-desk-agreed-referral = The patient has an open referral for a bed. If it has a bed in the ward that accepted them, record the departure there. Otherwise, close it and come back.
+web-desk-agreed-duplicate = The patient already has a bed: booking { $other }. A colleague may have entered this transfer, so ask the hospital. No other bed was booked.
+web-desk-agreed-left-bed = That is the bed that they left: continue

@@ -260,3 +260,6 @@ web-desk-agreed-full = Este servicio no reporta camas libres. Tal vez ya contó 
 web-desk-agreed-overcapacity = Ya lo aceptaron: reservar con sobrecupo
 web-desk-agreed-reason = Traslado acordado por teléfono
 web-desk-agreed-unreported = Este servicio no tiene un reporte reciente de camas. Pídele que las cuente en cupo y vuelve a intentarlo.
+web-desk-agreed-referral = El paciente tiene una referencia abierta para una cama. Si ya tiene cama en el servicio que lo aceptó, registra ahí su salida. Si no, ciérrala y vuelve aquí.
+web-desk-agreed-duplicate = El paciente ya tiene cama: folio { $other }. Tal vez un colega ya capturó este traslado; confírmalo con el hospital. No se reservó otra cama.
+web-desk-agreed-left-bed = Es la cama de la que salió: continuar

@@ -13,7 +13,6 @@ use wire::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 
 /// Holds a place, requesting consent if needed. In an emergency, books it at once. An emergency bed
 /// is booked through a referral, which tracks the transfer and which colleagues can continue.
-/// A ward that was agreed by phone is booked directly, because a referral could choose another.
 pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let mut case_need = CaseWithNeed::read(context).await?;
     let place = match context.fields.text("place") {
@@ -22,7 +21,6 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     };
     if let Some(Kind::Bed(bed)) = &mut case_need.need.kind
         && context.fields.has("now")
-        && !context.fields.has("agreed")
     {
         let without = context.fields.text("without");
         if context.fields.has("emergency") {
@@ -44,10 +42,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let another = context.fields.has("another");
     let overcapacity_reason = agreed::overcapacity_reason(context);
     let granted = if context.fields.has("now") {
-        rpc_write!(
-            context,
-            Bookings.book(BookRequest { legs, person, triage, another, overcapacity_reason })
-        )
+        rpc_write!(context, Bookings.book(BookRequest { legs, person, triage, another }))
     } else {
         rpc_write!(
             context,
@@ -61,7 +56,9 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
             })
         )
     };
+    let is_agreed = context.page == "agreed";
     let granted = match granted {
+        Err(failure) if is_agreed => return agreed::rejected(context, failure),
         Err(failure)
             if matches!(
                 failure.reason(),
@@ -73,11 +70,13 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
                 forms::button("keep", fields, t!(context, "web-desk-book-despite-conflict"));
             return Ok(error_page::page_with_action(context, &failure, &button));
         }
-        Err(failure) if context.fields.has("agreed") => return agreed::rejected(context, failure),
         granted => granted?,
     };
     let other = granted.in_the_way.first().map_or("", |name| last_segment(name));
     let grant = granted.grants.first().cloned().unwrap_or_default();
+    if is_agreed && !another && !other.is_empty() {
+        return agreed::release_duplicate(context, grant.name, granted.fencing, other).await;
+    }
     let query = with("id", grant.id).with("other", other);
     send_summary_and_open(context, &case_need, &grant.name, query, "booking").await
 }

@@ -169,7 +169,7 @@ fn hospital_cells(hospital: &Hospital, has_distance: bool) -> Markup {
 fn blank_table(language: Language) -> Markup {
     let heads = [
         t!(language, "document-time"),
-        t!(language, "document-file-number"),
+        t!(language, "document-patient-identifier"),
         t!(language, "document-colour"),
         t!(language, "document-age-sex"),
         t!(language, "document-clues"),
