@@ -38,6 +38,8 @@ pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> 
             a.button href=(export("history.csv")) { (t!(context, "web-operator-export-history")) }
             @if is_hospital {
                 a.button href=(status_url(&total.name)) { (t!(context, "diversion-manage")) }
+            } @else {
+                a.button href=(export("downtime")) { (t!(context, "web-downtime-sheet")) }
             }
         }
         div.tiles id="totals" data-live { (tiles(context, &total)) }

@@ -53,7 +53,6 @@ pub async fn page(context: &RequestContext<'_>, selection: &RegionSelection) -> 
                 }
             } }
             a.end href="holidays" { (t!(context, "web-operator-holidays")) }
-            a href="downtime" { (t!(context, "web-downtime-sheet")) }
             a href="incidents" { (t!(context, "incident-all")) }
             a href="report" { (t!(context, "web-report-tab")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
