@@ -288,7 +288,7 @@ mod tests {
         assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
         // The row is not skipped if its former codes include the code of the facility that survived
         // the merge. Such a row makes its own code the current one.
-        let since = ledger::model::Moment::ZERO;
+        let since = Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(compare(&again, &existing), (vec![], 1, 0));
     }

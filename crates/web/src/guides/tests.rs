@@ -1,3 +1,5 @@
+//! Checks the guides against the pages, labels and pictures of the UI.
+
 use super::*;
 use crate::request::portal::Portal;
 use std::collections::BTreeSet;
