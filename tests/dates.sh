@@ -35,7 +35,7 @@ fi
 # Shift the clock by an offset instead of setting a start time, so that all processes of a test see
 # the same time.
 shifted() {
-  local runner="['$PWD/tests/dates.sh','--exec','$library','$offset']"
+  local runner="['$PWD/tests/dates.sh','--exec','$statx:$library','$offset']"
   cargo "$1" --locked --config "target.'cfg(unix)'.runner=$runner" "${@:2}"
 }
 tests() { shifted test --workspace --no-fail-fast "$@"; }
@@ -52,6 +52,8 @@ browser() { tests --test tests -- --ignored browser::; }
 demo() { shifted run --quiet -- demo --facilities 128 --rate 10 --for 20s --check; }
 
 cargo build --locked
+statx=$PWD/target/shift_statx.so
+cc -shared -fPIC -Wall -Werror -o "$statx" tests/support/shift_statx.c
 results=() status=0
 for moment in "${moments[@]}"; do
   offset=$(printf '%+d' $(($(TZ=America/Mexico_City date -d "$moment" +%s) - $(date +%s))))
