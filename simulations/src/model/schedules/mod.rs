@@ -41,12 +41,12 @@ impl Model {
         if !given.schedule.is_within_limits() {
             return Err(SCHEDULE_OUT_OF_BOUNDS);
         }
-        self.check_horizon(existing, &given.horizon)?;
         let wanted = self.required_slots(
             &given.horizon,
             &operation.shapes,
             operation.practitioners.0.as_ref(),
         )?;
+        self.check_horizon(existing, &given.horizon)?;
         let after =
             self.with_schedule(operation.service, given.clone(), wanted, given.horizon.until)?;
         let loses = |place| after.is_blocked(place) && !self.is_blocked(place);
@@ -79,12 +79,12 @@ impl Model {
         if existing.version != operation.version || existing.horizon.next > self.moment {
             return Err(Rejection::ScheduleMoved);
         }
-        self.check_horizon(Some(&existing), &operation.horizon)?;
         let wanted = self.required_slots(
             &operation.horizon,
             &operation.shapes,
             operation.practitioners.0.as_ref(),
         )?;
+        self.check_horizon(Some(&existing), &operation.horizon)?;
         let rolled = Timetable { horizon: operation.horizon.clone(), ..existing };
         let first = self.next_agenda;
         *self = self.with_schedule(operation.service, rolled, wanted, Moment::ZERO)?;
