@@ -11,6 +11,8 @@ targets=("$@")
 [ ${#targets[@]} -gt 0 ] || targets=(wire codec checkpoint log journal files hl7 icalendar)
 root=$(cd ../.. && pwd)
 work=$root/target/fuzz
+# Fuzz the dependency versions that cupo ships. Cargo adds libFuzzer to the copy.
+cp "$root/Cargo.lock" Cargo.lock
 if [ "$seconds" = seeds ]; then
     CARGO_TARGET_DIR="$work" exec cargo run --example seeds -- corpus
 fi
