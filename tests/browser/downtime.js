@@ -1,6 +1,7 @@
 // Staff read their guides, prepare for an outage, and enter its work afterwards.
 
 import assert from "node:assert/strict";
+import { closeReferral, signInColleague } from "./desk.js";
 import { newCurp, registerMember } from "./patients.js";
 import { cancelBooking, getBooking } from "./steps.js";
 import { clearReservations, reportBeds } from "./ward.js";
@@ -102,8 +103,23 @@ export const downtimeTasks = {
     await desk.expectText("tiene una referencia abierta");
     assert.equal(await desk.page.locator("[name=place]").count(), 0);
     await desk.activate(`Referencia ${id}`);
-    await desk.expand("Cerrar la referencia");
-    await desk.activate("Fue a otra parte");
+    await closeReferral(desk);
     await openAgreedTransfer(desk, demo, curp, "cama adulto verde");
+  },
+
+  async "a colleague's later referral stops the entry of a transfer"(fixture) {
+    const { desk, demo } = fixture;
+    const { curp } = await registerMember(demo);
+    await reportBeds(demo, 5);
+    await openAgreedTransfer(desk, demo, curp, "cama adulto verde");
+    const colleague = await signInColleague(fixture);
+    await colleague.open("/web/desk/");
+    await colleague.submit(curp);
+    await colleague.submit("cama adulto verde");
+    await colleague.activate("Referir al paciente");
+    await desk.activate(/./, GENERAL_WARD);
+    await desk.expectText("tiene una referencia abierta");
+    await desk.activate(`Referencia ${colleague.id()}`);
+    await closeReferral(desk);
   },
 };

@@ -4,18 +4,18 @@
 
 use super::need::{self, CaseWithNeed};
 use super::patient::{self, PatientHeader};
-use super::referral;
-use crate::components::{error_page, forms, places, suspensions};
+use super::{referral, take};
+use crate::components::{error_page, forms, layout, places, suspensions};
 use crate::downtime::fetch_hospitals;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
+use crate::ward::is_ward;
 use i18n::t;
 use maud::{Markup, html};
 use tonic_types::StatusExt;
 use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
 use wire::v1::{self, ErrorReason};
 
 /// Lists a state's hospitals, each with a button for every ward.
@@ -61,6 +61,15 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-desk-agreed"), body)
 }
 
+/// Holds a bed in the chosen ward, unless the patient was referred after the page was loaded.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let case_need = CaseWithNeed::read(context).await?;
+    if fetch_pending_referrals(context, &case_need).await?.is_empty() {
+        return Box::pin(take::hold(context)).await;
+    }
+    layout::redirect(&need::query(context).to_url("agreed"))
+}
+
 /// Fetches this facility's referrals that have, or could still get, another bed for the patient.
 async fn fetch_pending_referrals(
     context: &RequestContext<'_>,
@@ -88,10 +97,8 @@ fn render_hospital(
     hospital: &v1::Facility,
     query: &Fields,
 ) -> Markup {
-    let wards = hospital.services.iter().filter(|service| {
-        let is_ward = matches!(service.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)));
-        is_ward && service.status() == v1::ServiceStatus::Open
-    });
+    let is_open_ward = |it: &&v1::Service| is_ward(it) && it.status() == v1::ServiceStatus::Open;
+    let wards = hospital.services.iter().filter(is_open_ward);
     let buttons = html! { ul.choices { @for ward in wards { li {
         button name="place" value=(ward.name) { (context.service_label(hospital, &ward.name)) }
     } } } };
