@@ -120,6 +120,23 @@ export const deskTasks = {
     await desk.expectText("Se anuló la defunción", "desk-death-undone");
   },
 
+  async "closing a referral for a death needs a confirmation"({ desk, demo }) {
+    await desk.open("/web/desk/");
+    await desk.submit(await coverPatient(demo, "1930-01-01", "H"));
+    await desk.submit("cama adulto verde");
+    await desk.activate("Referir al paciente");
+    const id = desk.id();
+    await desk.expand("Cerrar la referencia");
+    await desk.expand("Murió");
+    await desk.expectText("se cancelan las reservas", "desk-referral-death");
+    await desk.page.getByRole("button", { name: "Registrar la defunción" }).click();
+    assert.equal(await desk.page.locator("[name=checked]:invalid").count(), 1);
+    assert.equal((await getReferral(demo, id)).closeReason, undefined);
+    await desk.page.check("[name=checked]");
+    await desk.activate("Registrar la defunción");
+    assert.equal((await getReferral(demo, id)).closeReason, "CLOSE_REASON_DIED");
+  },
+
   async "a desk books an emergency with Enter and justifies it"({ desk, auditor, demo }) {
     await desk.open("/web/desk/");
     await justifyAll(desk);

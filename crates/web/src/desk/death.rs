@@ -2,6 +2,7 @@
 
 use super::{case, patient};
 use crate::components::{forms, layout};
+use crate::referrals::closing;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
@@ -22,14 +23,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 button.main { (t!(context, "web-desk-death-undo")) }
             }))
         } @else {
-            p { (t!(context, "web-desk-death-effects")) }
-            (forms::form("death", case.query(), html! {
-                label {
-                    input type="checkbox" name="checked" value="1" required;
-                    " " (t!(context, "web-desk-death-checked"))
-                }
-                button { (t!(context, "web-desk-death-record")) }
-            }))
+            (closing::death_form(context, "death", case.query()))
         }
     };
     context.page(t!(context, "web-desk-death"), body)

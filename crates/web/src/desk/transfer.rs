@@ -5,6 +5,7 @@ use crate::components::layout::{self, Layout};
 use crate::components::offers::best_per_facility;
 use crate::components::patients::PatientsByCase;
 use crate::components::{booking, datetime, forms, places, staff};
+use crate::referrals::closing;
 use crate::referrals::page::{PortalParts, ReferralView};
 use crate::request::calls::{FacilityDirectory, facility_prefix, linearizable};
 use crate::request::context::RequestContext;
@@ -17,7 +18,7 @@ use maud::{Markup, html};
 use output::tables::labels;
 use wire::convert::need::is_outside_age_group;
 use wire::names::last_segment;
-use wire::v1::{self, CloseReason, OfferAnswer, ReferralStage as Stage};
+use wire::v1::{self, OfferAnswer, ReferralStage as Stage};
 
 /// The choices offered for the patient's remaining travel time, in minutes.
 const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
@@ -267,7 +268,6 @@ fn travel_minutes(item: &v1::Referral) -> Option<u32> {
 }
 
 fn actions(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
-    use CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
     let id = with("id", item.id);
     let stage = item.stage();
     let place = last_segment(&item.commitment);
@@ -277,8 +277,6 @@ fn actions(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
     ];
     let levels =
         (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(labels::triage(item))));
-    let reasons = [Withdrawn, Improved, TakenElsewhere, Died].map(i32::from);
-    let reasons = reasons.map(|item| (item, context.cell_title(labels::close_reason(item))));
     let awaits_consent = (item.offers.iter())
         .any(|offer| offer.commitment == item.commitment && referral::needs_consent(offer));
     html! {
@@ -320,7 +318,7 @@ fn actions(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
             }
             details id="close" {
                 summary { (t!(context, "web-desk-close-referral")) }
-                (forms::button_per_value("referral", id, "close", reasons))
+                (closing::render(context, "referral", id))
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use super::{LEVELS, incident_name};
 use crate::components::{forms, layout, places};
+use crate::referrals::closing;
 use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -9,7 +10,7 @@ use crate::request::fields::Fields;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
-use wire::v1::{self, CloseReason, ReferralStage as Stage};
+use wire::v1::{self, ReferralStage as Stage};
 
 const PAGE: &str = "incident-patient";
 
@@ -127,14 +128,6 @@ fn render_actions(context: &RequestContext<'_>, patient: &v1::IncidentPatient) -
         }
     };
     let levels = LEVELS.map(|(it, _)| (it as i32, context.cell_title(labels::triage(it.into()))));
-    let endings = [
-        CloseReason::Improved,
-        CloseReason::TakenElsewhere,
-        CloseReason::Withdrawn,
-        CloseReason::Died,
-    ];
-    let endings =
-        endings.map(|it| (it as i32, context.cell_title(labels::close_reason(it.into()))));
     let awaited = patient.acknowledgement.as_ref().filter(|it| it.acknowledge_time.is_none());
     html! {
         @if !patient.facility.is_empty() {
@@ -148,7 +141,7 @@ fn render_actions(context: &RequestContext<'_>, patient: &v1::IncidentPatient) -
         (forms::button_per_value(PAGE, keys(context), "triage", levels))
         details {
             summary { (t!(context, "incident-close")) }
-            (forms::button_per_value(PAGE, keys(context), "close", endings))
+            (closing::render(context, PAGE, keys(context)))
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The referral's page that the sending desk and the receiving ward share, with its forms.
 
+pub mod closing;
 mod counter_referral;
 mod findings;
 mod history;
