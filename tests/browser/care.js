@@ -162,6 +162,11 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.page.fill("[name=date]", `${new Date().getFullYear() + 2}-01-15`);
   await citizen.activate("Buscar horarios");
   await citizen.expectText("Ningún horario libre");
+  const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
+  await citizen.page.fill("[name=date]", nextWeek);
+  await citizen.page.fill("[name=time]", "2:30 p.m.");
+  await citizen.activate("Buscar horarios");
+  await citizen.expectText(/Laboratorio[^:]*: [^:]*15:00/);
   // The demo's own patients may have taken the first slot during the audit.
   await citizen.open(search);
   await citizen.activate("Agendar estos horarios");

@@ -7,6 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use calendar::LocalDate;
 use i18n::t;
+use input::values::time::parse_time_of_day;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
@@ -152,7 +153,7 @@ pub(super) async fn options(context: &RequestContext<'_>) -> Result<Markup, Page
     })
 }
 
-/// Renders the form that repeats the search from a later day, in the time zone of the first option.
+/// Renders the form that repeats the search from a later time, in the zone of the first option.
 fn later_form(context: &RequestContext<'_>, options: &[v1::StudyOption]) -> Markup {
     let visit = options.first().and_then(|it| it.visit.as_ref());
     let zone = visit.map_or(context.fields.text("zone"), |it| &it.time_zone);
@@ -163,17 +164,25 @@ fn later_form(context: &RequestContext<'_>, options: &[v1::StudyOption]) -> Mark
             (t!(context, "web-care-from-day"))
             input type="date" name="date" value=(context.fields.text("date"));
         }
+        label {
+            (t!(context, "web-ward-8-00"))
+            input name="time" value=(context.fields.text("time"));
+        }
         div.actions { button { (t!(context, "web-care-find-slots")) } }
     } }
 }
 
-/// Returns the start of the day that [`later_form`] submitted, if any.
+/// Returns the time that [`later_form`] submitted, if any. A day without a time starts at midnight.
 fn earliest_time(context: &RequestContext<'_>) -> Result<Option<Timestamp>, PageError> {
-    if !context.fields.has("date") {
+    let fields = &context.fields;
+    if !fields.has("date") && !fields.has("time") {
         return Ok(None);
     }
-    let date = LocalDate::parse(context.fields.text("date")).ok();
-    let start = date.and_then(|date| datetime::zone(context.fields.text("zone")).midnight(date));
+    let time = parse_time_of_day(if fields.has("time") { fields.text("time") } else { "00:00" });
+    let time = time.map_err(|error| context.invalid_input(&error))?;
+    let zone = datetime::zone(fields.text("zone"));
+    let date = LocalDate::parse(fields.text("date")).ok();
+    let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
     start
         .map(wire::time::timestamp)
         .ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))
