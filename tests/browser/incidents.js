@@ -88,6 +88,18 @@ export const incidentTasks = {
     await fill(ward, { curp: newCurp() });
     await ward.activate("Identificar al paciente");
     await desk.expectUpdate("Paciente identificado");
+
+    const board = desk.page.url();
+    await desk.activate(`${id}-003`);
+    await desk.expand("Terminar este traslado");
+    await desk.expand("Murió");
+    await desk.page.check("[name=checked]");
+    await desk.activate("Registrar la defunción");
+    // Identifying this patient would record another person's death.
+    await desk.expectText("se cancelan las reservas", "incident-patient-died");
+    const confirmation = desk.page.locator("form:has([name=curp]) [name=checked]:invalid");
+    assert.equal(await confirmation.count(), 1);
+    await desk.open(board);
     await cancelTransfers(desk);
     await demo.call("ward", `${commitment}:recordDischarge`, {});
   },

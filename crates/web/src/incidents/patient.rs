@@ -10,7 +10,7 @@ use crate::request::fields::Fields;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
-use wire::v1::{self, ReferralStage as Stage};
+use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
 const PAGE: &str = "incident-patient";
 
@@ -90,6 +90,8 @@ async fn render(context: &RequestContext<'_>, failure: Option<String>) -> PageRe
     let identity = html! {
         label { "CURP" input name="curp" required autocomplete="off"; }
         p.hint { (t!(context, "incident-identify-hint")) }
+        // Identifying a patient who died records the death of the person with that CURP.
+        @if patient.close_reason() == CloseReason::Died { (closing::death_confirmation(context)) }
         button { (t!(context, "incident-identify")) }
     };
     let back = context.fields.only(&["id", "at"]).to_url("incident");

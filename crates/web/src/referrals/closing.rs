@@ -1,4 +1,4 @@
-//! The forms that close a referral before its patient arrives.
+//! The forms that close a referral before its patient arrives, and the confirmation of a death.
 
 use crate::components::forms;
 use crate::request::context::RequestContext;
@@ -22,16 +22,22 @@ pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Mar
     }
 }
 
-/// Renders the effects of recording a death, and a form that the user must confirm.
+/// Renders a form that records a death.
 pub fn death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+    let content = html! {
+        (death_confirmation(context))
+        button { (t!(context, "web-desk-death-record")) }
+    };
+    forms::form(action, fields, content)
+}
+
+/// Renders the effects of a death, and a checkbox that the user must tick to submit the form.
+pub fn death_confirmation(context: &RequestContext<'_>) -> Markup {
     html! {
         p { (t!(context, "web-desk-death-effects")) }
-        (forms::form(action, fields, html! {
-            label {
-                input type="checkbox" name="checked" value="1" required;
-                " " (t!(context, "web-desk-death-checked"))
-            }
-            button { (t!(context, "web-desk-death-record")) }
-        }))
+        p { label {
+            input type="checkbox" name="checked" value="1" required;
+            " " (t!(context, "web-desk-death-checked"))
+        } }
     }
 }
