@@ -118,6 +118,11 @@ export const deskTasks = {
     await desk.page.fill("[name=mistake]", "Era otra persona");
     await desk.activate("Anular la defunción");
     await desk.expectText("Se anuló la defunción", "desk-death-undone");
+
+    await desk.open("/web/desk/");
+    await desk.submit(newCurp());
+    await desk.open(desk.page.url().replace("/case?", "/death?"));
+    await desk.expectText("Solo la institución que cubre a la persona");
   },
 
   async "closing a referral for a death needs a confirmation"({ desk, demo }) {

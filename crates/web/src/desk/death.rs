@@ -5,15 +5,24 @@ use crate::components::{forms, layout};
 use crate::referrals::closing;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageError, PageResult};
+use crate::translation::capitalize;
 use i18n::t;
 use maud::html;
 use wire::names::last_segment;
+use wire::v1::ErrorReason;
 
 /// Renders the form that records a death or, if one is recorded, undoes it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let case = case::require_case(context)?;
-    let person = context.fetch_person(reference_by_id(&case.person())).await?;
+    let person = match context.fetch_person(reference_by_id(&case.person())).await {
+        Err(failure) if failure.reason() == Some(ErrorReason::NeedsPermission) => {
+            let asked = case.0.text("covered");
+            let message = t!(context, "reason-death-not-yours", asked);
+            return Err(PageError::InvalidInput(capitalize(&message)));
+        }
+        person => person?,
+    };
     let body = html! {
         (patient::case_card(context, &case).await)
         @if person.deceased {
