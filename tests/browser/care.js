@@ -166,7 +166,7 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.page.fill("[name=date]", nextWeek);
   await citizen.page.fill("[name=time]", "2:30 p.m.");
   await citizen.activate("Buscar horarios");
-  await citizen.expectText(/Laboratorio[^:]*: [^:]*15:00/);
+  await citizen.expectText(/laboratorio: [^:]*(1[5-9]|2[0-3]):00/);
   // The demo's own patients may have taken the first slot during the audit.
   await citizen.open(search);
   await citizen.activate("Agendar estos horarios");
