@@ -26,7 +26,8 @@ const EVICTABLE_FIELDS: [&str; 2] = ["place", "person"];
 
 /// The kinds of event whose `name` field (the service) may become null once their agenda has ended
 /// and been evicted from the ledger.
-const AGENDA_EVENTS: [&str; 3] = ["quotas_set", "slots_blocked", "slots_unblocked"];
+const AGENDA_EVENTS: [&str; 4] =
+    ["practitioners_set", "quotas_set", "slots_blocked", "slots_unblocked"];
 
 /// The data directory that an earlier release wrote, and the node that serves it with the current
 /// binary.
