@@ -58,13 +58,14 @@ export const operatorTasks = {
   },
 
   async "each role signs in from the first page"({ visit }) {
-    const user = await visit();
     for (const [role, portal] of Object.entries(PORTALS)) {
-      await user.page.context().clearCookies();
+      // A live page that loses its cookie redirects itself, so each role gets a new visitor.
+      const user = await visit();
       await user.open("/");
       await user.expectText("Encuentra una cama o una cita", "front");
       await user.activate(portal);
       assert.equal(new URL(user.page.url()).pathname, `/web/${role}/`);
+      await user.close();
     }
   },
 
