@@ -57,6 +57,9 @@ impl Model {
     pub(super) fn change_referral(&mut self, id: ReferralId, change: impl FnOnce(&mut Referral)) {
         let Some(mut referral) = self.referrals.get(&id).cloned() else { return };
         change(&mut referral);
+        if self.level.0 >= 10 && !self.referrals[&id].stage.is_open() && referral.stage.is_open() {
+            referral.person = referral.person.map(|id| self.resolve_person(id).unwrap_or(id));
+        }
         referral.acknowledgement.0 = self.next_acknowledgement(&self.referrals[&id], &referral);
         referral.deadline = self.next_referral_deadline(&referral);
         self.referrals.insert(id, referral);

@@ -16,7 +16,7 @@ use crate::collections::persistent_array::PersistentArray;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Case, CommitmentId, FacilityId, IncidentId, Moment, PersonId, QueuePriority, Referral,
+    Case, CommitmentId, FacilityId, Feature, IncidentId, Moment, PersonId, QueuePriority, Referral,
     ReferralId, ReferralTimes, ServiceClass, ServiceId, Stage, StageTimeouts, Triage,
 };
 use crate::rejection::Rejection;
@@ -194,10 +194,17 @@ impl State {
         let timeouts = self.stage_timeouts(before.origin);
         let rules = AcknowledgementRules::current(self);
         let before = before.clone();
+        // A merge reassigns only open referrals, so a closed one follows it when it reopens.
+        let can_reopen = !before.stage.is_open() && self.level.supports(Feature::DependentRecords);
+        let person = before.person.filter(|_| can_reopen);
+        let survivor = person.and_then(|id| Some(self.people.person(id).ok()?.0));
         self.referrals.update_indexes(id, &before, false);
         self.deadlines.remove(&(before.deadline, Timer::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
             let result = change(referral);
+            if let Some(survivor) = survivor.filter(|_| referral.stage.is_open()) {
+                referral.person = Some(survivor);
+            }
             if let Some(rules) = &rules {
                 referral.acknowledgement.0 = rules.apply(&before, referral);
             }

@@ -231,6 +231,24 @@ fn level_9_keeps_its_rules() {
 }
 
 #[test]
+fn referral_that_reopens_after_a_merge_belongs_to_the_survivor() {
+    let mut script = run_at(
+        FeatureLevel::NEWEST,
+        &[],
+        "
+        1 d1 refer icu from=HOME triage=red person=1 => referral 0 Searching round 0
+        2 o1 died 1 => person 1
+        3 o1 same 1 2 => person 2
+        4 o1 died 2 mistake=namesake => restored 0 lost 0 and 0 referrals
+        ",
+    );
+    let is_open = |script: &Script| script.ledger.referral(ReferralId(0)).unwrap().stage.is_open();
+    assert!(is_open(&script));
+    script.lines("5 o1 died 2 => person 2");
+    assert!(!is_open(&script));
+}
+
+#[test]
 fn undone_death_sends_no_ambulance_to_a_lost_ward() {
     let script = run_at(
         FeatureLevel::NEWEST,
