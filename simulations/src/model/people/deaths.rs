@@ -65,9 +65,24 @@ impl Model {
         let mut lost_referrals = Vec::new();
         for id in ids {
             let effects = self.people.get_mut(&id).and_then(|record| record.death_effects.take());
-            let effects = effects.unwrap_or_default();
+            let mut effects = effects.unwrap_or_default();
+            let mut wristband_beds = Vec::new();
+            effects.referrals.retain(|ended| {
+                let referral = self.referrals.get(&ended.id);
+                let stays_closed =
+                    referral.is_some_and(|it| it.incident().is_some() && it.person != Some(person));
+                if stays_closed {
+                    lost_referrals.push(ended.id);
+                    wristband_beds.extend(ended.commitment);
+                }
+                !stays_closed
+            });
             for group in effects.bookings.chunk_by(|one, next| one.group == next.group) {
                 let old = group.iter().map(|booking| booking.id);
+                if wristband_beds.contains(&group[0].id) {
+                    lost_bookings.extend(old);
+                    continue;
+                }
                 let attempt = |withdraws| self.restore_group(person, group, withdraws);
                 match [false, true].into_iter().find_map(attempt) {
                     Some(new) => restored.extend(old.zip(new)),

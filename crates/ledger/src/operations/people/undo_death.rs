@@ -25,8 +25,15 @@ impl ApplyContext<'_> {
         let mut lost_bookings = Vec::new();
         let mut lost_referrals = Vec::new();
         for effects in notes {
+            let (wristbands, referrals): (Vec<&EndedReferral>, Vec<_>) =
+                effects.referrals.iter().partition(|ended| self.is_merged_wristband(person, ended));
+            lost_referrals.extend(wristbands.iter().map(|ended| ended.id));
             for group in effects.bookings.chunk_by(|one, next| one.group == next.group) {
                 let old_ids = group.iter().map(|booking| booking.id);
+                if wristbands.iter().any(|ended| ended.commitment == Some(group[0].id)) {
+                    lost_bookings.extend(old_ids);
+                    continue;
+                }
                 let result = self
                     .atomically(|context| context.restore_group(person, group, reason))
                     .or_else(|_| {
@@ -40,7 +47,7 @@ impl ApplyContext<'_> {
                     Err(_) => lost_bookings.extend(old_ids),
                 }
             }
-            for referral in &effects.referrals {
+            for referral in referrals {
                 let commitment = referral.commitment.map(|id| *restored.get(&id).unwrap_or(&id));
                 if !self.reopen_after_death(&EndedReferral { commitment, ..*referral }) {
                     lost_referrals.push(referral.id);
@@ -52,6 +59,13 @@ impl ApplyContext<'_> {
         let restored_bookings = restored.into_values().collect();
         let undone = UndoneDeath { person, restored_bookings, lost_bookings, lost_referrals };
         Done::DeathUndone(Arc::new(undone))
+    }
+
+    /// Whether this is an incident's referral whose patient was merged into `person` after the
+    /// death. It stays closed, because the mistake may be the identification and not the death.
+    fn is_merged_wristband(&self, person: PersonId, ended: &EndedReferral) -> bool {
+        let referral = self.state.referrals.records.get(ended.id.0);
+        referral.is_some_and(|it| it.incident().is_some() && it.person != Some(person))
     }
 
     /// Takes back the waiting-list offers of these slots that have not been accepted yet.

@@ -1,6 +1,8 @@
 //! Incidents and evacuations.
 
-use crate::model::{BasisKind, CommitmentId, IncidentId, JustificationId};
+use crate::model::{
+    BasisKind, CloseReason, CommitmentId, IncidentId, JustificationId, ReferralId, Stage,
+};
 use crate::tests::check;
 use crate::tests::script::Script;
 use alloc::format;
@@ -123,6 +125,32 @@ fn identification_never_records_a_living_casualty_as_dead() {
         4 o1 died 12 => person 12
         5 d1 identify 1 2 => PersonDied
         5 d1 identify 1 1 => person 1"
+    ));
+}
+
+#[test]
+fn undone_death_leaves_a_wristband_that_was_identified_afterwards() {
+    let script = check(&format!(
+        "{OPENED}
+        2 - notify 0 OCIMB000011/icu => referral 0 Accepted round 2 by 0
+        2 d1 refer icu triage=red person=1 => referral 2 Searching round 0
+        2 - notify 2 OCIMS000015/icu => referral 2 Accepted round 2 by 1
+        3 o1 died 11 => person 11
+        4 o1 identify 0 1 => person 1
+        5 o1 died 1 mistake=namesake => restored 1 lost 1 and 1 referrals"
+    ));
+    let stage = |id| script.ledger.referral(ReferralId(id)).unwrap().stage;
+    assert_eq!([stage(0), stage(2)], [Stage::Closed(CloseReason::Died), Stage::Accepted]);
+}
+
+#[test]
+fn undone_death_restores_a_wristband_that_was_identified_before() {
+    check(&format!(
+        "{OPENED}
+        2 - notify 0 OCIMB000011/icu => referral 0 Accepted round 2 by 0
+        3 o1 identify 0 1 => person 1
+        4 o1 died 1 => person 1
+        5 o1 died 1 mistake=namesake => restored 1 lost 0 and 0 referrals"
     ));
 }
 
