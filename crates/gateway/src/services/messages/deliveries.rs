@@ -73,6 +73,11 @@ fn delivery_status(
     let delivery = carrier.booking.delivery().filter(|Delivery { message, .. }| {
         message.links_revoked.0 == revoked && (!is_cancelled || message.topic == Topic::Cancelled)
     });
+    // The notice of a closure can wait for hours, and an earlier change must not pass for it.
+    let delivery = delivery.filter(|delivery| {
+        let is_other_change = matches!(delivery.message.topic, Topic::Moved | Topic::Reconfirmed);
+        !(is_other_change && delivery.accepted && is_stranded(view, id))
+    });
     let is_overdue = delivery.is_some_and(|delivery| is_receipt_overdue(gateway, &delivery, now));
     if is_cancelled && !is_overdue && delivery.is_some_and(|delivery| delivery.accepted) {
         return None;

@@ -9,8 +9,9 @@ mod reschedule;
 mod texts;
 mod video;
 
+use crate::schedules::eventually;
 use crate::world::clock;
-use clinic::{Clinic, NEW_PHONE, PHONE, SWEEP, messenger, slot};
+use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, SWEEP, messenger, slot};
 use ledger::Operation;
 use ledger::limits::{CORRECTION_WINDOW_SECONDS, WAITING_HOLD_SECONDS};
 use ledger::model::{AgendaId, Ending, Moment, PersonId};
@@ -116,6 +117,28 @@ async fn notice_of_a_move_names_the_old_time() {
 }
 
 #[tokio::test]
+async fn notice_of_a_move_does_not_count_for_a_later_closure() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.messenger.send_replace(Some(messenger(&clinic.gateway_url, "9:00-12:00", &[100])));
+    let commitment = clinic.book(patient, &[1]).await;
+    let transfer = Transfer { commitment, candidates: vec![slot(5)], arrival_seconds: 0 };
+    clinic.apply(Operation::Transfer(transfer)).await;
+    let is_change_delivered = async || {
+        let request = v1::ListDeliveriesRequest { parent: CLINIC.into(), ..Default::default() };
+        let response = clinic.messages().await.list_deliveries(request).await;
+        response.expect("list the deliveries").into_inner().deliveries.iter().any(|delivery| {
+            delivery.kind() == v1::MessageKind::Change
+                && delivery.status() == v1::DeliveryStatus::Delivered
+        })
+    };
+    eventually(async || is_change_delivered().await.then_some(())).await;
+    clinic.apply(close_slot(5)).await;
+    assert!(!is_change_delivered().await);
+    clinic.messenger.send_replace(Some(messenger(&clinic.gateway_url, "21:00-8:00", &[100])));
+    eventually(async || is_change_delivered().await.then_some(())).await;
+}
+
+#[tokio::test]
 async fn undoing_a_death_announces_a_visit_that_was_given_away() {
     let (clinic, person) = clinic_with_patient().await;
     clinic.book(person, &[1]).await;
@@ -156,7 +179,7 @@ async fn closed_line_is_listed_while_its_patient_is_unreached() {
     tokio::time::sleep(SWEEP).await;
     let count = async |include_unreached: bool| {
         let request = v1::ListLinesRequest {
-            facility: clinic::CLINIC.into(),
+            facility: CLINIC.into(),
             statuses: vec![v1::LineStatus::Waiting.into()],
             include_unreached,
             consistency: Some(v1::Consistency {
