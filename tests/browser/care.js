@@ -167,6 +167,9 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.page.fill("[name=time]", "2:30 p.m.");
   await citizen.activate("Buscar horarios");
   await citizen.expectText(/laboratorio: [^:]*(1[5-9]|2[0-3]):00/);
+  await citizen.page.fill("[name=date]", "");
+  await citizen.activate("Buscar horarios");
+  await citizen.expectText("Agendar estos horarios");
   // The demo's own patients may have taken the first slot during the audit.
   await citizen.open(search);
   await citizen.activate("Agendar estos horarios");

@@ -172,7 +172,7 @@ fn later_form(context: &RequestContext<'_>, options: &[v1::StudyOption]) -> Mark
     } }
 }
 
-/// Returns the time that [`later_form`] submitted, if any. A day without a time starts at midnight.
+/// Returns the time that [`later_form`] submitted, if any. The defaults are today and midnight.
 fn earliest_time(context: &RequestContext<'_>) -> Result<Option<Timestamp>, PageError> {
     let fields = &context.fields;
     if !fields.has("date") && !fields.has("time") {
@@ -181,7 +181,9 @@ fn earliest_time(context: &RequestContext<'_>) -> Result<Option<Timestamp>, Page
     let time = parse_time_of_day(if fields.has("time") { fields.text("time") } else { "00:00" });
     let time = time.map_err(|error| context.invalid_input(&error))?;
     let zone = datetime::zone(fields.text("zone"));
-    let date = LocalDate::parse(fields.text("date")).ok();
+    let today = zone.to_local(context.now).date;
+    let date =
+        if fields.has("date") { LocalDate::parse(fields.text("date")).ok() } else { Some(today) };
     let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
     start
         .map(wire::time::timestamp)
