@@ -67,7 +67,15 @@ export async function startPilot(context) {
   });
   for (const until = Date.now() + 60_000; !(await isListening(port)); await sleep(100))
     assert.ok(node.exitCode === null && Date.now() < until, "the node did not start");
-  await run("sh", "-c", '. pilot/operator/env && "$0" cluster init', binary);
+  // A node listens before it responds, which can take seconds on a busy machine.
+  for (const until = Date.now() + 60_000; ; await sleep(500)) {
+    try {
+      await run("sh", "-c", '. pilot/operator/env && "$0" cluster init', binary);
+      break;
+    } catch (error) {
+      if (!String(error).includes("UNREACHABLE") || Date.now() >= until) throw error;
+    }
+  }
 
   const address = `https://${machine}`;
   const [ca, cert, key] = ["authority.pem", "operator-1.pem", "operator-1.key"].map((name) =>
