@@ -185,13 +185,15 @@ impl ReportingWard {
         self.sequence += messages * REPORTS_PER_MESSAGE;
         let outbound = tokio_stream::iter(requests).chain(tokio_stream::pending());
         let mut service = CapacityServiceClient::new(self.client.channel(0));
-        let mut responses =
-            service.stream_capacity(outbound).await.expect("a stream opens").into_inner();
         let mut left = messages * REPORTS_PER_MESSAGE;
+        // If keep-alive pings time out, the connection closes, even before the stream opens. Count
+        // the outstanding reports as not accepted, so that the caller sends them again.
+        let mut responses = match service.stream_capacity(outbound).await {
+            Err(status) if status.code() == Code::Unavailable => return left,
+            opened => opened.expect("a stream opens").into_inner(),
+        };
         let mut lost = 0;
         while left > 0 {
-            // If keep-alive pings time out, the connection closes. Count the outstanding reports as
-            // not accepted, so that the caller sends them again.
             let Some(Ok(response)) = responses.next().await else { return lost + left };
             if let Some(Message::Outcomes(batch)) = response.message {
                 for outcome in batch.outcomes {
