@@ -1,6 +1,7 @@
 //! `cupo cluster health`, the operator's page and the monitoring endpoints.
 
-use super::monitored_cluster::{self, eventually, health, http_request, spare_address, token};
+use super::monitored_cluster::{self, eventually, health, http_request, spare_address};
+use crate::support::tokens::token;
 use serde_json::Value;
 
 /// The health conditions that may appear because of the machine that runs the tests, regardless of

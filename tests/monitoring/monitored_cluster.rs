@@ -2,10 +2,11 @@
 
 use crate::support::Cluster;
 use crate::support::program::{cupo, run};
+use crate::support::tokens::write_callers_file;
 use serde_json::Value;
 use std::fs;
 use std::net::SocketAddr;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -45,31 +46,6 @@ pub async fn configure() -> Cluster {
         fs::write(&node.config, text).expect("the file is writable");
     }
     cluster
-}
-
-/// Creates a token issuer, and a `callers` file that trusts it and localhost.
-fn write_callers_file(directory: &Path) -> PathBuf {
-    token_command(directory, "keys new three --to issuer.toml");
-    let keys = directory.join("keys.json");
-    let callers = directory.join("callers.toml");
-    fs::write(&keys, token_command(directory, "keys publish issuer.toml")).expect("it is writable");
-    let text =
-        format!("trust_loopback = true\n[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
-    fs::write(&callers, text).expect("the directory is writable");
-    callers
-}
-
-/// Returns a token for a login such as `operator:1`. `login` may also include further command-line
-/// options.
-pub fn token(cluster: &Cluster, login: &str) -> String {
-    let arguments = format!("issue --keys issuer.toml --for {login}");
-    token_command(cluster.directory(), &arguments).trim().to_owned()
-}
-
-fn token_command(directory: &Path, arguments: &str) -> String {
-    let mut command = cupo(&["token"]);
-    command.args(arguments.split(' ')).current_dir(directory);
-    run(command).expect_success()
 }
 
 /// Gives a node a certificate that is valid for this many days.

@@ -18,6 +18,7 @@ pub mod proxy;
 pub mod scenario;
 pub mod secrets;
 pub mod terminal;
+pub mod tokens;
 pub mod wait;
 
 pub use client::{Client, error_reason};
