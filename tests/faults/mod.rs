@@ -8,6 +8,7 @@ mod garbage;
 mod hung;
 mod idle;
 mod kill;
+mod lagging_follower;
 mod links;
 mod lost_disks;
 pub mod network;

@@ -131,12 +131,18 @@ impl Cluster {
     /// Starts a cluster whose members reach each other through a proxy.
     pub async fn behind_proxy(seed: u64) -> (Self, Proxy) {
         let mut cluster = Self::configure().await;
-        cluster.start_nodes().await;
-        let proxy = Proxy::start(&cluster, seed).await;
-        let member = |(index, node): (usize, &Node)| (node.id, cluster.proxied_address(index));
-        cluster.client().bootstrap(cluster.nodes.iter().enumerate().map(member)).await;
-        cluster.wait_until_ready().await;
+        let proxy = cluster.bootstrap_behind_proxy(seed).await;
         (cluster, proxy)
+    }
+
+    /// Like [`Self::bootstrap`], but the members reach each other through the returned proxy.
+    pub async fn bootstrap_behind_proxy(&mut self, seed: u64) -> Proxy {
+        self.start_nodes().await;
+        let proxy = Proxy::start(self, seed).await;
+        let member = |(index, node): (usize, &Node)| (node.id, self.proxied_address(index));
+        self.client().bootstrap(self.nodes.iter().enumerate().map(member)).await;
+        self.wait_until_ready().await;
+        proxy
     }
 
     /// Returns a node's real peer port.

@@ -54,6 +54,9 @@ impl WebUi {
                 Err(failure) => Err(failure),
             };
             context.discard_file().await;
+            if result.as_ref().is_ok_and(|response| response.status().is_redirection()) {
+                context.wait_for_own_writes().await;
+            }
             let mut response = result
                 .unwrap_or_else(|failure| crate::components::error_page::page(&context, &failure));
             for (name, value) in DEFAULT_HEADERS {

@@ -5,6 +5,7 @@ use crate::request::error::PageError;
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
 use tonic::metadata::MetadataMap;
 use tonic::service::Routes;
 use uuid::Uuid;
@@ -101,7 +102,23 @@ impl RequestContext<'_> {
     /// `request` field.
     pub fn request_id(&self, step: u32) -> Result<String, PageError> {
         let form = self.required_field::<Uuid>("request")?.as_u128();
+        self.has_written.store(true, Ordering::Relaxed);
         Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
+    }
+
+    /// Waits until this node has applied the form's writes, so that the next page shows them. A
+    /// follower acknowledges a write as soon as the leader has applied it.
+    pub async fn wait_for_own_writes(&self) {
+        if !self.has_written.load(Ordering::Relaxed) {
+            return;
+        }
+        // Any linearizable read makes the node catch up, and every role may make this one. Ignore
+        // a failure, which the user would mistake for a failure of the write.
+        let consistency = linearizable();
+        drop(rpc!(
+            self,
+            Catalogue.list_institutions(ListInstitutionsRequest { page_size: 1, consistency })
+        ));
     }
 
     /// Returns the consistency for this page's reads. After a write, the URL's `at` field has the

@@ -17,6 +17,7 @@ use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::net::IpAddr;
 use std::str::FromStr;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, OnceLock, PoisonError};
 use tonic::body::Body;
 use tonic::service::Routes;
@@ -61,6 +62,8 @@ pub struct RequestContext<'a> {
     pub present_patient: OnceLock<Uuid>,
     /// The file that was uploaded with the form; empty if there is none.
     pub file: Bytes,
+    /// Whether a write has taken its request ID from the form.
+    pub(super) has_written: AtomicBool,
     /// The body of a form with a file, until [`RequestContext::read_upload`] reads it.
     pub(super) upload: Mutex<Option<Body>>,
     pub(super) file_stream: tokio::sync::Mutex<super::file_stream::FileStream>,
@@ -91,6 +94,7 @@ impl<'a> RequestContext<'a> {
             has_beds: true,
             present_patient: OnceLock::new(),
             file: Bytes::new(),
+            has_written: AtomicBool::new(false),
             upload: Mutex::default(),
             file_stream: tokio::sync::Mutex::default(),
             cookies: Mutex::default(),
