@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { binary } from "./demo.js";
 import { readMessage } from "./messages.js";
@@ -213,9 +213,12 @@ async function bookStudy({ citizen, desk, ward, demo }) {
 }
 
 /** @param {Fixture} fixture */
-async function deliverResult({ citizen, desk, ward }) {
+async function deliverResult({ citizen, demo, desk, ward }) {
   const study = new URL(ward.page.url());
-  await upload(ward, RESULT.repeat(22));
+  // Playwright copies a buffer into the page byte by byte, which can time out at this size.
+  const oversized = join(demo.data, "oversized.pdf");
+  writeFileSync(oversized, RESULT.repeat(22));
+  await ward.page.setInputFiles("[name=file]:visible", oversized);
   await ward.activate(/^Enviar$/);
   await ward.expectText("pesa más de 25 MB");
   await ward.open(study.pathname + study.search);
