@@ -46,6 +46,7 @@ address=$(grep -o '127\.0\.0\.1:[0-9]*' "$work/demo/cluster.toml" | head -n 1)
 # streams, which never end.
 changes='Initialize|Join|Replace|Remove|AddReadReplica|Promote|Drain|Transfer|ConfirmTime|Upgrade'
 cd "$work"
+export SCHEMATHESIS_HOOKS="$root/tests/interop/openapi/hooks.py" PYTHONDONTWRITEBYTECODE=1
 "$venv/bin/schemathesis" run "http://$address/openapi.json" --max-time "$seconds" \
     --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance \
     --exclude-operation-id-regex "^ClusterService_($changes)|Watch|Tail|Export|CopySnapshot|ChangeShared" \
