@@ -2,7 +2,7 @@
 # A script written against a release. It makes three nodes store every kind of record that the CLI
 # can create, once before a checkpoint and once after it, so that each kind is in both the state and
 # the log.
-#   tests/compatibility/story.sh PROGRAM FOLDER [once]      once: skip the part after the checkpoint
+#   tests/compatibility/story.sh PROGRAM FOLDER [once]      once: skip phones.sh and the second round
 # Output in FOLDER:
 #   data/     one node's data; it opens alone on any port, because the other two were removed
 #   answers/  the final query results, one file per query
@@ -49,6 +49,7 @@ field() { sed -n "s/^ *\"$1\": \"\?\([^\",]*\)\"\?,\?\$/\1/p" output.json | head
 value() { local key=$1; shift; cupo "$@"; field "$key"; }
 # Runs a command and prints the ID at the end of the returned resource name.
 named() { value name "$@" | sed 's/.*\///'; }
+first_node() { sed -n 's/^listen = "\(.*\)"/\1/p' "$data/node-1.toml"; }
 serve() {
   for node in 1 2 3; do
     "$program" server run --config "$data/node-$node.toml" 2>>"$node.log" &
@@ -243,28 +244,50 @@ audited_reads() {
 
 . "$here/clinics.sh"
 . "$here/care.sh"
+. "$here/emergencies.sh"
+. "$here/phones.sh"
 
 # The demo creates facilities, beds, agendas, ward reports and some bookings.
-"$program" demo --facilities 32 --rate 4 --for 6s --data "$data" --keep >demo.log 2>&1
+demo=("$program" demo --facilities 32 --rate 4 --data "$data" --keep)
+if [ "${3:-}" = once ]; then
+  "${demo[@]}" --for 6s >demo.log 2>&1
+else
+  "${demo[@]}" >demo.log 2>&1 &
+  echo $! >demo.pid
+  until grep -qs bookings/s demo.log; do
+    kill -0 $!
+    sleep 0.2
+  done
+  sleep 6
+  verify_phone 1
+  verify_phone 2
+  kill "$(cat demo.pid)"
+  wait
+  rm demo.pid
+fi
 serve
 # Make the default policy, which starts next year, apply now.
 now='/^from = /d; s/^person_required = .*/person_required = "2026-01-01T00:00:00Z"/'
 "$program" policy sample | sed "$now" >policy.toml
+extend_policy
 run_scenario() {
   cupo policy put policy.toml
   local part
   for part in people permissions bookings referrals facilities schedules appointments families \
-    wards patient_contact staff medicines studies audited_reads; do $part "$@"; done
+    wards patient_contact staff medicines studies diversion emergencies incidents \
+    dependent_records results management audited_reads; do $part "$@"; done
 }
 final_queries=() # The queries to run at the end.
 run_scenario 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
+[ "${3:-}" = once ] || phones 1
 cupo snapshot save
 if [ "${3:-}" != once ]; then
   run_scenario 2 XEXX010101HNEXXXA4
+  phones 2
   sleep 6 # Let the pending expiries happen.
 fi
 for node in 3 2; do cupo cluster remove --node "$node"; done
-CUPO_CLUSTER=$(sed -n 's/^listen = "\(.*\)"/\1/p' "$data/node-1.toml")
+CUPO_CLUSTER=$(first_node)
 
 # Record the final state, using commands whose output does not change over time.
 mkdir "$folder/answers"
@@ -320,4 +343,6 @@ if [ "${3:-}" != once ]; then
 fi
 # The demo's SMS gateway and its secret are not part of the data set.
 sed -i '/^\[messages\]/,/^$/d' "$data/cluster.toml" ${restored:+"$restored/cluster.toml"}
+# The data set keeps the document store's files, but not its absolute path.
+sed -i '/^\[documents\]/,/^$/d' "$data/cluster.toml" ${restored:+"$restored/cluster.toml"}
 rm -r "$data"/{demo.lock,logins,node-1.*,node-2*,node-3*}
