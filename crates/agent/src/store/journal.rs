@@ -142,14 +142,26 @@ mod tests {
 
     /// Written by release 4f68d46. Its snapshot has visit 1 and appointment 1, and its records
     /// visit 2, appointment 2 and a discharge. All have assigning authorities, which it dropped.
-    const RELEASED: &str = include_str!("../tests/journal-format-1.txt");
+    const FORMAT_1: &str = include_str!("../tests/journal-format-1.txt");
+
+    /// Written by release bfc1199, with the same visits and appointments and their authorities.
+    const FORMAT_2: &str = include_str!("../tests/journal-format-2.txt");
 
     #[test]
-    fn released_journal_keeps_its_meaning() {
+    fn format_1_journal_keeps_its_meaning() {
+        assert_keeps_its_meaning(FORMAT_1);
+    }
+
+    #[test]
+    fn format_2_journal_keeps_its_meaning() {
+        assert_keeps_its_meaning(FORMAT_2);
+    }
+
+    fn assert_keeps_its_meaning(journal: &str) {
         let site = site("");
-        let facility = RELEASED.split_whitespace().nth(4).unwrap();
+        let facility = journal.split_whitespace().nth(4).unwrap();
         let directory = tempfile::tempdir().unwrap();
-        fs::write(directory.path().join("journal"), RELEASED).unwrap();
+        fs::write(directory.path().join("journal"), journal).unwrap();
         let mut state = Journal::open(directory.path(), facility).unwrap().1;
         assert_eq!(Journal::open(directory.path(), facility).unwrap().1, state);
         assert_eq!(picture(&state, &site, NOW), "OOK 0");
