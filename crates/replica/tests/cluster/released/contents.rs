@@ -50,6 +50,9 @@ const LEVEL_9_TABLES: [&str; 12] = [
     "transfers",
 ];
 
+/// The tables that level 10 adds.
+const LEVEL_10_TABLES: [&str; 3] = ["attachments", "opt-outs", "signins"];
+
 /// For each condition that no record in `$records` meets, adds the condition's source text to
 /// `$missing`.
 macro_rules! require {
@@ -87,10 +90,19 @@ pub fn missing_at_level_9(ledger: &Ledger) -> Vec<&'static str> {
     missing
 }
 
+/// Like [`missing`], for what level 10 adds.
+pub fn missing_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
+    [settings_at_level_10, patients_at_level_10, referrals_at_level_10]
+        .iter()
+        .flat_map(|missing| missing(ledger))
+        .chain(tables(ledger, &LEVEL_10_TABLES))
+        .collect()
+}
+
 fn tables(ledger: &Ledger, names: &[&'static str]) -> Vec<&'static str> {
-    let mut present = BTreeSet::new();
+    let mut present = BTreeSet::<&str>::new();
     let Ok(_) = replica::checkpoint::write(ledger, |chunk, _| {
-        present.extend(chunk.split('-').next().map(str::to_owned));
+        present.extend(names.iter().copied().filter(|name| chunk.starts_with(&format!("{name}-"))));
         Ok::<(), Infallible>(())
     });
     names.iter().copied().filter(|table| !present.contains(*table)).collect()
@@ -214,5 +226,72 @@ fn referrals(ledger: &Ledger) -> Vec<&'static str> {
         referral.triaged_by.0.is_some(),
         !referral.offers.is_empty(),
     );
+    missing
+}
+
+fn settings_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+
+    require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
+        facility.profile.capabilities.0.is_some(),
+        facility.suspensions.0.is_some(),
+        facility.emergency_rate.0.is_some(),
+    );
+    require!(missing, service in ledger.services_from(ServiceId(0)).map(|(_, record)| record) =>
+        service.intake.order_required.0.is_some(),
+    );
+    require!(missing, policy in ledger.policies().map(|(_, record)| record) =>
+        policy.capabilities.0.is_some(),
+        policy.pathways.0.is_some(),
+        policy.ended_consent_days.0.is_some(),
+        policy.routing.queues.0.is_some(),
+    );
+    require!(missing, account in ledger.accounts() => account.1.profile.job.0.is_some());
+
+    missing
+}
+
+fn patients_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let people = || ledger.people_from(0).map(|(_, record)| record);
+    let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
+
+    require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
+        extras.death_effects.0.is_some(),
+        extras.links_revoked.0.is_some(),
+    );
+    require!(missing, details in ledger.all_details() => details.1.phone_attestation.0.is_some());
+    require!(missing, extras in commitments().filter_map(|record| record.extras.as_deref()) =>
+        extras.cancelled_visit.0.is_some(),
+        extras.delivery.0.as_ref().is_some_and(|delivery| delivery.receipts.0.is_some()),
+    );
+    require!(missing, study in ledger.studies().iter().map(|(_, record)| record) =>
+        study.visit_service.0.is_some(),
+        study.cancelled.0.is_some(),
+    );
+    require!(missing, line in ledger.lines().iter() => line.1.audience.0.is_some());
+    require!(missing, request in ledger.document_requests().iter() => request.1.history.0.is_some());
+
+    missing
+}
+
+fn referrals_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let referrals = || ledger.referrals_from(ReferralId(0)).map(|(_, record)| record);
+
+    require!(missing, referral in referrals() =>
+        referral.need.capabilities.0.is_some(),
+        referral.need.pathway.0.is_some(),
+        referral.lost_ward.0.is_some(),
+        referral.before_close.0.is_some(),
+        referral.acknowledgement.0.is_some(),
+        referral.member.0.is_some(),
+        referral.notes.0.is_some(),
+    );
+    require!(missing, decision in referrals().filter_map(|record| record.decision.as_deref()) =>
+        decision.treatment.0.is_some(),
+        decision.excluded_wards.0.is_some(),
+    );
+
     missing
 }

@@ -91,6 +91,20 @@ async fn level_9_data_set_is_complete_and_keeps_its_digest() {
     assert_eq!(restored.digest(), Digest(0x1831_0bc1_1e1d_a81c));
 }
 
+/// The digests were computed by release bfc1199.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn level_10_data_set_is_complete_and_keeps_its_digest() {
+    let set = unpack("level-10");
+    let ledger = replay(set.path()).await;
+    assert_eq!(ledger.level(), FeatureLevel(10));
+    assert_eq!(contents::missing_at_level_10(&ledger), [""; 0], "the data set lacks these");
+    assert_eq!(ledger.digest(), Digest(0x443d_d81a_74f5_0e1f));
+
+    let restored = replay(&set.path().join("restored")).await;
+    assert_eq!(restored.meta().restorations.len(), 1);
+    assert_eq!(restored.digest(), Digest(0x37ec_54a7_78b2_8fed));
+}
+
 /// Unpacks a data set of `tests/compatibility/`.
 fn unpack(name: &str) -> TempDir {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility");
