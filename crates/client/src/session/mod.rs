@@ -1,24 +1,26 @@
 //! The connections and settings that one CLI command uses to call the cluster.
 
+mod failover;
+
 use super::call_kind::CallKind;
 use super::endpoints::{is_local_address, parse_endpoints, uses_tls};
 use super::error::{ClientError, UnresponsiveServer};
-use super::reason::reason_of;
 use super::status;
 use crate::limits;
 use auth::{ClientTls, TlsError, connector};
 use configuration::limits::CONNECT_TIMEOUT;
+use failover::Failover;
 use i18n::{Language, Texts, process};
 use std::future::Future;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::transport::{Channel, Endpoint};
-use tonic::{Code, Request, Response, Status};
+use tonic::{Request, Response, Status};
 use uuid::Uuid;
 use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{Author, ErrorReason, GetStatusRequest, GetStatusResponse};
+use wire::v1::{Author, GetStatusRequest, GetStatusResponse};
 
 /// The metadata key of the access token.
 const TOKEN_METADATA_KEY: &str = "authorization";
@@ -232,24 +234,24 @@ impl Session {
     ///
     /// # Errors
     /// Fails if a server rejects it or none responds in time.
-    pub async fn send<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
+    pub fn send<T, F, A>(&self, attempt: F) -> impl Future<Output = Result<T, ClientError>>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.send_with_kind(CallKind::Change, attempt).await
+        self.send_with_kind(CallKind::Change, attempt)
     }
 
     /// Sends a read-only call.
     ///
     /// # Errors
     /// Fails if a server rejects it or none responds in time.
-    pub async fn read<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
+    pub fn read<T, F, A>(&self, attempt: F) -> impl Future<Output = Result<T, ClientError>>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.send_with_kind(CallKind::Read, attempt).await
+        self.send_with_kind(CallKind::Read, attempt)
     }
 
     /// Tries the servers in turn until one responds or the deadline passes. A membership change,
@@ -266,97 +268,20 @@ impl Session {
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        let mut result = self.call_with_failover(purpose, attempt).await;
-        // A server without a leader waits for one until the deadline, so the call can time out
-        // before any server reports a lack of quorum. Check for that separately.
-        if let Err(ClientError::Timeout { no_quorum: no_quorum @ false, .. }) = &mut result {
-            *no_quorum = self.lacks_quorum().await;
-        }
-        result
-    }
-
-    /// Returns whether some servers respond but none is ready.
-    async fn lacks_quorum(&self) -> bool {
-        let results = self.call_each(limits::ATTEMPT_TIMEOUT_MIN, Attempt::status).await;
-        let ready: Vec<_> =
-            results.into_iter().filter_map(|(_, result)| Some(result.ok()?.ready)).collect();
-        !ready.is_empty() && !ready.contains(&true)
-    }
-
-    async fn call_with_failover<T, F, A>(
-        &self,
-        purpose: CallKind,
-        attempt: F,
-    ) -> Result<T, ClientError>
-    where
-        F: Fn(Attempt) -> A,
-        A: Future<Output = Result<Response<T>, Status>>,
-    {
-        let until = Instant::now() + self.timeout;
-        let first = self.preferred_server.load(Ordering::Relaxed);
-        let mut unresponsive: Vec<UnresponsiveServer> = Vec::new();
-        let mut abandoned_attempt = false;
-        let mut no_quorum = false;
-        // A node waits for its index before it reports that, so the last retry usually times out.
-        let mut history_error: Option<ClientError> = None;
-        let began = Instant::now();
-        let mut futile = 0;
-        for turn in 0.. {
-            let index = (first + turn) % self.servers.len();
-            let remaining = until.saturating_duration_since(Instant::now());
-            // Give the server the call's full remaining deadline, not this attempt's shorter
-            // timeout. Otherwise it could reject a slow call as expired while the call still has
-            // time.
-            let current = self.new_attempt(index, remaining);
-            let address = current.address.clone();
-            let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
-            let status = match tokio::time::timeout(attempt_timeout, attempt(current)).await {
+        let mut failover = Failover::new(self, purpose);
+        loop {
+            let (current, timeout) = failover.start_attempt();
+            let status = match tokio::time::timeout(timeout, attempt(current)).await {
                 Ok(Ok(response)) => {
-                    let drained = response.metadata().contains_key(wire::DRAINED_HEADER);
-                    self.preferred_server.store(index + usize::from(drained), Ordering::Relaxed);
+                    failover.record_success(response.metadata());
                     return Ok(response.into_inner());
                 }
-                Ok(Err(status)) => status,
-                Err(_) if attempt_timeout < remaining => {
-                    abandoned_attempt = true;
-                    record_failure(&mut unresponsive, address, status::timed_out_text());
-                    continue;
-                }
-                Err(_) => {
-                    let timeout = self.timeout_error(purpose, &address, no_quorum);
-                    return Err(history_error.unwrap_or(timeout));
-                }
+                Ok(Err(status)) => Some(status),
+                Err(_) => None,
             };
-            if let Some(reason) = reason_of(&status) {
-                let lacks_history =
-                    purpose == CallKind::Read && reason == ErrorReason::HistoryUnavailable;
-                history_error = lacks_history.then(|| ClientError::Rejected {
-                    status: Box::new(status.clone()),
-                    request: self.request,
-                });
-            }
-            no_quorum =
-                reason_of(&status).map_or(no_quorum, |reason| reason == ErrorReason::NoQuorum);
-            let left = until.saturating_duration_since(Instant::now());
-            let pause = status::retry_delay(&status, turn + 1, self.servers.len());
-            futile = if is_retry_futile(purpose, &status) { futile + 1 } else { 0 };
-            let keep_trying =
-                futile < self.servers.len() || began.elapsed() < limits::CONNECTION_REFUSED_TIMEOUT;
-            let Some(pause) = pause.filter(|pause| *pause < left && keep_trying) else {
-                let is_final =
-                    !status::is_transport_error(&status) && status.code() != Code::Unavailable;
-                let in_doubt = abandoned_attempt && purpose != CallKind::Read && !is_final;
-                let lost_without_quorum = no_quorum && status::is_transport_error(&status);
-                if in_doubt || lost_without_quorum || status::is_timeout(&status) {
-                    let timeout = self.timeout_error(purpose, &address, no_quorum);
-                    return Err(history_error.unwrap_or(timeout));
-                }
-                return Err(self.status_error(purpose, status, unresponsive, address));
-            };
-            record_failure(&mut unresponsive, address, status::describe(&status));
-            tokio::time::sleep(pause).await;
+
+            failover.wait_for_retry(status).await?;
         }
-        Err(self.timeout_error(purpose, "", no_quorum))
     }
 
     /// Returns the timeout of one attempt, after which the next server is tried.
@@ -514,10 +439,4 @@ fn channel(address: &str, tls: Option<&ClientTls>) -> Result<Channel, ClientErro
         let address = address.clone();
         async move { tls.connect(&address).await }
     })))
-}
-
-/// Returns whether a retry is unlikely to help.
-fn is_retry_futile(purpose: CallKind, status: &Status) -> bool {
-    let rejected = purpose == CallKind::Membership && status::is_membership_rejected(status);
-    rejected || status::is_connection_refused(status)
 }
