@@ -35,6 +35,7 @@ mod key_ring;
 mod language;
 mod limits;
 mod live;
+mod message_sweeps;
 mod monitoring;
 mod node_metrics;
 mod ownership;
@@ -59,6 +60,7 @@ pub use diagnostics::{Diagnostics, LogLevel};
 pub use document_store::DocumentStore;
 pub use json::{Facade, FacadeCall, RequestIds, parse_json};
 pub use key_ring::KeyRing;
+pub use message_sweeps::MessageSweeps;
 // Public only for the benchmark.
 #[doc(hidden)]
 pub use monitoring::requests::MetricsLayer;

@@ -7,6 +7,7 @@ use crate::diagnostics::Diagnostics;
 use crate::document_store::DocumentStore;
 use crate::key_ring::KeyRing;
 use crate::limits::BATCH_MAX;
+use crate::message_sweeps::MessageSweeps;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
 use router::MeasuredTravelTimes;
@@ -51,6 +52,8 @@ pub struct Settings {
     pub staleness_default: Duration,
     /// Whether this node runs the referral dispatcher while it is leader.
     pub runs_dispatcher: bool,
+    /// The pace and progress of the sweeps that look for unsent messages.
+    pub message_sweeps: Arc<MessageSweeps>,
     /// The operator's measured travel times, which replace estimates in searches and
     /// dispatch.
     pub travel_times: Arc<MeasuredTravelTimes>,
@@ -175,6 +178,7 @@ impl Default for Settings {
             authenticator: None,
             proxies: Vec::new(),
             runs_dispatcher: true,
+            message_sweeps: Arc::default(),
             travel_times: Arc::default(),
             data_directory: None,
             occupancy_thresholds: occupancy::outlook::Thresholds::default(),

@@ -38,6 +38,11 @@ pub trait Transport: Send + Sync + 'static {
     /// Returns the timeout of the worker's reads and proposals.
     fn cluster_timeout(&self) -> Duration;
 
+    /// Returns the pause between two sweeps of all bookings.
+    fn sweep_pause(&self) -> Duration {
+        crate::limits::MESSAGE_SWEEP_PAUSE
+    }
+
     /// Returns the bit set of media that reach a patient or their representative.
     fn media(&self, view: &View, patient: PersonId, now: Moment) -> u8;
 

@@ -7,9 +7,7 @@ use super::queue::Priority;
 use super::sender::Sender;
 use super::visit::Visit;
 use super::{TASK_NAME, Transport, plan};
-use crate::limits::{
-    MESSAGE_BATCH, MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE,
-};
+use crate::limits::{MESSAGE_BATCH, MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH};
 use crate::node::Node;
 use ledger::model::{CommitmentId, Feature, Medium, Moment, PatientMessage, Topic};
 use ledger::operations::QueueMessage;
@@ -18,6 +16,7 @@ use notifications::timing::Timing;
 use replica::{Instant, Watch};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Queues and sends messages whenever this node is the leader, until the future is dropped.
 pub async fn run<T: Transport>(node: &Node, transport: Arc<T>) {
@@ -48,7 +47,7 @@ async fn queue_messages<T: Transport>(node: &Node, transport: &Arc<T>, senders: 
         let scan = move || scan(&view, &*shared, changed, sweeps_from, now);
         let ScanResult { due, unsent, sweep_end, backlog } = node.executor.run(scan).await;
         if sweeps_from.is_some() {
-            candidates.advance_sweep(sweep_end);
+            candidates.advance_sweep(sweep_end, transport.sweep_pause());
             candidates.backlog += backlog;
             if sweep_end.is_none() {
                 transport.publish_backlog(std::mem::take(&mut candidates.backlog));
@@ -110,9 +109,9 @@ impl Candidates {
         is_due.then_some(CommitmentId(self.sweep_from))
     }
 
-    fn advance_sweep(&mut self, next: Option<CommitmentId>) {
+    fn advance_sweep(&mut self, next: Option<CommitmentId>, pause: Duration) {
         self.sweep_from = next.map_or(0, |id| id.0);
-        self.paused_until = next.is_none().then(|| Instant::now() + MESSAGE_SWEEP_PAUSE);
+        self.paused_until = next.is_none().then(|| Instant::now() + pause);
     }
 }
 

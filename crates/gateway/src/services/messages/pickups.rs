@@ -58,6 +58,7 @@ pub(super) async fn run(gateway: &GatewayState, messenger: &Arc<Messenger>) {
             let sent = next_due(gateway, view, messenger, &retries, all, &mut sweep_from);
             due.into_iter().chain(sent).collect::<BTreeSet<_>>()
         });
+        gateway.settings.message_sweeps.prescription_lines.record_sweep(due.is_empty());
         if due.is_empty() {
             continue;
         }

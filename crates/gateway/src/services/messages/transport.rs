@@ -56,6 +56,10 @@ impl Transport for Channels {
         self.gateway.settings.deadline_default
     }
 
+    fn sweep_pause(&self) -> Duration {
+        self.gateway.settings.message_sweeps.pause
+    }
+
     fn media(&self, view: &View, patient: PersonId, now: Moment) -> u8 {
         Recipient::media_for(&self.gateway, view, patient, now)
     }
@@ -133,6 +137,7 @@ impl Transport for Channels {
     fn publish_backlog(&self, backlog: Backlog) {
         self.gateway.monitor.messages_pending.store(backlog.pending, Relaxed);
         self.gateway.monitor.messages_overdue.store(backlog.overdue, Relaxed);
+        self.gateway.settings.message_sweeps.bookings.record_sweep(backlog.pending == 0);
     }
 }
 

@@ -6,7 +6,7 @@ use crate::world::{World, clock, hospital, request_id};
 use axum::Router;
 use axum::http::StatusCode;
 use bytes::Bytes;
-use gateway::Settings;
+use gateway::{MessageSweeps, Settings};
 use input::values::parse_quiet_hours;
 use ledger::model::{
     AddedField, AgendaId, AgendaShape, Author, Channel, Clave, CommitmentId, ConsentId, Day,
@@ -41,9 +41,6 @@ pub const NEW_PHONE: &str = "+525500000002";
 /// The gateway fails with a temporary error for this number.
 pub const FAILING_PHONE: &str = "+525500000500";
 
-/// Long enough for the worker to sweep all bookings once.
-pub const SWEEP: Duration = Duration::from_secs(5);
-
 #[derive(Clone, Debug, serde::Deserialize)]
 pub struct Sms {
     pub to: String,
@@ -66,6 +63,7 @@ pub struct Clinic {
     inbox: Arc<Mutex<Vec<Sms>>>,
     pub messenger: watch::Sender<Option<Arc<Messenger>>>,
     pub gateway_url: String,
+    sweeps: Arc<MessageSweeps>,
 }
 
 pub fn messenger(gateway_url: &str, quiet_hours: &str, reminder_hours: &[u16]) -> Arc<Messenger> {
@@ -116,7 +114,10 @@ impl Clinic {
         tokio::spawn(axum::serve(listener, Router::new().fallback(receive)).into_future());
         let (sender, messenger) = watch::channel(Some(messenger(&gateway_url, "none", &[])));
         let jitsi = Some(auth::JitsiServer::new("https://video.example", "cupo", "secret"));
-        let world = World::with_settings(1, Settings { messenger, jitsi, ..keys(1) }).await;
+        let sweeps = Arc::new(MessageSweeps::with_pause(Duration::ZERO));
+        let settings =
+            Settings { messenger, jitsi, message_sweeps: Arc::clone(&sweeps), ..keys(1) };
+        let world = World::with_settings(1, settings).await;
         world.upgrade_to_newest().await;
         let mut policy = v1::Policy { details_days: 90, ..policy() };
         policy.rules[0].purposes.push(v1::Purpose::Prescription.into());
@@ -129,7 +130,7 @@ impl Clinic {
         };
         world.policies().await.put_policy(request).await.expect("set the policy");
 
-        let clinic = Self { world, inbox, messenger: sender, gateway_url };
+        let clinic = Self { world, inbox, messenger: sender, gateway_url, sweeps };
         clinic.add_facility("OCIMB000010").await;
         clinic.add_facility("OCIMB000020").await;
         let shape = AgendaShape {
@@ -272,6 +273,12 @@ impl Clinic {
 
     pub fn inbox(&self) -> Vec<Sms> {
         self.inbox.lock().expect("no panic").clone()
+    }
+
+    /// Waits until the cluster has sent every message that is due.
+    pub async fn wait_until_all_sent(&self) {
+        let idle = tokio::time::timeout(Duration::from_secs(60), self.sweeps.wait_until_idle());
+        idle.await.expect("every due message is sent");
     }
 
     /// Waits for a message to this phone that contains `words`, and takes it from the inbox.

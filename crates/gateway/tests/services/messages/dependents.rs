@@ -3,8 +3,8 @@
 
 use super::change::Change;
 use super::clinic::{
-    CLINIC, Clinic, FACILITY, NEW_PHONE, OPERATOR, PHONE, ROOM, SWEEP, Sms, accepted, in_days,
-    reference, slot, text,
+    CLINIC, Clinic, FACILITY, NEW_PHONE, OPERATOR, PHONE, ROOM, Sms, accepted, in_days, reference,
+    slot, text,
 };
 use crate::world::request_id;
 use futures::StreamExt;
@@ -361,7 +361,7 @@ async fn check_row(change: Change) -> Option<String> {
                 tokio::time::sleep(Duration::from_millis(100)).await;
             }
         }
-        tokio::time::sleep(SWEEP).await;
+        clinic.wait_until_all_sent().await;
     }
 
     let calls = call_list_cell(clinic).await;

@@ -11,7 +11,7 @@ mod video;
 
 use crate::schedules::eventually;
 use crate::world::clock;
-use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, SWEEP, messenger, slot};
+use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, messenger, slot};
 use ledger::Operation;
 use ledger::limits::{CORRECTION_WINDOW_SECONDS, WAITING_HOLD_SECONDS};
 use ledger::model::{AgendaId, Ending, Moment, PersonId};
@@ -72,7 +72,7 @@ async fn reminders_and_closures_wait_for_the_end_of_quiet_hours() {
         clinic.take_sms(PHONE, "new appointment").await;
     }
     clinic.apply(close_slot(5)).await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
     set_quiet_hours("21:00-8:00");
     clinic.take_sms(PHONE, "Your appointment is on 2027-02-12 at 09:00").await;
@@ -149,7 +149,7 @@ async fn undoing_a_death_announces_a_visit_that_was_given_away() {
         clinic.grant_consent(other).await;
         clinic.book(other, &[1]).await;
     }
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     let mistake = Some(clinic::text("wrong record"));
     clinic.apply(Operation::RecordDeath(RecordDeath { person, mistake })).await;
     clinic.take_sms(PHONE, "was cancelled").await;
@@ -161,7 +161,7 @@ async fn cancellation_is_repeated_to_a_phone_corrected_hours_later() {
     let commitment = clinic.book(patient, &[1]).await;
     clinic.apply(Operation::Cancel(Cancel { commitment })).await;
     clinic.take_sms(PHONE, "was cancelled").await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     clock::advance(CORRECTION_WINDOW_SECONDS + 60);
     clinic.apply(Operation::Tick).await;
     assert_eq!(dependents::call_list(&clinic).await, []);
@@ -176,7 +176,7 @@ async fn closed_line_is_listed_while_its_patient_is_unreached() {
     clinic.grant_consent(person).await;
     let line = clinic.reserve_medicine(person).await;
     clinic.apply(Operation::CancelLine(CancelLine { line })).await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     let count = async |include_unreached: bool| {
         let request = v1::ListLinesRequest {
             facility: CLINIC.into(),

@@ -1,6 +1,6 @@
 //! Receipts, fallback and replies, with a mock of Kannel before the clinic's own gateway.
 
-use super::clinic::{CLINIC, Clinic, FAILING_PHONE, NEW_PHONE, PHONE, SWEEP, messenger};
+use super::clinic::{CLINIC, Clinic, FAILING_PHONE, NEW_PHONE, PHONE, messenger};
 use super::clinic_with_patient;
 use axum::http::{HeaderMap, StatusCode};
 use ledger::model::{CommitmentId, Ending, Status};
@@ -155,7 +155,7 @@ async fn opt_out_covers_everyone_on_a_phone_until_it_is_undone() {
     clinic.set_phone(relative, PHONE).await;
     clinic.book(relative, &[1]).await;
     wait_for_list(&clinic, true, &[DeliveryStatus::NoContact]).await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     assert!(kannel.0.is_empty());
     get(&clinic, &reply_path(PHONE, "alta"), 200).await;
     wait_for_list(&clinic, false, &[DeliveryStatus::Accepted]).await;

@@ -1,6 +1,6 @@
 //! Whom and what a message names, and how many messages a series gets.
 
-use super::clinic::{Clinic, NEW_PHONE, PHONE, ROOM, SWEEP, in_days, text};
+use super::clinic::{Clinic, NEW_PHONE, PHONE, ROOM, in_days, text};
 use super::clinic_with_patient;
 use super::dependents::call_list;
 use crate::world::{clock, hospital};
@@ -45,7 +45,7 @@ async fn cancelled_series_gets_one_message_for_each_number() {
     clinic.take_sms(PHONE, words).await;
     clinic.set_phone(patient, NEW_PHONE).await;
     clinic.take_sms(NEW_PHONE, words).await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
     assert_eq!(call_list(&clinic).await, []);
 
@@ -64,7 +64,7 @@ async fn corrected_number_learns_only_the_next_visit_of_a_series() {
     clinic.set_phone(patient, NEW_PHONE).await;
     clinic.take_sms(NEW_PHONE, "was cancelled").await;
     clinic.take_sms(NEW_PHONE, "Your appointment is on 2027-02-16").await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
 }
 

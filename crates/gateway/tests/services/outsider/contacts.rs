@@ -3,7 +3,7 @@
 use super::details::{get_details, phone, put_details, set_details_days};
 use super::{ANA_CURP_PREFIX, PATIENT_HOSPITAL, Scenario};
 use crate::callers::HOSPITAL;
-use crate::messages::clinic::{Clinic, NEW_PHONE, PHONE, SWEEP, reference};
+use crate::messages::clinic::{Clinic, NEW_PHONE, PHONE, reference};
 use crate::people::citizens::credential_code;
 use crate::people::phone::sign_in;
 use crate::world::{hospital, request_id};
@@ -48,7 +48,7 @@ async fn outsiders_phone_gets_nothing_until_the_own_clinic_enters_it() {
     clinic.take_sms(NEW_PHONE, "/web/m/").await;
     clinic.take_sms(NEW_PHONE, "code").await;
     enter_phone_at(&clinic, elsewhere, child).await;
-    tokio::time::sleep(SWEEP).await;
+    clinic.wait_until_all_sent().await;
     assert!(clinic.inbox().iter().all(|sms| sms.to != PHONE), "{:?}", clinic.inbox());
 
     enter_phone_at(&clinic, HOSPITAL, child).await;
