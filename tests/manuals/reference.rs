@@ -1,13 +1,13 @@
 //! The generated reference pages match the code.
 //!
-//! `CUPO_GENERATE=1 cargo test -p tests --test tests reference` rewrites them.
+//! `CUPO_GENERATE=1 cargo test --workspace reference_is_current` rewrites them.
 
 use crate::support::program::{cupo, root, run};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-const REGENERATE_COMMAND: &str = "CUPO_GENERATE=1 cargo test -p tests --test tests reference";
+const REGENERATE_COMMAND: &str = "CUPO_GENERATE=1 cargo test --workspace reference_is_current";
 
 /// Fails if the page differs from `parts`. With `CUPO_GENERATE`, rewrites the page instead.
 fn check_page(page: &str, parts: &[String]) {
@@ -29,63 +29,6 @@ fn table<const N: usize>(header: [&str; N], rows: &[[String; N]]) -> String {
         lines.push(format!("| {} |", cells.join(" | ")));
     }
     lines.join("\n")
-}
-
-const CLI_INTRODUCTION: &str = "\
-# CLI reference
-
-This page is the output of `--help` for every command. The options listed under [`cupo`](#cupo)
-apply to all commands. For Spanish, run `cupo --lang es COMMAND --help`.";
-
-/// The start of the line that refers a command's reader to `cupo --help`.
-const GLOBAL_OPTIONS_FOOTER: &str = "For global options";
-
-#[test]
-fn cli_reference_is_current() {
-    let top = help(&[]);
-    let link = |name: &String| format!("[{name}](#cupo-{name})");
-    let index: Vec<String> = subcommands(&top).iter().map(link).collect();
-    let mut parts = vec![CLI_INTRODUCTION.to_owned(), index.join(" ·\n"), "## cupo".to_owned()];
-    parts.push(format!("```text\n{}\n```", top.join("\n\n")));
-    for name in subcommands(&top) {
-        describe_command(&[&name], &mut parts);
-    }
-    assert!(parts.len() > 200, "only {} commands were found", parts.len() / 2);
-    check_page("crates/cupo/docs/cli.md", &parts);
-}
-
-/// Returns the paragraphs of a command's English help.
-fn help(path: &[&str]) -> Vec<String> {
-    let mut command = cupo(&["--lang", "en"]);
-    command.args(path).arg("--help").env_remove("COLUMNS");
-    let output = run(command).expect_success();
-    let lines: Vec<&str> = output.trim().lines().map(str::trim_end).collect();
-    lines.join("\n").split("\n\n").map(str::to_owned).collect()
-}
-
-/// Returns the names of the subcommands that a help text lists.
-fn subcommands(help: &[String]) -> Vec<String> {
-    // The lists of commands are between the usage line and the arguments or options.
-    let sections = help.iter().skip_while(|part| !part.starts_with("Usage:")).skip(1);
-    let ends = ["Arguments:", "Options:", "Global options:", GLOBAL_OPTIONS_FOOTER];
-    let lists = sections.take_while(|part| !ends.iter().any(|end| part.starts_with(end)));
-    let lines = lists.flat_map(|part| part.lines());
-    // The continuation line of a wrapped description is indented by more than two spaces, so it
-    // yields an empty name, which is filtered out below.
-    let names = lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
-    names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect()
-}
-
-/// Appends a section for a command and each of its subcommands.
-fn describe_command(path: &[&str], parts: &mut Vec<String>) {
-    let mut paragraphs = help(path);
-    let names = subcommands(&paragraphs);
-    paragraphs.retain(|part| !part.starts_with(GLOBAL_OPTIONS_FOOTER));
-    parts.push(format!("{} cupo {}", "#".repeat(path.len() + 1), path.join(" ")));
-    parts.push(format!("```text\n{}\n```", paragraphs.join("\n\n")));
-    for name in names {
-        describe_command(&[path, &[&name]].concat(), parts);
-    }
 }
 
 const ERRORS_INTRODUCTION: &str = "\

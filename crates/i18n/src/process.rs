@@ -41,7 +41,15 @@ pub fn init(arguments: &[String]) -> Language {
 /// Returns the language chosen by [`init`], or Spanish before that call.
 #[must_use]
 pub fn current() -> Language {
-    CURRENT.get().copied().unwrap_or_default()
+    THREAD_LANGUAGE.get().or_else(|| CURRENT.get().copied()).unwrap_or_default()
+}
+
+/// Builds a value as if the process had this language.
+pub fn with_language<T>(language: Language, build: impl FnOnce() -> T) -> T {
+    let previous = THREAD_LANGUAGE.replace(Some(language));
+    let value = build();
+    THREAD_LANGUAGE.set(previous);
+    value
 }
 
 /// Returns a message's text in the process's language.
@@ -51,6 +59,7 @@ pub fn localize(message: Message) -> &'static str {
 }
 
 thread_local! {
+    static THREAD_LANGUAGE: Cell<Option<Language>> = const { Cell::new(None) };
     static IS_TRANSLATING: Cell<bool> = const { Cell::new(true) };
 }
 

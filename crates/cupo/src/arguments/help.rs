@@ -4,7 +4,7 @@ use clap::Command;
 use i18n::{Message, localize, t};
 
 /// The width at which help wraps, even on a wider terminal.
-const COLUMNS_MAX: usize = 100;
+pub(super) const COLUMNS_MAX: usize = 100;
 
 /// The top-level commands, grouped by who uses them, in the order of `cupo --help`.
 pub(super) const GROUPS: &[(Message, &[&str])] = &[
@@ -56,18 +56,21 @@ pub(super) const GROUPS: &[(Message, &[&str])] = &[
     ),
 ];
 
-/// Lays out the help of every command. Only the root lists the global options.
-pub(super) fn with_layout(root: Command) -> Command {
-    let root = with_sections(root);
-    let overview = render_overview(root.clone());
+/// Lays out the help of every command. Only the root lists the global options. Without
+/// `columns`, the help fits the terminal.
+pub(super) fn with_layout(root: Command, columns: Option<usize>) -> Command {
+    let root = with_width(with_sections(root), columns);
+    let overview = render_overview(root.clone(), columns);
     // Subcommands inherit the root's options, and with them this setting.
     root.override_help(overview).mut_args(|option| option.hide(true))
 }
 
 /// Renders `cupo --help`. clap has one heading for all subcommands, so the groups replace its list.
-fn render_overview(root: Command) -> String {
-    let groups: Vec<String> =
-        GROUPS.iter().map(|(heading, names)| render_group(&root, *heading, names)).collect();
+fn render_overview(root: Command, columns: Option<usize>) -> String {
+    let groups: Vec<String> = GROUPS
+        .iter()
+        .map(|(heading, names)| render_group(&root, *heading, names, columns))
+        .collect();
     root.help_template(template(&format!("{}\n{{all-args}}", groups.join("\n"))))
         .override_usage(format!("cupo [OPTIONS] <{}>", localize(t!("help-command"))))
         .mut_subcommands(|command| command.hide(true))
@@ -75,15 +78,19 @@ fn render_overview(root: Command) -> String {
         .to_string()
 }
 
-fn render_group(root: &Command, heading: Message, names: &[&'static str]) -> String {
+fn render_group(
+    root: &Command,
+    heading: Message,
+    names: &[&'static str],
+    columns: Option<usize>,
+) -> String {
     let summaries = names.iter().map(|&name| {
         let about = root.find_subcommand(name).and_then(Command::get_about);
         Command::new(name).about(about.cloned().unwrap_or_default())
     });
-    Command::new("group")
+    with_width(Command::new("group"), columns)
         .disable_help_flag(true)
         .disable_help_subcommand(true)
-        .max_term_width(COLUMNS_MAX)
         .subcommand_help_heading(localize(heading))
         .subcommands(summaries)
         .help_template("{all-args}")
@@ -100,7 +107,6 @@ fn with_sections(command: Command) -> Command {
         .help_template(template(&format!("{arguments}{footer}")))
         .subcommand_help_heading(localize(t!("help-commands")))
         .subcommand_value_name(localize(t!("help-command")))
-        .max_term_width(COLUMNS_MAX)
         .mut_args(|argument| {
             let heading = match (argument.is_positional(), argument.is_global_set()) {
                 (true, _) => t!("help-arguments"),
@@ -110,6 +116,13 @@ fn with_sections(command: Command) -> Command {
             argument.help_heading(localize(heading))
         })
         .mut_subcommands(with_sections)
+}
+
+fn with_width(command: Command, columns: Option<usize>) -> Command {
+    match columns {
+        Some(columns) => command.term_width(columns),
+        None => command.max_term_width(COLUMNS_MAX),
+    }
 }
 
 fn template(body: &str) -> String {

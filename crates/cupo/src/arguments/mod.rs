@@ -57,7 +57,7 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, UsageError> {
     let mut command = process::without_translation(cli_definition);
     let mut matches = command.try_get_matches_from_mut(arguments);
     if matches.as_ref().is_err_and(is_help_request) {
-        matches = help::with_layout(cli_definition()).try_get_matches_from(arguments);
+        matches = help::with_layout(cli_definition(), None).try_get_matches_from(arguments);
     }
     let matches = matches.map_err(|error| match suggest::hint(&command, &error) {
         Some(hint) => UsageError::UnknownName { error, hint },

@@ -70,7 +70,7 @@ fn each_concept_has_one_spelling() {
 
 #[test]
 fn only_the_root_lists_the_global_options() {
-    let mut root = help::with_layout(cli_definition());
+    let mut root = help::with_layout(cli_definition(), Some(help::COLUMNS_MAX));
     for (path, _) in all_commands(&cli_definition()) {
         let words = path.split(' ').chain(["--help"]);
         let text = root.try_get_matches_from_mut(words).expect_err(&path).to_string();

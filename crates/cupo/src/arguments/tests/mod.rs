@@ -2,6 +2,7 @@
 
 mod conventions;
 mod hints;
+mod reference;
 mod released;
 
 use super::{UsageError, cli_definition, parse};
