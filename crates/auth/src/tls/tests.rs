@@ -148,7 +148,11 @@ async fn client_certificates_are_optional_and_revocable() {
     std::fs::copy(stolen.certificate.with_extension("key"), &stolen.key)
         .expect("copy the key before it is revoked");
     assert_eq!(three.revoke(&facility).expect("revoke the certificate"), 1);
-    tokio::time::sleep(Duration::from_secs(3)).await;
+    let start = Instant::now();
+    while call(Some(&stolen), &three.certificate_file()).await.is_ok() {
+        assert!(start.elapsed() < Duration::from_secs(60), "the revocation was not loaded");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
     assert_eq!(
         call(Some(&stolen), &three.certificate_file()).await,
         Err(Some(TlsError::OwnCertificateRejected(CertificateRejection::Revoked)))

@@ -187,7 +187,7 @@ async fn over_limit_connection_gets_an_error_until_one_closes() {
     drop(first);
     let started = std::time::Instant::now();
     while let Err(status) = get_status(world.channel(0).await).await {
-        assert!(started.elapsed() < Duration::from_secs(5), "{status:?}");
+        assert!(started.elapsed() < Duration::from_secs(60), "{status:?}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }

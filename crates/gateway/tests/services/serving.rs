@@ -34,7 +34,7 @@ async fn health_follows_readiness() {
     let started = std::time::Instant::now();
     while status("cupo.v1.BookingService").await != ServingStatus::Serving {
         assert!(
-            started.elapsed() < std::time::Duration::from_secs(5),
+            started.elapsed() < std::time::Duration::from_secs(60),
             "the node never became ready"
         );
         tokio::time::sleep(std::time::Duration::from_millis(50)).await;

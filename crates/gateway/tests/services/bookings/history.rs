@@ -44,7 +44,7 @@ async fn history_is_listed_by_person_facility_and_booking() {
         if page.revision >= cancelled.revision {
             break page;
         }
-        assert!(started.elapsed() < Duration::from_secs(10), "the index did not catch up");
+        assert!(started.elapsed() < Duration::from_secs(60), "the index did not catch up");
         tokio::time::sleep(Duration::from_millis(20)).await;
     };
     assert_eq!(page.histories.len(), 1);

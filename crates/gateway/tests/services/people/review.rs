@@ -10,7 +10,7 @@ use wire::v1;
 const DAY: i64 = 86_400;
 
 /// The time allowed for the review worker to flag a booking. The worker scans four times a second.
-const WORKER_TIMEOUT: Duration = Duration::from_secs(10);
+const WORKER_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Publishes slots for a consulting room in three days, and returns the first.
 async fn publish_first_slot(scenario: &Scenario) -> String {

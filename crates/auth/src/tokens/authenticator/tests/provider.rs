@@ -45,6 +45,15 @@ async fn answer(
     now.keys
 }
 
+async fn wait_until(condition: impl AsyncFn() -> bool) {
+    let poll = async {
+        while !condition().await {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(60), poll).await.expect("the file is reloaded");
+}
+
 impl ProviderFixture {
     async fn new(signer: &Signer) -> Self {
         let listener =
@@ -146,18 +155,20 @@ async fn callers_file_is_reloaded_unless_invalid() {
     let write = |text: String| {
         std::fs::write(world.folder.path().join("callers.toml"), text)
             .expect("write the callers file");
-        tokio::time::sleep(FILE_RELOAD_INTERVAL * 3 / 2)
     };
     // Make the issuer unresponsive, to check that its cached keys survive a reload of the `callers`
     // file.
     world.configure(|answer| answer.delay = Duration::from_secs(60));
-    write("trust_loopback = 7".to_owned()).await;
+    write("trust_loopback = 7".to_owned());
+    // A rejected file changes nothing that the test could wait for.
+    tokio::time::sleep(FILE_RELOAD_INTERVAL * 3 / 2).await;
     assert!(!world.authenticator.trust_loopback());
     assert_eq!(world.check(&signer, "1").await, Ok(()), "the previous version stays in use");
-    write(format!("trust_loopback = true\n{}", callers_toml(&world.issuer))).await;
-    assert!(world.authenticator.trust_loopback());
+    write(format!("trust_loopback = true\n{}", callers_toml(&world.issuer)));
+    wait_until(async || world.authenticator.trust_loopback()).await;
     assert_eq!(world.check(&signer, "1").await, Ok(()), "the keys are still cached");
-    write(format!("audience = 'four'\n{}", callers_toml(&world.issuer))).await;
+    write(format!("audience = 'four'\n{}", callers_toml(&world.issuer)));
+    wait_until(async || world.check(&signer, "1").await.is_err()).await;
     assert_eq!(world.check(&signer, "1").await, Err(AuthError::WrongAudience));
 }
 
@@ -182,7 +193,7 @@ async fn removing_a_key_invalidates_its_tokens() {
     let token = old.sign_token(&header("EdDSA", "1"), &claims);
     assert!(authenticator.check(&token, None).await.is_ok());
     write(&new, "2");
-    tokio::time::sleep(FILE_RELOAD_INTERVAL * 3 / 2).await;
+    wait_until(async || authenticator.check(&token, None).await.is_err()).await;
     assert_eq!(authenticator.check(&token, None).await, Err(AuthError::UnknownKey));
 }
 
