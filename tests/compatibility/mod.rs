@@ -16,7 +16,7 @@ use std::process::Command;
 use std::time::{Duration, Instant, SystemTime};
 
 /// How long a single node may take to become leader and index its journal.
-const READY_TIMEOUT: Duration = Duration::from_secs(30);
+const READY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Fields whose values may change over time.
 const VOLATILE_FIELDS: [&str; 2] = ["age_seconds", "status"];

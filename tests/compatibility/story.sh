@@ -336,7 +336,10 @@ if [ "${3:-}" != once ]; then
   echo $! >1.pid
   until "$program" cluster status >/dev/null 2>&1; do sleep 0.2; done
   patient restored >/dev/null
-  position >"$folder/restored/end"
+  # The workers react to the restore, and the log must not continue after the recorded position.
+  until position >"$folder/restored/end" && sleep 2 && position | cmp -s - "$folder/restored/end"; do
+    echo 'waiting for the workers' >&2
+  done
   kill "$(cat 1.pid)"
   wait
   rm -r "$restored/node-1/index" # It is rebuilt from the journal; data/ keeps a stored one.

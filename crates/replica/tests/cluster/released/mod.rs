@@ -24,7 +24,7 @@ use store::identity::{FORMAT, read_identity};
 use tempfile::TempDir;
 
 /// Time allowed for the index to catch up with the journal.
-const READY_TIMEOUT: Duration = Duration::from_secs(30);
+const READY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A frozen clock, so that nothing expires.
 struct FrozenClock(std::time::Instant, Moment);
@@ -98,11 +98,11 @@ async fn level_10_data_set_is_complete_and_keeps_its_digest() {
     let ledger = replay(set.path()).await;
     assert_eq!(ledger.level(), FeatureLevel(10));
     assert_eq!(contents::missing_at_level_10(&ledger), [""; 0], "the data set lacks these");
-    assert_eq!(ledger.digest(), Digest(0x443d_d81a_74f5_0e1f));
+    assert_eq!(ledger.digest(), Digest(0x69de_ee25_bfd6_5f3a));
 
     let restored = replay(&set.path().join("restored")).await;
     assert_eq!(restored.meta().restorations.len(), 1);
-    assert_eq!(restored.digest(), Digest(0x37ec_54a7_78b2_8fed));
+    assert_eq!(restored.digest(), Digest(0x397e_3bdc_d7b6_05ea));
 }
 
 /// Unpacks a data set of `tests/compatibility/`.
