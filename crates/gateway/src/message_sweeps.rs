@@ -24,7 +24,8 @@ impl MessageSweeps {
         Self { pause, bookings: IdleCount::default(), prescription_lines: IdleCount::default() }
     }
 
-    /// Waits until the leader has sent every message that is due.
+    /// Waits until this node has sent every message that is due. None is due on a follower, and a
+    /// failed message about a medicine is not due until its retry.
     pub async fn wait_until_idle(&self) {
         tokio::join!(self.bookings.wait(), self.prescription_lines.wait());
     }
