@@ -46,7 +46,8 @@ gateway() { tests --test services; }
 processes() {
   tests --test tests -- audit:: commands:: bootstrap:: lost_disks:: examples:: people:: \
     referral:: startup_errors:: compatibility:: reminders:: secrecy:: agent:: care:: fhir:: \
-    messages::
+    messages:: &&
+    tests --test tests -- --ignored commands_succeed the_shell_example reminders:: agent::stress::
 }
 browser() { tests --test tests -- --ignored browser::; }
 demo() { shifted run --quiet -- demo --facilities 128 --rate 10 --for 20s --check; }

@@ -1,61 +1,29 @@
 #!/usr/bin/env bash
-# Runs every test that this machine can run, and prints a summary: N passed, N failed, N skipped.
-#   tests/run.sh [ARGUMENTS OF CARGO TEST, such as --test tests, or a name]
-#
-# A test that needs more than Rust and a shell is marked #[ignore = "needs REQUIREMENT"], and fails
-# if it is run without that. This script runs those whose requirement is met, and lists the others.
+# Runs the tests that are marked #[ignore = "suite: SUITE"]. tests/README.md lists the suites.
+#   tests/run.sh SUITE [OPTIONS OF THE TEST HARNESS, such as --nocapture]
+# It installs nothing; `.ci/nightly SUITE` does.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export PATH=$PWD/target/tools/bin:$PATH # filled by tests/install.sh
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
+source tests/environment.sh
+if [[ $# = 0 || $1 = -* ]]; then
+  echo "usage: $0 SUITE [OPTION...]" >&2
+  exit 2
+fi
+suite=$1
+# With --workspace, every command shares the build of `cargo test --workspace`.
+tests=(cargo test --workspace --locked --no-fail-fast --config term.quiet=true --)
 
-available() {
-  case $1 in
-    'a browser') test -d tests/browser/node_modules ;;
-    'faketime') command -v faketime ;;
-    'Garage') command -v garage ;;
-    'Helm') command -v helm ;;
-    'Kannel') command -v bearerbox && command -v smsbox && command -v fakesmsc ;;
-    'network namespaces') tests/faults/network/check.sh probe ;;
-    'OSRM') command -v osrm-extract && command -v osrm-contract && command -v osrm-routed ;;
-    'permission to mount')
-      local tmpfs=(mount -t tmpfs tmpfs "${TMPDIR:-/tmp}")
-      unshare -m "${tmpfs[@]}" || unshare -Urm "${tmpfs[@]}"
-      ;;
-    'Prometheus') command -v prometheus && command -v promtool ;;
-    'Python and Node.js') command -v python3 && command -v node ;;
-    'released programs') command -v xz && compgen -G "${TEST_RELEASES:-/nonexistent}/*/cupo.xz" ;;
-    'the published data') test -f "${TEST_SHARED_DATA:-/nonexistent}/clues_imss_bienestar.csv.gz" ;;
-    'Prometheus and permission to mount') available Prometheus && available 'permission to mount' ;;
-    *) return 1 ;;
-  esac >/dev/null
-}
-
-status=0
-cargo test --workspace --locked --no-fail-fast "$@" 2>&1 | tee "$log" || status=$?
-
-runnable=() skipped=()
-while IFS=$'\t' read -r name requirement; do
-  if available "$requirement" </dev/null; then
-    runnable+=("$name")
-  else
-    skipped+=("skipped: $name needs $requirement")
-  fi
-done < <(sed -n 's/^test \(.*\) \.\.\. ignored, needs \(.*\)/\1\t\2/p' "$log")
-ignored=$(awk '/^test result:/ { sum += $8 } END { print sum + 0 }' "$log")
-
-rerun_log=$(mktemp)
-trap 'rm -f "$log" "$rerun_log"' EXIT
-if [ "${#runnable[@]}" != 0 ]; then
-  cargo test --workspace --locked --no-fail-fast "$@" -- --ignored --exact "${runnable[@]}" 2>&1 |
-    tee "$rerun_log" || status=$?
+# The harness prints a test's suite only when it skips that test.
+cargo build --locked
+listed=$("${tests[@]}" --list --ignored)
+mapfile -t ignored < <(sed -n 's/: test$//p' <<<"$listed")
+skipped=$("${tests[@]}" --format pretty --exact "${ignored[@]}")
+mapfile -t names < <(awk -v suite="$suite" '$5 == "suite:" && $6 == suite { print $2 }' <<<"$skipped")
+if [ "${#names[@]}" = 0 ]; then
+  echo "no test is in the suite $suite; the suites are:" >&2
+  awk '$5 == "suite:" { print $6 }' <<<"$skipped" | sort -u >&2
+  exit 2
 fi
 
-echo
-[ "${#skipped[@]}" = 0 ] || printf '%s\n' "${skipped[@]}"
-# A test that was ignored in the first run and has no result in the second counts as skipped.
-awk -v skipped="$ignored" -v rerun_log="$rerun_log" '
-  /^test result:/ { passed += $4; failed += $6; if (FILENAME == rerun_log) skipped -= $4 + $6 }
-  END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log" "$rerun_log"
-exit "$status"
+"${tests[@]}" --format pretty --ignored --exact "${names[@]}" "${@:2}" |
+  grep --line-buffered -vE '^$|^running 0 tests|^test result: ok\. 0 passed'

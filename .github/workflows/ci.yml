@@ -60,7 +60,10 @@ jobs:
     steps:
       - *checkout
       - id: list
-        run: echo "parts=$(.ci/nightly --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+        # The runner has neither the released programs nor the published data.
+        run: |
+          parts=$(.ci/nightly --list | jq -cnR '[inputs] - ["older-upgrades", "published-data"]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
   # One job per part, because a hosted job may run for at most six hours.
   nightly:

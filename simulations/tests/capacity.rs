@@ -46,6 +46,7 @@ fn read_files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
 }
 
 #[test]
+#[ignore = "suite: capacity"]
 fn equal_scenarios_give_equal_reports() {
     let reports = ["one", "other"].map(|name| {
         let few = model::Options { facilities: 60, ..options() };
@@ -71,6 +72,7 @@ fn equal_scenarios_give_equal_reports() {
 /// Every request must be counted in exactly one outcome, and every arrival must appear in the
 /// balance of which institution treated whose patients.
 #[test]
+#[ignore = "suite: capacity"]
 fn counts_match_the_journal() {
     let scenario = small_scenario();
     let counted_from = scenario.start.plus_seconds(u64::from(scenario.warm_up) * 86_400);
@@ -117,6 +119,7 @@ fn counts_match_the_journal() {
 /// In every exchange mode, a patient is treated by another institution only with their consent or
 /// in an emergency. So in the mode without consent, only emergency patients are.
 #[test]
+#[ignore = "suite: capacity"]
 fn cross_institution_care_has_a_legal_basis() {
     let scenario = small_scenario();
     for (exchange, by_consent) in [(ExchangeMode::Alone, false), (ExchangeMode::Consent(600), true)]
@@ -140,6 +143,7 @@ fn cross_institution_care_has_a_legal_basis() {
 }
 
 #[test]
+#[ignore = "suite: capacity"]
 fn surges_add_demand_and_closures_stop_admissions() {
     let usual = small_scenario();
     let oaxaca = state_number_from_code("OC").expect("a state");
@@ -236,6 +240,7 @@ fn replay_options(data: &Path, from: &str, until: &str) -> occupancy::Options {
 }
 
 #[test]
+#[ignore = "suite: capacity"]
 fn consent_gives_access_to_the_neighbouring_hospital() {
     let data = empty_directory("replay");
     write_sample_data(&data);
@@ -258,6 +263,7 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
 }
 
 #[test]
+#[ignore = "suite: capacity"]
 fn unreadable_data_gives_clear_errors() {
     let empty = empty_directory("empty");
     let options = replay_options(&empty, "2021-01-01", "2021-01-31");
@@ -282,7 +288,7 @@ fn unreadable_data_gives_clear_errors() {
 /// Replays January 2021 from the published files, which are not in the repository. Takes a few
 /// seconds.
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn january_2021_is_replayed_from_the_published_files() {
     let data = std::env::var_os("TEST_SHARED_DATA")
         .expect("TEST_SHARED_DATA is set to the data directory");

@@ -50,6 +50,7 @@ fn regression_seeds_are_documented_and_pass() {
 
 /// Runs only a few seeds, as a quick check. The `simulations run` command runs many more.
 #[test]
+#[ignore = "suite: simulations"]
 fn sample_seeds_have_no_violations() {
     for seed in 1_000..1_005 {
         let nodes = if seed % 4 == 0 { 5 } else { 3 };
@@ -58,6 +59,7 @@ fn sample_seeds_have_no_violations() {
 }
 
 #[test]
+#[ignore = "suite: mutants"]
 fn every_disk_network_and_client_mutant_is_caught() {
     for (mutant, within, checkers) in Mutant::ALL {
         let catches = |seed: &u64| {

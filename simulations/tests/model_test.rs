@@ -41,6 +41,7 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
 }
 
 #[test]
+#[ignore = "suite: mistakes"]
 fn every_model_mutant_is_detected() {
     for mutant in ModelMutant::ALL {
         let first_failure = (0..SEEDS_PER_MUTANT_MAX)
@@ -95,6 +96,7 @@ fn ledger_matches_model_on_studies_medicines_and_documents() {
 }
 
 #[test]
+#[ignore = "suite: mistakes"]
 fn every_medicine_mutant_is_detected() {
     for mutant in ModelMutant::CARE {
         let mut seeds = FIRST_CARE_SEED..FIRST_CARE_SEED + SEEDS_PER_MUTANT_MAX;

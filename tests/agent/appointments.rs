@@ -57,7 +57,7 @@ async fn send(hospital: &Hospital, event: &str, ids: &str, slot: usize, minutes:
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hospital_appointments_take_and_free_slots() {
-    let mut hospital = Hospital::start(Cluster::start().await, 1).await;
+    let mut hospital = Hospital::start(1).await;
     for (event, ids, slot, minutes, expected) in [
         ("S12", "|a", 0, 15, "100000"),
         ("S12", "|b", 1, 40, "111100"),
@@ -97,7 +97,7 @@ async fn hospital_appointments_take_and_free_slots() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn slot_that_both_sides_gave_away_strands_the_booking() {
-    let hospital = Hospital::start(Cluster::start().await, 1).await;
+    let hospital = Hospital::start(1).await;
     let slot = slots(&hospital).await[0].name.clone();
     let mut id = 0;
     for _ in 0..SLOT_CAPACITY {
@@ -139,7 +139,7 @@ async fn slot_that_both_sides_gave_away_strands_the_booking() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn with_a_policy_only_a_covered_patient_is_booked_and_named() {
     const CURP: &str = "HEGG560427MVZRRL04";
-    let hospital = Hospital::start(Cluster::with_identity_keys().await, 1).await;
+    let hospital = Hospital::start_on(Cluster::start().await, 1).await;
     let run = async |line: &str| {
         let line = line.replace("FOLDER", &hospital.folder.to_string_lossy());
         let words: Vec<_> =
@@ -185,7 +185,7 @@ async fn with_a_policy_only_a_covered_patient_is_booked_and_named() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn block_that_staff_add_during_an_outage_stays() {
-    let mut hospital = Hospital::start(Cluster::start().await, 1).await;
+    let mut hospital = Hospital::start(1).await;
     send(&hospital, "S23", "|a", 1, 45).await;
     send(&hospital, "S12", "|b", 5, 15).await;
     expect(&hospital, "0xxx01").await;
@@ -203,7 +203,7 @@ async fn block_that_staff_add_during_an_outage_stays() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rejected_booking_is_disputed_and_delays_no_other() {
-    let hospital = Hospital::start(Cluster::start().await, 1).await;
+    let hospital = Hospital::start(1).await;
     let slots = slots(&hospital).await;
     let rejected = hospital.book(&slots[0].name, &[]).await;
     hospital.answer("MSA|AE||Unknown patient EJEMPLO\rERR||PID^1^3|204").await;
@@ -219,7 +219,7 @@ async fn rejected_booking_is_disputed_and_delays_no_other() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cancelled_booking_frees_the_time_that_the_hospital_added() {
-    let mut hospital = Hospital::start(Cluster::start().await, 1).await;
+    let mut hospital = Hospital::start(1).await;
     for is_offline in [false, true] {
         let id = hospital.book(&slots(&hospital).await[0].name, &[]).await;
         send(&hospital, "S14", &format!("CUPO-{id}|{id}"), 0, 30).await;

@@ -1,7 +1,6 @@
 //! A booked bed, from the pre-admission to the discharge and its cancellation.
 
 use super::hospital::{CLUES, FACILITY, Hospital, bed_status, http_get, patient};
-use crate::support::Cluster;
 use crate::support::program::{isolated_command, root, run};
 use crate::support::wait::wait_until;
 use serde_json::Value;
@@ -9,7 +8,7 @@ use wire::v1::CommitmentStatus::{self, Arrived, Booked, Fulfilled};
 
 /// Starts a hospital whose first ward has three free beds, and returns that ward's name.
 async fn with_three_free_beds() -> (Hospital, String) {
-    let hospital = Hospital::start(Cluster::start().await, 2).await;
+    let hospital = Hospital::start(2).await;
     for bed in 0..3 {
         hospital.send("ADT^A20", &bed_status((0, bed), "U")).await;
     }
@@ -78,7 +77,7 @@ async fn booked_bed_is_counted_once_through_mistakes_and_outages() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Python and Node.js"]
+#[ignore = "suite: integrations"]
 async fn independent_hl7_library_admits_a_booked_patient() {
     let (mut hospital, ward) = with_three_free_beds().await;
     let id = hospital.book(&ward, &[]).await;
@@ -115,7 +114,7 @@ async fn bed_of_the_board_is_a_fhir_location() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 async fn bed_in_cleaning_matches_the_published_location() {
     let folder = std::env::var("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set");
     let example = std::fs::read(format!("{folder}/exchange/fhir-location-cleaning.json"));

@@ -1,7 +1,6 @@
 //! Bad messages, census files, metrics, and the commands that check a site before it is connected.
 
 use super::hospital::{CLUES, Hospital, bed_status, http_get, message, patient};
-use crate::support::Cluster;
 use crate::support::program::{cupo, run};
 use crate::support::wait::wait_until;
 use std::fs;
@@ -9,7 +8,7 @@ use std::time::SystemTime;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bad_messages_and_tables_stop_nothing() {
-    let mut hospital = Hospital::start(Cluster::start().await, 2).await;
+    let mut hospital = Hospital::start(2).await;
     let mut connection = hospital.connect().await;
     let now = SystemTime::now();
     let attachment = format!("{}\rOBX|1|ED|||{}", patient("v", (0, 0), ""), "A".repeat(8 << 20));

@@ -115,8 +115,11 @@ async fn expect_agreement(hospital: &Hospital, truth: &Truth, when: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn cupo_offers_only_the_beds_of_the_true_board() {
-    let mut hospital = Hospital::start(Cluster::start_alone().await, WARDS + 1).await;
+    let mut cluster = Cluster::configure_alone().await;
+    cluster.bootstrap_without_policy().await;
+    let mut hospital = Hospital::start_on(cluster, WARDS + 1).await;
     let seed = seed();
     println!("CUPO_SEED={seed}");
     // The hospital's clock starts in the past, so that its hour without a link takes seconds.

@@ -37,7 +37,6 @@ export async function justifyAll(desk) {
   while (await desk.page.locator("#list-justify a").count()) {
     await desk.activate("justificar la urgencia antes");
     await desk.activate("No había un lugar más cercano");
-    await desk.page.waitForTimeout(300);
     await desk.open("/web/desk/");
   }
 }

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Installs any missing dependencies of the web UI tests: Debian's Chromium, Java for the Nu checker,
-# Node.js (20.11 or newer), and the packages of package-lock.json. Also installs the mail server of
-# the message tests.
+# Node.js (20.11 or newer), and the packages of package-lock.json.
 set -euo pipefail
 cd "$(dirname "$0")"
 missing=()
@@ -9,7 +8,6 @@ command -v "${CHROMIUM:-chromium}" chromium-headless-shell >/dev/null ||
   missing+=(chromium-headless-shell fonts-dejavu-core)
 command -v java >/dev/null || missing+=(default-jre-headless)
 command -v npm >/dev/null || missing+=(nodejs npm)
-command -v aiosmtpd >/dev/null || missing+=(python3-aiosmtpd)
 if [ "${#missing[@]}" != 0 ]; then
   apt=(env DEBIAN_FRONTEND=noninteractive apt-get -qq)
   [ "$(id -u)" = 0 ] || apt=(sudo "${apt[@]}")

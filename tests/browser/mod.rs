@@ -5,16 +5,29 @@ use crate::support::program::{CommandOutput, cupo, root};
 use std::process::Command;
 
 #[tokio::test]
-#[ignore = "needs a browser"]
+#[ignore = "suite: browser"]
 async fn every_role_completes_its_tasks_in_a_browser() {
+    run_tasks("on").await;
+}
+
+#[tokio::test]
+#[ignore = "suite: no-javascript"]
+async fn every_role_completes_its_tasks_without_javascript() {
+    run_tasks("off").await;
+}
+
+async fn run_tasks(javascript: &str) {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
     let _permit = reserve_all_cores().await;
     let mut node = Command::new("node");
-    node.args(["--test-reporter=spec", "pages.test.js"]).current_dir(folder);
+    node.args(["--test-reporter=spec", "pages.test.js"])
+        .current_dir(folder)
+        .env("JAVASCRIPT", javascript);
     let output =
         CommandOutput::from(node.env("CUPO", cupo(&[]).get_program()).output().expect("Node.js"));
     assert_eq!(output.code, Some(0), "{}\n{}", failures_first(&output.out), output.err);
+    println!("{}", output.out);
 }
 
 /// Moves the failures of Node's report to its start, and omits the tests that passed, so that a

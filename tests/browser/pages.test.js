@@ -1,4 +1,5 @@
-// Runs every role's tasks in a real browser, with and without JavaScript, and the security checks.
+// Runs every role's tasks in a real browser, and the security checks. With JAVASCRIPT=off, runs
+// the tasks without JavaScript instead.
 // To run only some tasks, set TASKS to a pattern. It is matched against "GROUP: TASK".
 
 import assert from "node:assert/strict";
@@ -34,6 +35,7 @@ import { liveWholeDay } from "./whole-day.js";
 /** @typedef {import("./demo.js").Demo} Demo @typedef {import("./steps.js").Fixture} Fixture */
 
 const only = process.env.TASKS ?? "";
+const script = process.env.JAVASCRIPT !== "off";
 const browser = await startBrowser();
 after(() => browser.close());
 
@@ -81,24 +83,26 @@ function group(title, tasks, start, options) {
 
 // Two groups run at a time, so that one uses the CPU while the other waits.
 describe("tasks", { concurrency: 2 }, () => {
-  group("with JavaScript", roleTasks, startQuietDemo, { script: true });
   // The reverse order makes a task fail if it needs another one to have run, or not to have run.
-  group("without JavaScript", [...roleTasks].reverse(), startQuietDemo, { script: false });
-  const options = { script: true, keepCitizen: true };
+  group("roles", script ? roleTasks : [...roleTasks].reverse(), startQuietDemo, { script });
+
+  const day = "a patient's whole day";
+  if (day.match(only)) test(day, (context) => liveWholeDay(context, browser, script));
+  const referrals = "referrals on a new cluster";
+  if (referrals.match(only))
+    test(referrals, (context) => followReferrals(context, browser, script));
+  if (!script) return;
+
+  const options = { script, keepCitizen: true };
   group("sample cases", sampleTasks, () => startDemo({ sampleCases: true }), options);
   const sealedTasks = Object.entries({ "results and documents arrive sealed": exchangeSealed });
   group("own key", sealedTasks, () => startDemo({ sampleCases: true }), options);
   group("guards", Object.entries(guards), () => startQuietDemo(128), options);
-  for (const script of [true, false]) {
-    const name = `a patient's whole day, ${script ? "with" : "without"} JavaScript`;
-    if (name.match(only)) test(name, (context) => liveWholeDay(context, browser, script));
-    const title = `referrals on a new cluster, ${script ? "with" : "without"} JavaScript`;
-    if (title.match(only)) test(title, (context) => followReferrals(context, browser, script));
-  }
 });
 
 test("every page is valid, accessible, small, and fits a phone", () => {
   const { pages, problems } = auditResults();
   assert.deepEqual(problems, []);
-  assert.ok(only || pages >= 40, `only ${pages} pages were audited`);
+  // Auditing a page needs JavaScript.
+  assert.ok(only || !script || pages >= 40, `only ${pages} pages were audited`);
 });

@@ -27,7 +27,7 @@ fn pdf(bytes: usize) -> String {
 }
 
 async fn start(settings: &str) -> World {
-    let cluster = Cluster::configure().await;
+    let cluster = Cluster::configure_one_node().await;
     let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
     let text = format!("{text}\n[documents]\n{settings}\n");
     fs::write(cluster.config_file(), text).expect("the directory is writable");
@@ -143,7 +143,7 @@ fn deliver_and_correct(world: &World) {
 pub async fn fhir_responses() -> Vec<String> {
     let (world, _folder) = start_with_folder().await;
     deliver_and_correct(&world);
-    world.received.lock().expect("no test panicked").clone()
+    world.operator.received.lock().expect("no test panicked").clone()
 }
 
 #[tokio::test]
@@ -156,7 +156,7 @@ async fn result_reaches_its_doctor_and_patient_and_is_stored_encrypted() {
 }
 
 #[tokio::test]
-#[ignore = "needs Garage"]
+#[ignore = "suite: integrations"]
 async fn result_is_delivered_through_a_bucket() {
     let store = Garage::start();
     let mut key = tempfile::NamedTempFile::new().expect("a temporary file");
@@ -283,6 +283,7 @@ async fn restore_first_node(world: &mut World) {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn fifty_uploads_at_once_add_under_200_megabytes() {
     let (world, _folder) = start_with_folder().await;
     let study = complete_study(&world, &world.citizen(1).0);

@@ -17,6 +17,7 @@ fn measurement_names(arguments: &[&str]) -> Vec<String> {
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn production_benchmark_books_for_registered_people_with_a_token() {
     let _permit = reserve_all_cores().await;
     let arguments = ["production", "--people", "200", "--in-flight", "4"];
@@ -24,12 +25,14 @@ async fn production_benchmark_books_for_registered_people_with_a_token() {
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn codes_and_offers_are_sent_during_the_message_benchmark() {
     let _permit = reserve_all_cores().await;
     assert_eq!(measurement_names(&["messages"]), ["messages", "codes", "offers"]);
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn emergencies_are_booked_during_the_overload_benchmark() {
     let _permit = reserve_all_cores().await;
     let names = measurement_names(&["overload"]);
@@ -37,6 +40,7 @@ async fn emergencies_are_booked_during_the_overload_benchmark() {
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
     let _permit = reserve_all_cores().await;
     let mut command = cupo(&["bench", "national", "--replicate", "--for=1s", "--rate=10"]);
@@ -62,6 +66,7 @@ async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn history_benchmark_reads_access_logs_after_a_restart() {
     let _permit = reserve_all_cores().await;
     let command = cupo(&["bench", "history", "--facilities=100", "--commands=40000"]);
@@ -77,6 +82,7 @@ async fn history_benchmark_reads_access_logs_after_a_restart() {
 }
 
 #[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn comparison_runs_only_the_chosen_workloads() {
     let _permit = reserve_all_cores().await;
     let program = cupo(&[]).get_program().to_str().expect("a UTF-8 path").to_owned();

@@ -4,6 +4,7 @@
 use crate::support::country::{BEDS_PER_HOSPITAL, WARD_SERVICE, publish_slots, report_free_beds};
 use crate::support::observer::{check_history, live_commitments};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry};
+use rustix::process::Signal;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -20,14 +21,14 @@ async fn synthetic_catalogue_and_bookings_survive_restart() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 async fn published_catalogue_and_bookings_survive_restart() {
     import_book_and_restart(published_files).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn import_by_state_leaves_other_states_unchanged() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let file = cluster.directory().join("states.csv");
     let name = file.display().to_string();
     fs::write(&file, "CLUES,UNIDAD,NIVEL ATENCION\nPLIMB000011,Original,2\n").expect("a new file");
@@ -54,7 +55,7 @@ async fn import_by_state_leaves_other_states_unchanged() {
 }
 
 async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let (files, min_facilities) = files(cluster.directory());
     for file in &files {
         let name = file.display().to_string();
@@ -91,7 +92,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     let get = ["facility", "get", &facility, "-o", "json"];
     let described = without_volatile_fields(cluster.cli(&get).await.json());
     for node in &mut cluster.nodes {
-        node.signal("TERM");
+        node.signal(Signal::TERM);
     }
     for node in &mut cluster.nodes {
         node.wait_for_exit().await;

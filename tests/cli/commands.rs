@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn place_is_found_held_confirmed_and_cancelled() {
-    let cluster = Cluster::start().await;
+    let cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
     let person = uuid::Uuid::now_v7().to_string();
     for (lang, held, booked, cancelled) in

@@ -50,7 +50,7 @@ async fn patient_and_consent_lifecycle_works_through_the_cli() {
 impl Scenario {
     async fn start() -> Self {
         let desk_dir = tempfile::tempdir().expect("a temporary directory");
-        let cluster = Cluster::with_identity_keys().await;
+        let cluster = Cluster::start().await;
         let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
         put_institution(&cluster.client(), "IMS").await;
         Self { cluster, country, desk_dir, transcript: std::sync::Mutex::default() }

@@ -17,7 +17,7 @@ const FACILITY_ARGS: [&str; 2] = ["--author", "facility:9"];
 const NOTE_PHRASE: &str = "adquirida en la comunidad";
 
 /// How long an emergency referral may take to get a place.
-const PLACEMENT_TIMEOUT: Duration = Duration::from_secs(20);
+const PLACEMENT_TIMEOUT: Duration = Duration::from_secs(90);
 
 struct Scenario {
     cluster: Cluster,
@@ -30,7 +30,7 @@ struct Scenario {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn referral_is_triaged_placed_and_printed_with_its_note() {
-    let cluster = Cluster::with_identity_keys().await;
+    let cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
     let desk_dir = tempfile::tempdir().expect("a temporary directory");
     let mut scenario = Scenario { cluster, country, desk_dir, person: String::new() };

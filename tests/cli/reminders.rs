@@ -4,9 +4,8 @@
 
 use crate::support::country::random_person;
 use crate::support::desk::booking_items;
-use crate::support::{Cluster, Desk, SyntheticCountry};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use crate::support::mail::MailServer;
+use crate::support::{Cluster, Desk, SyntheticCountry, wait_until};
 use prost_types::Timestamp;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
@@ -50,7 +49,7 @@ fn booking_id(reminder: &Value) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_appointment_is_notified_at_least_once() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let mut names = Vec::new();
@@ -94,46 +93,9 @@ async fn every_appointment_is_notified_at_least_once() {
     }
 }
 
-/// Starts a mail server that rejects its first message with a temporary error. Returns its address
-/// and a channel of the accepted messages.
-fn mail_server() -> (String, Receiver<String>) {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = format!("smtp://{}", listener.local_addr().expect("the listener is bound"));
-    let (sender, received) = channel();
-    std::thread::spawn(move || {
-        for (nth, stream) in listener.incoming().map_while(Result::ok).enumerate() {
-            let reply =
-                |text: &str| write!(&stream, "{text}\r\n").expect("the client is still connected");
-            let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
-            reply("220 here");
-            while let Some(line) = lines.next() {
-                reply(match &line[..4] {
-                    "EHLO" => "250-here\r\n250 8BITMIME",
-                    "RCPT" if nth == 0 => "452 later",
-                    "MAIL" | "RCPT" => "250 ok",
-                    "DATA" => {
-                        reply("354 go on");
-                        let head: Vec<_> =
-                            lines.by_ref().take_while(|text| !text.is_empty()).collect();
-                        let body: String = lines.by_ref().take_while(|text| text != ".").collect();
-                        let body = STANDARD.decode(body).expect("base64");
-                        sender
-                            .send(head.join("\n") + &String::from_utf8_lossy(&body))
-                            .expect("heard");
-                        "250 taken"
-                    }
-                    "QUIT" => "221 bye",
-                    _ => "502 unknown",
-                });
-            }
-        }
-    });
-    (address, received)
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn offers_and_closed_slots_are_mailed_immediately() {
-    let cluster = Cluster::start().await;
+    let cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
     let clues = country.facilities[0].trim_start_matches("facilities/");
     let run = async |line: String| {
@@ -141,21 +103,25 @@ async fn offers_and_closed_slots_are_mailed_immediately() {
         cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
     };
     run("cluster upgrade".into()).await.expect_success();
-    let (server, received) = mail_server();
+    let mail_server = MailServer::in_process(1);
+    let server = &mail_server.url;
     let folder = cluster.directory().display();
     let remind = format!(
         "remind --before 1 --quiet none --outbox {folder}/outbox --smtp {server} \
          --mail-from citas@clinic.example --mail-to {{person}}@people.example"
     );
-    let expect_mail = async |person, words: &str| {
-        for _ in 0..100 {
+    let mut read_count = 0;
+    let mut expect_mail = async |person, words: &str| {
+        wait_until(&format!("a mail says: {words}"), async || {
             run(remind.clone()).await;
-            if let Ok(mail) = received.recv_timeout(Duration::from_millis(200)) {
-                assert!(mail.contains(&format!("To: {person}@people.example")), "{mail}");
-                return assert!(mail.contains(words) && !mail.contains("general"), "{mail}");
-            }
-        }
-        panic!("no mail was received with: {words}");
+            mail_server.messages().len() > read_count
+        })
+        .await;
+
+        let mail = mail_server.messages().remove(read_count);
+        read_count += 1;
+        assert!(mail.contains(&format!("To: {person}@people.example")), "{mail}");
+        assert!(mail.contains(words) && !mail.contains("general"), "{mail}");
     };
     let [ana, luis] = [1, 2].map(uuid::Uuid::from_u128);
     let slot = country.slots().find(|name| name.ends_with("-100")).expect("the slot exists");
@@ -194,7 +160,7 @@ struct Fixture {
 
 impl Fixture {
     async fn new() -> Self {
-        let cluster = Cluster::with_identity_keys().await;
+        let cluster = Cluster::start().await;
         let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
         let clues = country.facilities[0].trim_start_matches("facilities/").to_owned();
         let mut fixture = Self {
@@ -358,6 +324,7 @@ impl Appointment {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn last_message_and_calendar_match_after_random_changes() {
     let mut fixture = Fixture::new().await;
     let mut rng = StdRng::seed_from_u64(4);

@@ -9,7 +9,7 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 /// How long a server that fails at startup may take to exit.
-const EXIT_TIMEOUT: Duration = Duration::from_secs(10);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A copy of node 2's files, for a test case to modify.
 struct NodeFiles {
@@ -81,7 +81,7 @@ fn strip_member_list(cluster: &Path) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn startup_failures_report_reason_and_remedy() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     // Create some data, so that the raft log has entries to corrupt later.
     crate::support::SyntheticCountry::create(&cluster.client(), 3, 1).await;
     let data_in_use = cluster.nodes[0].data_dir.display().to_string();

@@ -31,7 +31,7 @@ async fn start_cluster_with_backups(settings: &str, prepare: &str) -> Scenario {
     fs::write(cluster, text).expect("the file is writable");
     let secret: String = (0..32).map(|byte| format!("{:02x}", byte * 7)).collect();
     let keys = format!("current = 1\\n[[key]]\\nversion = 1\\nsecret = \"{secret}\"\\n");
-    let files = format!("printf '{keys}' > keys.toml; echo {secret} | rev > backup.key");
+    let files = format!("printf '{keys}' > keys.toml; printf '%064d' 7 > backup.key");
     terminal
         .run(&format!("umask 077; {files}; echo {SAMPLE_CURP} > curp; {prepare}"))
         .expect_success();
@@ -231,6 +231,7 @@ async fn wait_for_pending_nodes(terminal: &mut Terminal, count: usize) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn restored_cluster_books_before_its_history_arrives() {
     let mut scenario = start_cluster_with_backups("to = 'backups'", "mkdir backups").await;
     // Each lost snapshot is replaced at once, which adds a journal object.
@@ -272,7 +273,7 @@ async fn restored_cluster_books_before_its_history_arrives() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Garage"]
+#[ignore = "suite: integrations"]
 async fn s3_bucket_restores_after_losing_all_disks() {
     let store = Garage::start();
     let settings = format!(

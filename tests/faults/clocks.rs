@@ -75,7 +75,7 @@ async fn register_with_phone(cluster: &Cluster) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs faketime"]
+#[ignore = "suite: system-faults"]
 async fn year_ahead_needs_confirmation_and_a_restore_undoes_it() {
     let backups = tempfile::tempdir().expect("a temporary directory");
     let key = backups.path().join("backup.key");
@@ -119,9 +119,9 @@ async fn year_ahead_needs_confirmation_and_a_restore_undoes_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs faketime"]
+#[ignore = "suite: system-faults"]
 async fn health_fails_after_a_restart_four_days_ahead() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     restart(&mut cluster, &shifted_clock(4)).await;
     wait_for_problem(&cluster, "CupoTimeDiffers").await;
 }

@@ -69,13 +69,13 @@ impl Drop for SmallDisk {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs permission to mount"]
+#[ignore = "suite: system-faults"]
 async fn node_with_full_disk_reports_it() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     if SmallDisk::mount(directory.path()).is_none() {
         return rerun_in_user_namespace("node_with_full_disk_reports_it").await;
     }
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let small = (cluster.leader().await + 1) % 3;
     let disk = move_to_small_disk(&mut cluster, small).await;
 
@@ -115,13 +115,13 @@ async fn node_with_full_disk_reports_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs permission to mount"]
+#[ignore = "suite: system-faults"]
 async fn leader_with_full_disk_transfers_leadership() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     if SmallDisk::mount(directory.path()).is_none() {
         return rerun_in_user_namespace("leader_with_full_disk_transfers_leadership").await;
     }
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     // Put the small disk on the first node, because a leader that stops gracefully hands over to
     // the first eligible node. That lets the loop below make this node the leader.
     let small = 0;

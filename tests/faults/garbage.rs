@@ -41,7 +41,7 @@ async fn node_survives_malformed_input_and_keeps_booking() {
     let mut cluster = Cluster::configure().await;
     // Bookings are not retried here, so an election would fail one.
     cluster.slow_down_elections(5);
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(5));
     let node_index = cluster.leader().await;

@@ -1,11 +1,11 @@
 //! Tests a cluster with a hung node, whose connections stay open but which never responds.
 
 use crate::support::client::with_deadline;
-use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::Outcome;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use bytes::Bytes;
+use rustix::process::Signal;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tonic::transport::{Channel, Endpoint};
@@ -33,7 +33,7 @@ const QUEUED_REQUESTS: usize = 16;
 async fn hung_node_barely_delays_clients_and_serves_no_stale_reads() {
     let mut cluster = Cluster::start_alone().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, REQUEST_TIMEOUT);
+    let desk = Desk::new(cluster.client(), country, REQUEST_TIMEOUT).with_registration();
     let load = Load::start(&desk, 8, 11);
     desk.wait_for_grants_above(10).await;
     let leader = cluster.leader().await;
@@ -45,19 +45,24 @@ async fn hung_node_barely_delays_clients_and_serves_no_stale_reads() {
 
 /// Suspends a node for a few seconds under load, and checks its responses after it resumes.
 async fn check_hung_node(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
+    let mut people = Vec::new();
+    for _ in 0..QUEUED_REQUESTS {
+        people.push(desk.new_person().await);
+    }
+
     // Connect before the node hangs, and without keep-alive pings that would close the connection,
     // so that later requests reach its socket.
     let address = format!("http://{}", cluster.nodes[hung].address);
     let endpoint = Endpoint::from_shared(address).expect("an address");
     let channel = endpoint.connect().await.expect("a running node accepts connections");
-    cluster.nodes[hung].signal("STOP");
+    cluster.nodes[hung].signal(Signal::STOP);
     let began = Instant::now();
     let before = desk.history.granted_count();
     wait_for_new_leader(desk, hung).await;
     let failover = began.elapsed();
     assert!(failover < FAILOVER_TIMEOUT, "{label}: a new leader took {failover:?}");
+
     let command = book_at_the_command_line(cluster, desk, hung).await;
-    tokio::time::sleep(Duration::from_secs(1)).await;
     desk.wait_for_grants_above(before).await;
     let granted_count = desk.history.granted_count() - before;
 
@@ -66,10 +71,11 @@ async fn check_hung_node(cluster: &mut Cluster, desk: &Desk, hung: usize, label:
     let place = desk.country.ward();
     let (id, person) = book_one(desk, place).await;
     desk.history.record(&person, Outcome::Booked { id, place: place.clone() });
+    let mut bookings = queue_bookings(&channel, desk, place, people);
     let mut reads = queue_reads(&channel, place);
-    let mut bookings = queue_bookings(&channel, desk, place);
+    // Let the bookings with a short deadline expire.
     tokio::time::sleep(Duration::from_millis(500)).await;
-    cluster.nodes[hung].signal("CONT");
+    cluster.nodes[hung].signal(Signal::CONT);
 
     let mut served = 0;
     let mut rejected = 0;
@@ -127,7 +133,7 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
     let servers = order.map(|at| cluster.nodes[at].address.clone()).join(",");
     let place = desk.country.capacities.keys().rfind(|name| name.contains("/services/"));
     let place = place.expect("the country has wards");
-    let person = uuid::Uuid::now_v7();
+    let person = uuid::Uuid::from_slice(&desk.new_person().await).expect("a person ID is a UUID");
     let timeout = format!("{COMMAND_TIMEOUT_SECONDS}s");
     desk.history.record(person.as_bytes(), Outcome::Unknown);
     let began = Instant::now();
@@ -144,7 +150,7 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
 }
 
 async fn book_one(desk: &Desk, place: &String) -> (u64, Bytes) {
-    let person = random_person();
+    let person = desk.new_person().await;
     desk.history.record(&person, Outcome::Unknown);
     let granted = desk.book(booking_items([place]), &person).await.expect("there is a quorum");
     (granted.grants[0].id, person)
@@ -176,10 +182,10 @@ fn queue_bookings(
     channel: &Channel,
     desk: &Desk,
     place: &String,
+    people: Vec<Bytes>,
 ) -> JoinSet<(Bytes, Result<Response<GrantResponse>, Status>)> {
     let mut bookings = JoinSet::new();
-    for nth in 0..QUEUED_REQUESTS {
-        let person = random_person();
+    for (nth, person) in people.into_iter().enumerate() {
         desk.history.record(&person, Outcome::Unknown);
         let request = book_request(booking_items([place]), &person);
         let timeout = if nth % 2 == 0 { Duration::from_millis(200) } else { REQUEST_TIMEOUT };

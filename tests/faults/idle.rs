@@ -35,6 +35,7 @@ const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const SETTINGS_ACK: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: idle"]
 async fn idle_connections_are_cheap_and_do_not_block_bookings() {
     let wanted: usize = env_number("CUPO_IDLE").unwrap_or(IDLE_CONNECTIONS);
     let allowed = raise_descriptor_limit();
@@ -43,7 +44,8 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
         "the limit of {allowed} file descriptors is too low for {wanted} connections: raise \
          ulimit -n"
     );
-    let cluster = Cluster::start_alone().await;
+    let mut cluster = Cluster::configure_alone().await;
+    cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 4, 5);
@@ -83,6 +85,7 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: idle"]
 async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     raise_descriptor_limit();
     let mut cluster = Cluster::configure_alone().await;
@@ -90,7 +93,7 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     let ulimit_script = format!("ulimit -n {LOW_DESCRIPTOR_LIMIT} && exec \"$@\"");
     cluster.nodes[limited_node].wrapper =
         ["sh", "-c", &ulimit_script, "sh"].map(str::to_owned).into();
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
     let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 2, 9);

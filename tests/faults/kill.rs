@@ -24,7 +24,7 @@ async fn acknowledged_writes_survive_random_kills_exactly_once() {
     // Scale capacity with the number of kills, so that places are still free at the end.
     let clinics = 12 + kills / 8;
     let country = SyntheticCountry::create(&cluster.client(), clinics, 4).await;
-    let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
+    let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT).with_registration();
     let load = Load::start(&desk, 8, seed);
     for kill in 1..=kills {
         let before = desk.history.granted_count();

@@ -1,13 +1,12 @@
 //! Submits web forms to a follower that receives the leader's messages late.
 
+use crate::fhir::http::Caller;
 use crate::support::Cluster;
 use crate::support::client::request_id;
 use crate::support::country::put_institution;
-use crate::support::program::run;
 use crate::support::scenario::seed;
-use crate::support::tokens::{token, write_callers_file};
+use crate::support::tokens::{claims, token, write_callers_file};
 use std::fs;
-use std::process::Command;
 use std::time::Duration;
 use wire::v1::ListInstitutionsRequest;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
@@ -30,10 +29,9 @@ async fn follower_applies_the_write_of_a_form_before_it_redirects() {
             .expect("the file is writable");
     }
     let proxy = cluster.bootstrap_behind_proxy(seed()).await;
-    cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     let client = cluster.client();
     put_institution(&client, "IMB").await;
-    let operator = token(&cluster, "operator:1");
+    let operator = token(&cluster, &claims("operator:1"));
     let leader = cluster.leader().await;
     let follower = (leader + 1) % cluster.nodes.len();
     let mut catalogue = CatalogueServiceClient::new(client.channel(follower));
@@ -53,10 +51,11 @@ async fn follower_applies_the_write_of_a_form_before_it_redirects() {
 fn add_holiday(address: &str, token: &str, day: usize) {
     let request = request_id();
     let form = format!("request={request}&of=IMB&date=2030-08-{day:02}&name=Sample&source=Sample");
-    let mut curl = Command::new("curl");
-    curl.args(["-sSi", "--noproxy", "*", "--header", "sec-fetch-site: same-origin"]);
-    curl.args(["--cookie", &format!("cupo_login={token}"), "--data", &form]);
-    curl.arg(format!("http://{address}/web/operator/holidays"));
-    let response = run(curl).expect_success();
-    assert!(response.contains("location: holidays?of=IMB"), "{response}");
+    let browser = Caller::new(address)
+        .with("sec-fetch-site", "same-origin")
+        .with("cookie", &format!("cupo_login={token}"));
+
+    let response =
+        browser.send("POST", "/web/operator/holidays", "application/x-www-form-urlencoded", &form);
+    assert!(response.header("location").starts_with("holidays?of=IMB"), "{response:?}");
 }

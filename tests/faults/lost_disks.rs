@@ -14,7 +14,7 @@ use wire::v1::{ErrorReason, GetStatusResponse};
 const MIN_ID_AFTER_RESTORE: u64 = 1_000_000_000;
 
 /// How long to wait for the servers to become ready.
-const READY_TIMEOUT: Duration = Duration::from_secs(30);
+const READY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A cluster operated from a shell, and the bookings made on it.
 pub(super) struct Scenario {

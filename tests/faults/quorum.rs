@@ -1,10 +1,11 @@
 //! Tests that no write is acknowledged without a quorum, and that the cluster recovers on its own.
 
 use crate::support::client::with_deadline;
-use crate::support::country::random_person;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::{Outcome, check_history};
 use crate::support::{Client, Cluster, Desk, SyntheticCountry, error_reason};
+use bytes::Bytes;
+use rustix::process::Signal;
 use std::time::{Duration, Instant};
 use tonic::{Response, Status};
 use tonic_types::StatusExt;
@@ -14,8 +15,9 @@ use wire::v1::{
     Consistency, ErrorReason, GrantResponse, ListBookingsRequest, ListBookingsResponse,
 };
 
-/// How long a node may take to detect that it has lost the quorum.
-const DETECTION_TIMEOUT: Duration = Duration::from_secs(10);
+/// The attempts to book, and their interval, within which a node must detect a lost quorum.
+const DETECTION_ATTEMPTS: usize = 10;
+const ATTEMPT_INTERVAL: Duration = Duration::from_secs(1);
 
 /// How the other two nodes fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +32,7 @@ enum Failure {
 async fn quorum_loss_rejects_writes_but_allows_stale_reads() {
     let mut cluster = Cluster::start_alone().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
-    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20)).with_registration();
     let leader = cluster.leader().await;
     // Isolate the leader first, then a follower.
     for (survivor, failure) in [(leader, Failure::Stopped), ((leader + 1) % 3, Failure::Killed)] {
@@ -42,23 +44,29 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     let case = format!("node {} alone, the others {failure:?}", survivor + 1);
     // The ward has enough beds for all requests in this test, acknowledged or not.
     let place = desk.country.ward();
-    let person = random_person();
+    let person = desk.new_person().await;
     let granted =
         desk.book(booking_items([place]), &person).await.expect("booking succeeds with a quorum");
     let id = granted.grants[0].id;
     desk.history.record(&person, Outcome::Booked { id, place: granted.grants[0].place.clone() });
+
+    // Nobody can be registered without a quorum.
+    let mut people = Vec::new();
+    for _ in 0..DETECTION_ATTEMPTS {
+        people.push(desk.new_person().await);
+    }
     // Wait until the surviving node has the booking too.
     cluster.wait_until_converged().await;
 
     let others = [(survivor + 1) % 3, (survivor + 2) % 3];
     for index in others {
         match failure {
-            Failure::Stopped => cluster.nodes[index].signal("STOP"),
+            Failure::Stopped => cluster.nodes[index].signal(Signal::STOP),
             Failure::Killed => cluster.nodes[index].kill(),
         }
     }
     let client = &desk.client;
-    let rejection = wait_for_no_quorum(client, survivor, place, desk).await;
+    let rejection = wait_for_no_quorum(client, survivor, place, desk, people).await;
     assert_eq!(error_reason(&rejection), Some(ErrorReason::NoQuorum), "{case}: {rejection:?}");
     let retry = rejection.get_details_retry_info().and_then(|info| info.retry_delay);
     assert!(retry.is_some_and(|time| time > Duration::ZERO), "{case}: {rejection:?}");
@@ -88,12 +96,12 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
 
     for index in others {
         match failure {
-            Failure::Stopped => cluster.nodes[index].signal("CONT"),
+            Failure::Stopped => cluster.nodes[index].signal(Signal::CONT),
             Failure::Killed => cluster.nodes[index].start(),
         }
     }
     let started = Instant::now();
-    let person = random_person();
+    let person = desk.new_person().await;
     let granted = desk
         .book(booking_items([place]), &person)
         .await
@@ -113,14 +121,19 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
 
 /// Books on the isolated node until it returns `NoQuorum`, and returns that error. The outcome of
 /// earlier attempts is unknown: they may still commit when the other nodes return.
-async fn wait_for_no_quorum(client: &Client, index: usize, place: &String, desk: &Desk) -> Status {
-    let deadline = Instant::now() + DETECTION_TIMEOUT;
-    loop {
-        let person = random_person();
+async fn wait_for_no_quorum(
+    client: &Client,
+    index: usize,
+    place: &String,
+    desk: &Desk,
+    people: Vec<Bytes>,
+) -> Status {
+    for person in people {
+        let started = Instant::now();
         let request = book_request(booking_items([place]), &person);
         let response: Result<Response<GrantResponse>, Status> =
             BookingServiceClient::new(client.channel(index))
-                .book(with_deadline(Duration::from_secs(1), request))
+                .book(with_deadline(ATTEMPT_INTERVAL, request))
                 .await;
         let status = response.expect_err("nothing is acknowledged without a quorum");
         if error_reason(&status) == Some(ErrorReason::NoQuorum) {
@@ -128,9 +141,9 @@ async fn wait_for_no_quorum(client: &Client, index: usize, place: &String, desk:
             return status;
         }
         desk.history.record(&person, Outcome::Unknown);
-        assert!(Instant::now() < deadline, "the node has not detected the quorum loss: {status:?}");
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        tokio::time::sleep_until((started + ATTEMPT_INTERVAL).into()).await;
     }
+    panic!("the node has not detected the quorum loss");
 }
 
 async fn list_bookings(

@@ -58,8 +58,10 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(13);
 const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: slow-consumers"]
 async fn slow_consumer_blocks_only_itself_and_is_dropped() {
-    let mut cluster = Cluster::start_alone().await;
+    let mut cluster = Cluster::configure_alone().await;
+    cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     // The flood of reports saturates a debug build, so the deadline only detects a hang.
     let desk = Desk::new(cluster.client(), country, wire::DEADLINE_MAX);

@@ -5,6 +5,7 @@ use super::world::{
     CLINIC, CURP, OTHER_CLINIC, SLOTS, World, now, proposals, sample_patient, time_text,
 };
 use crate::support::secrets::TestPerson;
+use crate::support::tokens::claims;
 use serde_json::{Value, json};
 
 /// Calls `$hold` or `$book` on an appointment, for a sample person.
@@ -161,7 +162,7 @@ pub fn retries_and_races_book_a_slot_once(world: &World) {
 pub fn access_needs_the_role_and_a_legal_basis(world: &World) {
     let (person, citizen) = world.citizen(30);
     let (_, neighbour) = world.citizen(31);
-    let auditor = world.login(&["--for", "auditor:1"]);
+    let auditor = world.login(&claims("auditor:1"));
     let outsider = world.staff("desk:4", OTHER_CLINIC);
     let free = proposals(&world.anonymous(), CLINIC, "general-practice");
     call(&world.anonymous(), "book", &free[0]).assert_error(401, "LOGIN_MISSING");

@@ -30,7 +30,7 @@ fn assert_has_fields(ours: &Value, example: &Value, except: &[&str]) {
 }
 
 #[tokio::test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 async fn responses_have_the_shape_and_meaning_of_the_examples() {
     let world = World::start().await;
     let desk = world.staff("desk:1", CLINIC);

@@ -1,10 +1,10 @@
 //! A small HTTP client, and accessors for FHIR responses.
 
+use crate::support::wait::WAIT_TIMEOUT;
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 /// A caller of one node.
 #[derive(Clone)]
@@ -23,6 +23,10 @@ pub struct Response {
 }
 
 impl Caller {
+    pub fn new(address: &str) -> Self {
+        Self { address: address.to_owned(), headers: Vec::new(), received: Arc::default() }
+    }
+
     /// Returns this caller with a header added or replaced.
     pub fn with(&self, name: &str, value: &str) -> Self {
         let mut caller = self.clone();
@@ -45,7 +49,7 @@ impl Caller {
         request +=
             &format!("content-type: {content_type}\r\ncontent-length: {length}\r\n\r\n{body}");
         let mut stream = TcpStream::connect(&self.address).expect("the node listens");
-        stream.set_read_timeout(Some(Duration::from_secs(30))).expect("the timeout is valid");
+        stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("the timeout is valid");
         stream.write_all(request.as_bytes()).expect("the node reads the request");
         let mut all = String::new();
         stream.read_to_string(&mut all).expect("the node responds");

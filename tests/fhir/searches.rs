@@ -3,6 +3,7 @@
 use super::http::{Caller, items, text, url_of};
 use super::visits::book;
 use super::world::{OTHER_CLINIC, World, now, time_text};
+use crate::support::tokens::claims;
 use serde_json::{Value, json};
 
 const CLINIC: &str = "OCIMB900063";
@@ -65,7 +66,7 @@ pub fn appointments_are_found_sorted_and_included(world: &World) {
 }
 
 fn includes_are_authorised_and_audited(world: &World, citizen: &Caller, person: &str) {
-    let auditor = world.login(&["--for", "auditor:65"]);
+    let auditor = world.login(&claims("auditor:65"));
     let reads = || {
         let events = citizen.all_pages(&format!("AuditEvent?patient={person}"));
         events

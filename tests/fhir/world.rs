@@ -4,12 +4,10 @@ use super::http::{Caller, text};
 use crate::support::Cluster;
 use crate::support::program::root;
 use crate::support::secrets::TestPerson;
-use auth::BuiltInIssuer;
+use crate::support::tokens::{citizen_claims, claims, staff_claims, token, write_callers_file};
+use auth::TokenClaims;
 use serde_json::{Value, json};
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex};
 
 pub const CURP: &str = "urn:oid:2.16.840.1.113883.4.629";
 pub const CLUES: &str = "urn:oid:2.16.840.1.113883.4.631";
@@ -31,25 +29,27 @@ pub const SLOTS: usize = 6;
 
 pub struct World {
     pub cluster: Cluster,
-    /// The file with the token issuer's secret key.
-    pub issuer: PathBuf,
-    pub received: Arc<Mutex<Vec<String>>>,
     pub operator: Caller,
 }
 
 impl World {
-    /// Starts three nodes. Only the first publishes slots.
+    /// Starts one node.
     pub async fn start() -> Self {
-        Self::start_configured(Cluster::configure().await).await
+        Self::start_configured(Cluster::configure_one_node().await).await
+    }
+
+    /// Starts three nodes. Only the first publishes slots.
+    pub async fn start_replicated() -> Self {
+        let cluster = Cluster::configure().await;
+        cluster.slow_down_elections(6);
+        Self::start_configured(cluster).await
     }
 
     /// Like [`World::start`], for a cluster whose settings a test has changed.
     pub async fn start_configured(mut cluster: Cluster) -> Self {
-        cluster.slow_down_elections(2);
-        let issuer = write_configuration(&cluster);
-        cluster.start_nodes().await;
-        cluster.cli(&["cluster", "init", "--author", "operator:1"]).await.expect_success();
-        cluster.wait_until_ready().await;
+        write_configuration(&cluster);
+        cluster.bootstrap().await;
+
         // Apply the default policy as it is once all its dates have passed.
         let policy = fs::read_to_string(root().join("crates/input/src/policy/shipped.toml"));
         let policy =
@@ -60,37 +60,29 @@ impl World {
         fs::write(&file, policy).expect("the directory is writable");
         let file = file.to_str().expect("the path is UTF-8");
         cluster.cli(&["policy", "put", file, "--author", "operator:1"]).await.expect_success();
-        let received = Arc::default();
-        let headers = vec![("accept-language".to_owned(), "en".to_owned())];
-        let address = cluster.nodes[0].address.clone();
-        let operator = Caller { address, headers, received: Arc::clone(&received) };
-        let mut world = Self { cluster, issuer, received, operator };
-        world.operator = world.login(&["--for", "operator:1"]);
+
+        let operator = Caller::new(&cluster.nodes[0].address).with("accept-language", "en");
+        let mut world = Self { cluster, operator };
+        world.operator = world.login(&claims("operator:1"));
         world.import_catalogue();
         world
     }
 
-    /// Returns a token; `subject` has options of `cupo token issue`.
-    pub fn token(&self, subject: &[&str]) -> String {
-        let mut command = crate::support::program::cupo(&["token", "issue", "--keys"]);
-        command.arg(&self.issuer).args(subject);
-        crate::support::program::run(command).expect_success().trim().to_owned()
-    }
-
-    pub fn login(&self, subject: &[&str]) -> Caller {
-        self.operator.with("authorization", &format!("Bearer {}", self.token(subject)))
+    /// Returns a caller who has a token with these claims.
+    pub fn login(&self, claims: &TokenClaims) -> Caller {
+        self.operator.with("authorization", &format!("Bearer {}", token(&self.cluster, claims)))
     }
 
     /// Returns a member of a facility's staff, such as `desk:1`.
     pub fn staff(&self, login: &str, facility: &str) -> Caller {
-        self.login(&["--for", login, "--facility", facility])
+        self.login(&staff_claims(login, facility))
     }
 
     /// Registers a sample person, and returns their person ID and their login.
     pub fn citizen(&self, number: usize) -> (String, Caller) {
         let person = json!({ "person": { "curp": TestPerson::new(number).curp } });
         let id = text(&self.operator.post("/v1/people", &person).ok()["number"]).to_owned();
-        let caller = self.login(&["--for", &format!("citizen:{number}"), "--person", &id]);
+        let caller = self.login(&citizen_claims(number, &id));
         (id, caller)
     }
 
@@ -181,28 +173,12 @@ impl World {
     }
 }
 
-/// Adds identity keys, a token issuer and the FHIR settings. Returns the issuer's key file.
-fn write_configuration(cluster: &Cluster) -> PathBuf {
-    let write = |name: &str, text: &str| {
-        let path = cluster.directory().join(name);
-        fs::write(&path, text).expect("the directory is writable");
-        fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).expect("the file exists");
-        path
-    };
-    let issuer = BuiltInIssuer::generate("three").expect("a key can be generated");
-    let name = issuer.name();
-    let keys = write("keys.json", &issuer.public_keys());
-    let callers =
-        format!("trust_loopback = true\n[[issuer]]\nissuer = {name:?}\nkeys = {keys:?}\n");
-    let callers = write("callers.toml", &callers);
-    let secret = "0f1e2d3c4b5a69788796a5b4c3d2e1f000112233445566778899aabbccddeeff";
-    let identity = write(
-        "identity.toml",
-        &format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n"),
-    );
+/// Adds a token issuer and the FHIR settings.
+fn write_configuration(cluster: &Cluster) {
+    let callers = write_callers_file(cluster.directory());
     for node in &cluster.nodes {
         let mut text = fs::read_to_string(&node.config).expect("the node's configuration exists");
-        text += &format!("identity_keys = {identity:?}\ncallers = {callers:?}\n");
+        text += &format!("callers = {callers:?}\n");
         text += "log = \"info,gateway=debug,fhir=debug\"\n";
         if node.id == 1 {
             text +=
@@ -210,7 +186,6 @@ fn write_configuration(cluster: &Cluster) -> PathBuf {
         }
         fs::write(&node.config, text).expect("the file is writable");
     }
-    write("issuer.toml", &issuer.to_text())
 }
 
 /// Returns the seconds since 1970.

@@ -89,7 +89,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
         "calendar geography identity ledger notifications replica router store synthetic workers",
         "openraft sled tonic chrono",
     ),
-    ("tests", "auth identity wire", "openraft sled"),
+    ("tests", "auth identity ledger wire", "openraft sled"),
     ("fuzz", "agent calendar input ledger replica store wire", "openraft sled tokio"),
 ];
 

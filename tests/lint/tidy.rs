@@ -16,7 +16,7 @@ const LIB_LINES_MAX: usize = 80;
 const BANNED_PATTERNS: [(&str, &str); 6] = [
     (concat!("TO", "DO"), "do it, or open an issue"),
     (concat!("FIX", "ME"), "fix it"),
-    (concat!("\"SKIP", "PED"), "a test that returns early counts as passed; see tests/run.sh"),
+    (concat!("\"SKIP", "PED"), "a test that returns early counts as passed; see tests/README.md"),
     (concat!("should_", "panic"), "assert the result that the caller gets"),
     (concat!("mod ut", "ils"), "name the module after its subject"),
     (concat!("mod com", "mon"), "name the module after its subject"),
@@ -36,12 +36,15 @@ fn sources_follow_conventions() {
     assert!(found.is_empty(), "\n{found}");
 }
 
-/// `tests/run.sh` runs ignored tests by the requirement named in `#[ignore = "needs ..."]`, so a
-/// test with an unknown requirement would never run.
+/// An ignored test names its suite, as in `#[ignore = "suite: browser"]`. It would never run if no
+/// CI script ran that suite.
 #[test]
-fn ignored_tests_name_a_requirement_known_to_the_runner() {
-    let runner =
-        std::fs::read_to_string(root().join("tests/run.sh")).expect("tests/run.sh is readable");
+fn ignored_tests_name_a_suite_that_ci_runs() {
+    let read = |name| std::fs::read_to_string(root().join(name)).expect("the script is readable");
+    let scripts = [".ci/run", ".ci/nightly"].map(read).concat();
+    let calls = scripts.split("run_suite ").skip(1);
+    let suites: Vec<_> = calls.filter_map(|call| call.split([' ', ';', '\n']).next()).collect();
+
     for path in sources().iter().filter(|path| !path.ends_with("tests/lint/tidy.rs")) {
         let text = std::fs::read_to_string(path).expect("a source file is UTF-8 text");
         let attributes = text.lines().map(str::trim).filter(|line| line.starts_with("#["));
@@ -50,9 +53,10 @@ fn ignored_tests_name_a_requirement_known_to_the_runner() {
                 || line.starts_with("#[cfg_attr") && line.contains("ignore")
         };
         for line in attributes.filter(ignores) {
-            let need = line.strip_prefix("#[ignore = \"needs ").and_then(|n| n.strip_suffix("\"]"));
-            let known = need.is_some_and(|need| runner.contains(&format!("'{need}')")));
-            assert!(known, "{}: {line}: name a requirement of tests/run.sh", path.display());
+            let suite =
+                line.strip_prefix("#[ignore = \"suite: ").and_then(|n| n.strip_suffix("\"]"));
+            let known = suite.is_some_and(|suite| suites.contains(&suite));
+            assert!(known, "{}: {line}: name a suite that CI runs", path.display());
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::support::machine::reserve_core;
 use crate::support::program::{cupo, isolated_command, root, run};
 
 #[tokio::test]
-#[ignore = "needs Python and Node.js"]
+#[ignore = "suite: integrations"]
 async fn example_apps_book_once_through_a_failover() {
     let _permit = reserve_core().await;
     let mut command = isolated_command(&root().join("tests/interop/examples/check.py"));

@@ -1,7 +1,8 @@
 //! Runs the commands shown in the manuals and checks that they work as documented.
 
 use crate::support::machine::reserve_core;
-use crate::support::program::{CommandOutput, cupo, root};
+use crate::support::program::{CommandOutput, cupo, root, send_signal};
+use rustix::process::Signal;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -93,7 +94,7 @@ impl Demo {
     /// Starts the demo and waits until it prints its instructions.
     fn start(data: &Path) -> Self {
         let mut demo = cupo(&["--lang", "en", "demo", "--facilities", "128", "--rate", "1"]);
-        demo.args(["--no-sample-cases", "--for", "300s", "--data"]).arg(data);
+        demo.args(["--no-sample-cases", "--for", "3600s", "--data"]).arg(data);
         demo.stdout(Stdio::piped());
         let mut child = demo.spawn().expect("the binary starts");
         let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).lines();
@@ -107,12 +108,13 @@ impl Demo {
 
 impl Drop for Demo {
     fn drop(&mut self) {
-        drop(Command::new("kill").arg(self.0.id().to_string()).status());
+        send_signal(&self.0, Signal::TERM);
         drop(self.0.wait());
     }
 }
 
 #[tokio::test]
+#[ignore = "suite: tutorial"]
 async fn tutorial_commands_succeed() {
     let count = run_pages(&["crates/cupo/docs/tutorial.md".to_owned()]).await;
     assert!(count > 10, "only {count} commands were found");
@@ -121,6 +123,7 @@ async fn tutorial_commands_succeed() {
 /// Runs the guides in the order of the manual's index, because later guides use records that
 /// earlier ones create.
 #[tokio::test]
+#[ignore = "suite: manuals"]
 async fn guide_commands_succeed() {
     let index = std::fs::read_to_string(root().join("crates/cupo/README.md")).expect("an index");
     let names = index.split("](docs/guides/").skip(1).filter_map(|rest| rest.split(')').next());
@@ -184,12 +187,13 @@ fn code_blocks(manual: &str, language: &str) -> Vec<String> {
 }
 
 #[tokio::test]
+#[ignore = "suite: manuals"]
 async fn the_shell_example_finds_a_place_and_books_it() {
     assert_examples_book(&[("sh", "bash", &["-c"])]).await;
 }
 
 #[tokio::test]
-#[ignore = "needs Python and Node.js"]
+#[ignore = "suite: integrations"]
 async fn the_python_and_javascript_examples_find_a_place_and_book_it() {
     let javascript = ["--input-type=module", "--eval"];
     assert_examples_book(&[("python", "python3", &["-c"]), ("js", "node", &javascript)]).await;

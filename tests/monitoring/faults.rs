@@ -8,6 +8,7 @@ use super::prometheus::Prometheus;
 use crate::support::client::request_id;
 use crate::support::country::{WARD_SERVICE, put_institution};
 use crate::support::{Cluster, SyntheticCountry, error_reason};
+use rustix::process::Signal;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
@@ -57,11 +58,11 @@ impl MonitoredCluster {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Prometheus and permission to mount"]
+#[ignore = "suite: system-faults"]
 async fn monitoring_detects_each_of_nine_faults() {
     let mut cluster = monitored_cluster::configure().await;
     let backups = configure_backups(&cluster);
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let mut operator = MonitoredCluster { prometheus: Prometheus::start(&cluster), cluster };
     // The first four faults leave the cluster working, so they are injected together.
     issue_certificate(&operator.cluster, 0, 7);
@@ -92,10 +93,10 @@ async fn monitoring_detects_each_of_nine_faults() {
     operator.find("CupoBackupFailing", Some(leader)).await;
     operator.wait_for_log_line(leader, &["backup: upload failed"]).await;
 
-    operator.cluster.nodes[2].signal("STOP");
+    operator.cluster.nodes[2].signal(Signal::STOP);
     let (hung_cause, _) = operator.find("CupoNodeDown", Some(2)).await;
     operator.wait_for_log_line(0, &["peer unreachable", "peer=3"]).await;
-    operator.cluster.nodes[2].signal("CONT");
+    operator.cluster.nodes[2].signal(Signal::CONT);
 
     move_to_full_disk(&mut operator.cluster, 2);
     operator.find("CupoDiskFull", Some(2)).await;

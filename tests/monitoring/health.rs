@@ -1,7 +1,7 @@
 //! `cupo cluster health`, the operator's page and the monitoring endpoints.
 
 use super::monitored_cluster::{self, eventually, health, http_request, spare_address};
-use crate::support::tokens::token;
+use crate::support::tokens::{claims, staff_claims, token};
 use serde_json::Value;
 
 /// The health conditions that may appear because of the machine that runs the tests, regardless of
@@ -27,8 +27,8 @@ async fn new_cluster_is_healthy_until_a_node_dies() {
 
     let api = cluster.nodes[0].address.clone();
     let listener = spare_address(&cluster, 0);
-    let operator = token(&cluster, "operator:1");
-    let desk = token(&cluster, "desk:17 --facility OCIMB000011 --institution IMB");
+    let operator = token(&cluster, &claims("operator:1"));
+    let desk = token(&cluster, &staff_claims("desk:17", "OCIMB000011"));
     // A caller behind a proxy is not trusted as localhost.
     let remote = "x-forwarded-for: 192.0.2.1\r\n";
     let signed_in = |token| format!("{remote}authorization: Bearer {token}\r\n");

@@ -20,7 +20,7 @@ pub const IN_FLIGHT_CALLS_MAX: usize = 8;
 /// Starts a cluster as [`configure`] describes it.
 pub async fn start() -> Cluster {
     let mut cluster = configure().await;
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     cluster
 }
 

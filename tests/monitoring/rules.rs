@@ -16,7 +16,7 @@ fn promtool(arguments: &str) -> Command {
 }
 
 #[test]
-#[ignore = "needs Prometheus"]
+#[ignore = "suite: integrations"]
 fn configuration_and_rules_pass_promtool() {
     for arguments in ["check config prometheus.yml", "test rules alerts.test.yml"] {
         run(promtool(arguments)).expect_success();
@@ -34,7 +34,7 @@ fn dashboard_queries() -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Prometheus"]
+#[ignore = "suite: integrations"]
 async fn dead_node_fires_its_alert_and_every_dashboard_query_has_data() {
     let mut cluster = monitored_cluster::start().await;
     let prometheus = Prometheus::start(&cluster);

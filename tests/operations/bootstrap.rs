@@ -9,7 +9,7 @@ const OPERATOR_ARGS: [&str; 2] = ["--author", "operator:1"];
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn interrupted_bootstrap_resumes_with_a_policy() {
     // The servers have formed a cluster, but no policy has been installed.
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let show = ["policy", "show"];
     assert_eq!(cluster.cli(&show).await.code, Some(3), "there is no policy yet");
 

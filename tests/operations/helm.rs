@@ -3,7 +3,7 @@
 use crate::support::program::{cupo, isolated_command, root, run};
 
 #[test]
-#[ignore = "needs Helm"]
+#[ignore = "suite: integrations"]
 fn chart_renders_and_takes_its_secrets_from_setup() {
     let mut script = isolated_command(&root().join("tests/deploy/chart.sh"));
     script.arg(cupo(&[]).get_program());

@@ -59,7 +59,7 @@ async fn start_cluster_with_key_files() -> Cluster {
     let mut cluster = Cluster::configure().await;
     (0..3).for_each(|index| install_initial_keys(&cluster, index));
     write_keys(&operator_key_file(&cluster), INITIAL_KEY_FILE_TEXT, 0o600);
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     cluster
 }
 

@@ -23,7 +23,7 @@ async fn wait_for_line(node: &Node, offset: usize, text: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn quorum_loss_logs_few_lines_and_debug_bundle_still_works() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     // A leader that is replaced at once may never log its election.
     let mut survivor = 0;
     wait_until("the leader logs its election", async || {
@@ -91,7 +91,7 @@ async fn log_level_changes_at_run_time_and_json_logs_identify_requests() {
         let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
         fs::write(&node.config, format!("log_format = \"json\"\n{text}")).expect("it is writable");
     }
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let log_level = async |args: &[&str]| {
         cluster.cli(&[&["debug", "log-level", "-o", "json"], args].concat()).await
     };

@@ -16,10 +16,11 @@ use wire::v1::{ErrorReason, GetStatusRequest, WatchRequest};
 const PAUSE_BETWEEN_PATIENTS: Duration = Duration::from_millis(40);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn maintenance_under_load_loses_no_booking() {
     let mut cluster = Cluster::configure_alone().await;
     cluster.slow_down_elections(3);
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let too_early = run_cluster_command(&cluster, "drain --node 1").await;
     assert_eq!(too_early.stderr_field("reason"), Some("UPGRADE_UNFINISHED"), "{}", too_early.err);
     run_cluster_command(&cluster, "upgrade").await.expect_success();

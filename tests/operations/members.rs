@@ -14,8 +14,9 @@ use tokio::task::JoinSet;
 const RETAINED_ENTRIES: u64 = 2_000;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn replacement_node_catches_up_from_a_checkpoint() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let load = Load::start(&desk, 2, 5);
@@ -63,7 +64,7 @@ async fn replacement_node_catches_up_from_a_checkpoint() {
 /// ID.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
     let wiped = (cluster.leader().await + 1) % 3;
     cluster.nodes[wiped].kill();

@@ -3,6 +3,7 @@
 use super::settings::{edit, start_load, wait_until};
 use crate::support::node::Node;
 use crate::support::{Cluster, check_final_state};
+use rustix::process::Signal;
 use serde_json::json;
 use std::fs;
 use std::io::Write;
@@ -20,7 +21,7 @@ async fn wait_for_log(node: &Node, text: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reload_under_load_applies_everything_or_nothing() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let (desk, load) = start_load(&cluster).await;
     append(&cluster.nodes[0], "log = \"warn,node=debug\"\nstop_seconds = 11\n");
     append(&cluster.nodes[1], "log = \"warn\"\nstop_secnds = 11\n");
@@ -28,7 +29,7 @@ async fn reload_under_load_applies_everything_or_nothing() {
     let rejected = cluster.cli(&["settings", "reload"]).await;
     assert_eq!(rejected.stderr_field("reason"), Some("SETTINGS_REJECTED"), "{}", rejected.err);
     assert!(rejected.err.contains("node 2") && rejected.err.contains("stop_secnds"));
-    cluster.nodes[1].signal("HUP");
+    cluster.nodes[1].signal(Signal::HUP);
     wait_for_log(&cluster.nodes[1], "reload rejected").await;
     let status = cluster.cli(&["settings", "status"]).await;
     assert!(status.err.contains("node 2 rejected its last reload"), "{}", status.err);
@@ -65,14 +66,14 @@ async fn sighup_does_not_kill_a_starting_node() {
     assert!(Command::new("mkfifo").arg(&pipe).status().is_ok_and(|status| status.success()));
     node.start();
     let mut writer = fs::File::options().write(true).open(&pipe).expect("the node opens the pipe");
-    node.signal("HUP");
+    node.signal(Signal::HUP);
     fs::rename(&file, &pipe).expect("the directory is writable");
     writer.write_all(&text).expect("the node is still reading");
     drop(writer);
 
     let client = cluster.client();
     wait_until("the node to serve", async || client.status(0).await.is_ok()).await;
-    cluster.nodes[0].signal("HUP");
+    cluster.nodes[0].signal(Signal::HUP);
     wait_for_log(&cluster.nodes[0], "settings: reloaded").await;
     cluster.nodes[0].stop().await;
 }
@@ -101,11 +102,11 @@ async fn sighup_reloads_rate_limits_and_callers() {
     wait_until("the rate limit", &is_limited).await;
 
     edit(&node.config, "per_second = 1", "per_second = 1000");
-    node.signal("HUP");
+    node.signal(Signal::HUP);
     wait_for_log(node, "admission.anonymous_commands_per_second").await;
     assert!(!is_limited().await);
     wait_until("a rejection", async || code().await == Code::Unauthenticated).await;
     fs::write(&callers, "trust_loopback = true").expect("the file is writable");
-    node.signal("HUP");
+    node.signal(Signal::HUP);
     wait_until("the new callers file", async || code().await == Code::Ok).await;
 }

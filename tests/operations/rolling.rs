@@ -10,7 +10,7 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 async fn rolling_restart_under_load_rejects_no_request() {
     let mut cluster = Cluster::start_alone().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE);
+    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE).with_registration();
     let load = Load::start(&desk, 4, 7);
     // Restart the leader last, so that leadership changes as late and as rarely as possible.
     let leader = cluster.leader().await;
@@ -46,7 +46,7 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, index: usize) {
     for other in [(index + 1) % 3, (index + 2) % 3] {
         let client = Client::new([cluster.nodes[other].address.as_str()].into_iter());
         let country = SyntheticCountry::clone(&desk.country);
-        let pinned_desk = Desk::new(client, country, REQUEST_DEADLINE);
+        let pinned_desk = Desk::new(client, country, REQUEST_DEADLINE).with_registration();
         let load = Load::start(&pinned_desk, 4, other as u64);
         pinned_clients.push((other, pinned_desk, load));
     }
@@ -54,10 +54,9 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, index: usize) {
         pinned_desk.wait_for_grants_above(0).await;
     }
     cluster.nodes[index].stop().await;
-    tokio::time::sleep(Duration::from_millis(300)).await;
+    desk.wait_for_grants_above(desk.history.granted_count() + 10).await;
     cluster.nodes[index].start();
     cluster.wait_until_ready().await;
-    tokio::time::sleep(Duration::from_millis(300)).await;
     for (other, pinned_desk, load) in pinned_clients {
         pinned_desk.wait_for_grants_above(pinned_desk.history.granted_count() + 10).await;
         load.stop().await;

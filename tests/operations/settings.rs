@@ -83,7 +83,7 @@ const PEER_PORT_EDIT: (&str, &str) = ("peer_port_offset = 100", "peer_port_offse
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn shared_settings_change_node_by_node_under_load() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let (desk, load) = start_load(&cluster).await;
     let change = [SLOWER_TIMING_EDIT, PEER_PORT_EDIT, (r#"["MX"]"#, r#"["CL", "MX"]"#)];
 
@@ -132,7 +132,7 @@ async fn shared_settings_change_node_by_node_under_load() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unsafe_change_is_rejected_before_any_node_changes() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let _taken = TcpListener::bind(("127.0.0.1", cluster.peer_port(2) + 4)).expect("a free port");
     let far = [("= 400", "= 4000"), ("= 300", "= 3000"), ("seconds = 100", "seconds = 1000")];
     let rows: [(&[_], _); 5] = [
@@ -159,7 +159,7 @@ async fn unsafe_change_is_rejected_before_any_node_changes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn shared_settings_change_after_all_nodes_adopt_them() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
     let place = country.slots().next().expect("the country has slots");
     let booked = cluster.cli(&["booking", "create", place, "-o", "json"]).await.json();

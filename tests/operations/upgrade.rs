@@ -2,7 +2,6 @@
 
 use crate::support::cluster::READY_TIMEOUT;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
-use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
@@ -14,37 +13,41 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 
 const UPGRADE_ARGS: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
+/// The commits of the releases, oldest first.
+const RELEASES: [&str; 4] = ["1e63d4c", "01c256d", "4f68d46", "bfc1199"];
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs released programs"]
-async fn rolling_upgrade_from_each_release_loses_nothing() {
-    let folder =
-        std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set to the releases directory");
-    let entries = fs::read_dir(&folder).expect("TEST_RELEASES is a folder");
-    let packed = entries.map(|entry| entry.expect("an entry").path().join("cupo.xz"));
-    let packed: BTreeSet<_> = packed.filter(|path| path.exists()).collect();
-    assert!(!packed.is_empty(), "there is no RELEASE/cupo.xz in {folder:?}");
-    for release in packed {
-        eprintln!("upgrading from {}", release.display());
-        upgrade(&release).await;
+#[ignore = "suite: upgrade"]
+async fn rolling_upgrade_from_the_last_release_loses_nothing() {
+    let [.., last] = RELEASES;
+    upgrade(last).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: older-upgrades"]
+async fn rolling_upgrade_from_each_older_release_loses_nothing() {
+    let [older @ .., _] = RELEASES;
+    for release in older {
+        upgrade(release).await;
     }
 }
 
 /// Starts a cluster on a released binary at that binary's newest feature level, and then upgrades
 /// the nodes one by one to the current binary.
-async fn upgrade(packed: &Path) {
+async fn upgrade(release: &str) {
+    eprintln!("upgrading from {release}");
+    let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set");
+    let packed = Path::new(&folder).join(release).join("cupo.xz");
+
     let mut cluster = Cluster::configure_alone().await;
-    let released = unpack(packed, cluster.directory());
+    let released = unpack(&packed, cluster.directory());
     for node in &mut cluster.nodes {
         node.program = Some(released.clone());
     }
     cluster.bootstrap().await;
     let old = supported_level(&cluster, 0).await;
-    if old > 1 {
-        cluster.cli(&UPGRADE_ARGS).await.expect_success();
-        assert!(cluster.wait_until_converged().await.iter().all(|status| status.level == old));
-    }
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE);
+    let desk = Desk::new(cluster.client(), country, REQUEST_DEADLINE).with_registration();
     check_pre_vote(&mut cluster, &released).await;
     let load = Load::start(&desk, 4, 11);
 

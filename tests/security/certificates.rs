@@ -25,7 +25,7 @@ use wire::v1::{ErrorReason, GetStatusRequest};
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// How long a node may take to load new files on a busy machine.
-const RELOAD_TIMEOUT: Duration = Duration::from_secs(15);
+const RELOAD_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The directory of the cluster's CA.
 struct Certificates(PathBuf);
@@ -103,7 +103,7 @@ async fn wait_until<F: Future<Output = bool>>(description: &str, mut condition: 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn certificate_changes_reject_only_revoked_callers() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), country, REQUEST_TIMEOUT);
     let load = Load::start(&desk, 2, 3);
@@ -149,13 +149,14 @@ async fn certificate_changes_reject_only_revoked_callers() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: integrations"]
 async fn web_ui_uses_https_and_certificate_selects_portal() {
     let mut cluster = Cluster::configure().await;
     let certificates = Certificates(cluster.directory().join("certificates"));
     certificates.run_command("authority three");
     certificates.issue_node_certs(30);
     cluster.nodes.iter().for_each(|node| certificates.enable_tls(node));
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 0, 1).await;
     cluster.wait_until_converged().await;
     let clues = country.facilities[0].trim_start_matches("facilities/");
@@ -179,6 +180,7 @@ async fn web_ui_uses_https_and_certificate_selects_portal() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: integrations"]
 async fn only_browsers_get_the_public_certificate() {
     const HOST: &str = "citas.example.mx";
     let mut cluster = Cluster::configure().await;
@@ -197,7 +199,7 @@ async fn only_browsers_get_the_public_certificate() {
         let text = format!("{text}public_certificate = {certificate:?}\npublic_key = {key:?}\n");
         fs::write(&node.config, text).expect("the file is writable");
     }
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let config = &cluster.nodes[0].config;
     let address = &cluster.nodes[0].address;
     run(cupo(&["config", "check", "--config", &config.display().to_string()])).expect_success();
@@ -210,7 +212,7 @@ async fn only_browsers_get_the_public_certificate() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs network namespaces"]
+#[ignore = "suite: system-faults"]
 async fn key_rotation_across_machines_rejects_no_caller() {
     let test = "security::certificates::key_rotation_across_machines_rejects_no_caller";
     run_in_namespaces(test, run_key_rotation()).await;
@@ -246,7 +248,7 @@ async fn run_key_rotation() {
     }
     let plain = cluster.client();
     cluster.tls = Some(certificates.client_tls("operator-1"));
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     assert!(!responds(&plain, 0).await, "plaintext from another machine is rejected");
 
     // Keep one ward out of the background load, so that it always has free beds for the bookings

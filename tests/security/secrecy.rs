@@ -58,7 +58,7 @@ fn person_reference(person: Named) -> Option<v1::PersonReference> {
 async fn no_file_or_response_contains_a_personal_identifier() {
     let mut cluster = Cluster::configure().await;
     configure_identity_keys(&cluster, LOG_FILTER);
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
     let client = cluster.client();
     let country = SyntheticCountry::create(&client, 0, 1).await;
     let subjects: Vec<TestPerson> = (0..PEOPLE_COUNT).map(TestPerson::new).collect();
@@ -125,7 +125,7 @@ async fn no_log_or_bundle_contains_a_token_or_a_key() {
         fs::write(&node.config, format!("callers = {callers:?}\n{text}"))
             .expect("the file is writable");
     }
-    cluster.bootstrap().await;
+    cluster.bootstrap_without_policy().await;
 
     let changed = format!("{}x", &good[..good.len() - 1]);
     let tokens = [good, foreign, changed, "x".repeat(60)];

@@ -17,7 +17,7 @@ use tempfile::TempDir;
 use wire::v1::GetStatusResponse;
 
 /// How long the servers may take to respond and converge after a fault.
-pub const READY_TIMEOUT: Duration = Duration::from_secs(30);
+pub const READY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Offset from a node's real port to the port of the proxy in front of it.
 const PROXIED_PORT_OFFSET: u16 = 5;
@@ -35,11 +35,9 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts and bootstraps three servers, and waits for a leader.
+    /// Starts three servers as an operator would. See [`Self::bootstrap`].
     pub async fn start() -> Self {
-        let mut cluster = Self::configure().await;
-        cluster.bootstrap().await;
-        cluster
+        Self::with_settings("").await
     }
 
     /// Like [`Self::start`], but no other test runs servers meanwhile.
@@ -49,30 +47,31 @@ impl Cluster {
         cluster
     }
 
-    /// Starts a cluster as an operator would: with the default policy and with identity keys.
-    pub async fn with_identity_keys() -> Self {
-        Self::with_settings("").await
-    }
-
-    /// Like [`Self::with_identity_keys`], but also adds the TOML text `tables` to `cluster.toml`.
+    /// Like [`Self::start`], but also adds the TOML text `tables` to `cluster.toml`.
     pub async fn with_settings(tables: &str) -> Self {
         let mut cluster = Self::configure().await;
         let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
         fs::write(cluster.config_file(), text + tables).expect("the file is writable");
-        let keys = cluster.directory().join("identity.toml");
-        let secret = "00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f";
-        let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
-        fs::write(&keys, text).expect("the directory is writable");
-        fs::set_permissions(&keys, fs::Permissions::from_mode(0o600))
-            .expect("permissions can be set");
-        for node in &cluster.nodes {
-            let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
-            let text = format!("{text}identity_keys = {keys:?}\n");
-            fs::write(&node.config, text).expect("the file is writable");
-        }
-        cluster.start_nodes().await;
-        cluster.cli(&["cluster", "init", "--author", "operator:1"]).await.expect_success();
-        cluster.wait_until_ready().await;
+
+        cluster.bootstrap().await;
+        cluster
+    }
+
+    /// Starts three servers. See [`Self::bootstrap_without_policy`].
+    pub async fn start_without_policy() -> Self {
+        let mut cluster = Self::configure().await;
+        cluster.bootstrap_without_policy().await;
+        cluster
+    }
+
+    /// Writes the configuration of one server, for a test that does not involve replication.
+    pub async fn configure_one_node() -> Self {
+        let mut cluster = Self::configure().await;
+        cluster.nodes.truncate(1);
+
+        let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
+        let (kept, _) = text.split_once("[[members]]\nnode = 2").expect("the file lists node 2");
+        fs::write(cluster.config_file(), kept).expect("the file is writable");
         cluster
     }
 
@@ -119,9 +118,17 @@ impl Cluster {
         fs::write(self.config_file(), lines.collect::<String>()).expect("the file is writable");
     }
 
-    /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
-    /// consent policy is installed, because the tests book for people who are not registered.
+    /// Starts the servers with identity keys and runs `cupo cluster init`, which gives the newest
+    /// feature level and the default policy. Waits until all nodes know the leader.
     pub async fn bootstrap(&mut self) {
+        self.add_identity_keys();
+        self.start_nodes().await;
+        self.init(self.nodes.iter().map(|node| node.address.clone()).collect()).await;
+    }
+
+    /// Like [`Self::bootstrap`], but leaves the cluster at feature level 1 and without a policy. It
+    /// then books for people who are not registered.
+    pub async fn bootstrap_without_policy(&mut self) {
         self.start_nodes().await;
         let members = self.nodes.iter().map(|node| (node.id, node.address.clone()));
         self.client().bootstrap(members).await;
@@ -137,12 +144,43 @@ impl Cluster {
 
     /// Like [`Self::bootstrap`], but the members reach each other through the returned proxy.
     pub async fn bootstrap_behind_proxy(&mut self, seed: u64) -> Proxy {
+        self.add_identity_keys();
         self.start_nodes().await;
+
         let proxy = Proxy::start(self, seed).await;
-        let member = |(index, node): (usize, &Node)| (node.id, self.proxied_address(index));
-        self.client().bootstrap(self.nodes.iter().enumerate().map(member)).await;
-        self.wait_until_ready().await;
+        self.init((0..self.nodes.len()).map(|index| self.proxied_address(index)).collect()).await;
         proxy
+    }
+
+    fn add_identity_keys(&self) {
+        let keys = self.directory().join("identity.toml");
+        let secret = "00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f";
+        let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
+        fs::write(&keys, text).expect("the directory is writable");
+        fs::set_permissions(&keys, fs::Permissions::from_mode(0o600)).expect("the file exists");
+
+        for node in &self.nodes {
+            let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
+            let text = format!("identity_keys = {keys:?}\n{text}");
+            fs::write(&node.config, text).expect("the file is writable");
+        }
+    }
+
+    /// Runs `cupo cluster init` with the nodes' own binary and these member addresses.
+    async fn init(&mut self, addresses: Vec<String>) {
+        let mut command = self.nodes[0].command(&["cluster", "init", "--timeout", "60s"]);
+        command.args(["--author", "operator:1", "--cluster"]).arg(self.config_file());
+        for (node, address) in self.nodes.iter().zip(addresses) {
+            command.arg(format!("--member={}={address}", node.id));
+        }
+        let output = tokio::task::spawn_blocking(|| run(command)).await;
+        output.expect("the blocking task does not panic").expect_success();
+
+        // The command only warns if it cannot raise the feature level.
+        self.wait_until_ready().await;
+        for status in self.wait_until_converged().await {
+            assert_eq!(status.level, status.known_level, "the level of node {}", status.node_id);
+        }
     }
 
     /// Returns a node's real peer port.

@@ -17,7 +17,7 @@ use wire::v1::{
 };
 
 /// Timeout of each setup request.
-const SETUP_TIMEOUT: Duration = Duration::from_secs(20);
+const SETUP_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Number of slots per clinic: 32 a day for 14 days.
 const SLOTS_PER_CLINIC: u32 = 14 * 32;

@@ -2,8 +2,9 @@
 
 use super::client::{Client, error_reason, request_id};
 use super::country::{SyntheticCountry, random_person};
+use super::machine::unique_number;
 use super::observer::{History, Outcome, live_commitments};
-use super::wait::wait_until;
+use super::wait::{WAIT_TIMEOUT, wait_until};
 use bytes::Bytes;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -13,10 +14,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tonic::Status;
+use wire::names::last_segment;
 use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{
-    BookRequest, CancelBookingRequest, CommitmentStatus, ConfirmHoldRequest, CreateHoldRequest,
-    ErrorReason, GrantResponse, Leg, Place, ReleaseHoldRequest, place,
+    Author, BookRequest, CancelBookingRequest, CommitmentStatus, ConfirmHoldRequest,
+    CreateHoldRequest, ErrorReason, GrantResponse, Leg, PersonReference, Place,
+    RegisterPersonRequest, ReleaseHoldRequest, Role, Standing, TemporaryIdentifier,
+    person_reference, place,
 };
 
 /// Hold duration in seconds: the minimum allowed, so that abandoned holds expire during the test.
@@ -43,6 +48,8 @@ pub struct Desk {
     pub history: Arc<History>,
     /// How long one request is retried.
     pub retry_timeout: Duration,
+    /// Whether the desk registers each person before it books for them.
+    pub registers_people: bool,
 }
 
 /// Background load: simulated desks that keep booking until they are stopped.
@@ -89,7 +96,53 @@ impl Desk {
     pub fn new(client: Client, country: SyntheticCountry, retry_timeout: Duration) -> Self {
         let client = Arc::new(client);
         let country = Arc::new(country);
-        Self { client, country, history: Arc::default(), retry_timeout }
+        Self { client, country, history: Arc::default(), retry_timeout, registers_people: false }
+    }
+
+    /// Makes the desk register each person before it books for them, as a policy requires.
+    pub fn with_registration(self) -> Self {
+        Self { registers_people: true, ..self }
+    }
+
+    /// Returns the ID of a person who has no bookings.
+    pub async fn new_person(&self) -> Bytes {
+        if !self.registers_people {
+            return random_person();
+        }
+
+        let identifier = TemporaryIdentifier {
+            kind: Standing::Foreigner.into(),
+            clues: last_segment(&self.country.facilities[0]).to_owned(),
+            label: format!("SAMPLE-{}", unique_number()),
+        };
+        let person = Some(person_reference::Person::Temporary(identifier));
+        let request = RegisterPersonRequest {
+            person: Some(PersonReference { person, ..Default::default() }),
+            author: Some(Author { principal: 1, role: Role::Operator.into() }),
+            ..Default::default()
+        };
+
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
+        let register = |channel, request| async move {
+            PeopleServiceClient::new(channel).register_person(request).await
+        };
+        let started = Instant::now();
+        loop {
+            let request = RegisterPersonRequest { request_id: request_id(), ..request.clone() };
+            let call = self.client.call_with_retry(
+                request,
+                self.retry_timeout,
+                on_transient_error,
+                register,
+            );
+            match call.await {
+                // A fault delayed the request past its deadline, so it needs a new request ID.
+                Err(status) if error_reason(&status) == Some(ErrorReason::TooLate) => {
+                    assert!(started.elapsed() < WAIT_TIMEOUT, "{status:?}");
+                }
+                response => return response.expect("the person is registered").number,
+            }
+        }
     }
 
     /// Waits until the background load has been granted more than `count` places in total.
@@ -115,7 +168,7 @@ impl Desk {
     /// Runs one random booking workflow for a new person and records its outcome.
     pub async fn serve_patient(&self, rng: &mut StdRng) {
         let items = self.random_items(rng);
-        let person = random_person();
+        let person = self.new_person().await;
         let roll = rng.random_range(0..100);
         self.history.record(&person, Outcome::Unknown);
         let started = Instant::now();

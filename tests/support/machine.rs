@@ -16,22 +16,26 @@ pub const PORTS_PER_TEST: u16 = 10;
 /// The ports of test servers: above those of demos, and below the ephemeral range.
 const PORTS: Range<u16> = 20_000..31_000;
 
-static CORE_COUNT: LazyLock<usize> =
-    LazyLock::new(|| std::thread::available_parallelism().map_or(1, NonZero::get));
+/// A cluster under light load waits for about half of the time.
+const CLUSTERS_PER_CORE: usize = 2;
 
-static FREE_CORES: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(*CORE_COUNT));
+static CLUSTERS_MAX: LazyLock<usize> = LazyLock::new(|| {
+    CLUSTERS_PER_CORE * std::thread::available_parallelism().map_or(1, NonZero::get)
+});
 
-/// A test's cores. Dropping it lets other tests start.
+static PERMITS: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(*CLUSTERS_MAX));
+
+/// A test's share of the cores. Dropping it lets other tests start.
 pub type CorePermit = SemaphorePermit<'static>;
 
-/// Waits for a core, which is enough for a cluster under light load.
+/// Waits for a share of a core, which is enough for a cluster under light load.
 pub async fn reserve_core() -> CorePermit {
-    FREE_CORES.acquire().await.expect("the semaphore is never closed")
+    PERMITS.acquire().await.expect("the semaphore is never closed")
 }
 
 /// Waits for all cores, for a test that saturates them or that asserts a latency.
 pub async fn reserve_all_cores() -> CorePermit {
-    FREE_CORES.acquire_many(*CORE_COUNT as u32).await.expect("the semaphore is never closed")
+    PERMITS.acquire_many(*CLUSTERS_MAX as u32).await.expect("the semaphore is never closed")
 }
 
 /// Returns a new number on each call. The sequence starts at a value derived from the process ID,

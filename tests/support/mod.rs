@@ -10,6 +10,7 @@ pub mod country;
 pub mod desk;
 pub mod http2;
 pub mod machine;
+pub mod mail;
 pub mod node;
 pub mod observer;
 pub mod outcome_check;

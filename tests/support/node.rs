@@ -1,13 +1,12 @@
 //! One server: its files, and control over its process.
 
-use super::program::{cupo, isolated_command};
+use super::program::{cupo, isolated_command, send_signal};
+use super::wait::WAIT_TIMEOUT;
+use rustix::process::Signal;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
-
-/// How long a process may take to exit.
-const EXIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// One server of a test cluster. Dropping it kills its process.
 #[derive(Debug)]
@@ -48,21 +47,20 @@ impl Node {
         }
     }
 
+    /// Returns a command for this node's binary.
+    pub fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = self.program.as_deref().map_or_else(|| cupo(&[]), isolated_command);
+        command.args(arguments);
+        command
+    }
+
     /// Starts the process without waiting for it to be ready.
     pub fn start(&mut self) {
         assert!(self.child.is_none(), "node {} is already running", self.id);
         let open = || File::options().create(true).append(true).open(&self.log);
         let out = open().expect("a log");
         let err = open().expect("a log");
-        let args = ["--lang", "en", "server", "run", "--config"];
-        let mut command = match &self.program {
-            Some(program) => {
-                let mut command = isolated_command(program);
-                command.args(args);
-                command
-            }
-            None => cupo(&args),
-        };
+        let mut command = self.command(&["--lang", "en", "server", "run", "--config"]);
         if let [program, args @ ..] = &self.wrapper[..] {
             let mut outer = Command::new(program);
             outer.args(args);
@@ -87,7 +85,7 @@ impl Node {
 
     /// Sends `SIGTERM` and waits for a successful exit.
     pub async fn stop(&mut self) -> ExitStatus {
-        self.signal("TERM");
+        self.signal(Signal::TERM);
         let status = self.wait_for_exit().await;
         assert!(status.success(), "node {} stopped with {status}", self.id);
         status
@@ -96,7 +94,7 @@ impl Node {
     /// Waits for the process to exit.
     pub async fn wait_for_exit(&mut self) -> ExitStatus {
         let child = self.child.as_mut().expect("the node is running");
-        let deadline = Instant::now() + EXIT_TIMEOUT;
+        let deadline = Instant::now() + WAIT_TIMEOUT;
         let status = loop {
             if let Some(status) = child.try_wait().expect("waiting for the child succeeds") {
                 break status;
@@ -118,11 +116,9 @@ impl Node {
         self.child.as_ref().expect("the node is running").id()
     }
 
-    /// Sends the named signal to the process.
-    pub fn signal(&self, name: &str) {
-        let pid = self.pid().to_string();
-        let sent = Command::new("kill").arg(format!("-{name}")).arg(pid).status();
-        assert!(sent.is_ok_and(|status| status.success()), "SIG{name} cannot be sent");
+    /// Sends a signal to the process.
+    pub fn signal(&self, signal: Signal) {
+        send_signal(self.child.as_ref().expect("the node is running"), signal);
     }
 
     /// Returns the resident memory in bytes.

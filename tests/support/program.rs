@@ -1,7 +1,8 @@
 //! Runs the built binary as a user would.
 
+use rustix::process::{Pid, Signal, WaitOptions, kill_process, waitpid};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::{Child, Command, Output};
 use std::sync::OnceLock;
 
 /// The output and exit code of a command.
@@ -68,6 +69,19 @@ pub fn isolated_command(program: &Path) -> Command {
 /// Runs a command to completion.
 pub fn run(mut command: Command) -> CommandOutput {
     command.output().expect("the program starts").into()
+}
+
+/// Sends a signal to a child process that has not been reaped. After `SIGSTOP`, waits until the
+/// process has stopped.
+pub fn send_signal(child: &Child, signal: Signal) {
+    let pid = Pid::from_child(child);
+    kill_process(pid, signal).expect("the child exists");
+
+    // On a busy machine, a node's threads can still acknowledge a write after `kill` has returned.
+    if signal == Signal::STOP {
+        let changed = waitpid(Some(pid), WaitOptions::UNTRACED).expect("the child exists");
+        assert!(changed.is_some_and(|(_, status)| status.stopped()), "the child exited");
+    }
 }
 
 /// Returns the workspace root.

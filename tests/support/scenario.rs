@@ -65,7 +65,7 @@ impl Scenario {
         // Scale capacity with the duration, so that places are still free at the end.
         let clinics = 12 + u32::try_from(seconds).expect("the duration fits in u32") / 8;
         let country = SyntheticCountry::create(&cluster.client(), clinics, 4).await;
-        let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
+        let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT).with_registration();
         let load = Load::start(&desk, 8, seed);
         let mut rng = StdRng::seed_from_u64(seed);
         let deadline = Instant::now() + Duration::from_secs(seconds);

@@ -5,7 +5,8 @@
 //! machine.
 
 use super::machine::{CorePermit, first_free_port, reserve_core};
-use super::program::{CommandOutput, cupo, root};
+use super::program::{CommandOutput, cupo, root, send_signal};
+use rustix::process::Signal;
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -99,23 +100,21 @@ impl Terminal {
 
     /// Simulates the loss of a machine: kills the node and deletes its data.
     pub fn destroy_node(&mut self, node: u16) {
-        self.signal_and_wait(node, "KILL");
+        self.signal_and_wait(node, Signal::KILL);
         let data = self.folder().join(format!("data/three/node-{node}"));
         fs::remove_dir_all(data).expect("the data directory exists");
     }
 
     /// Stops a node gracefully.
     pub fn stop(&mut self, node: u16) {
-        self.signal_and_wait(node, "TERM");
+        self.signal_and_wait(node, Signal::TERM);
     }
 
-    fn signal_and_wait(&mut self, node: u16, signal: &str) {
+    fn signal_and_wait(&mut self, node: u16, signal: Signal) {
         let file = format!("node-{node}.toml");
         let index = self.servers.iter().position(|(line, _)| line.contains(&file));
         let (_, mut server) = self.servers.remove(index.expect("the node was started"));
-        let process = server.id().to_string();
-        let sent = Command::new("kill").arg(format!("-{signal}")).arg(process).status();
-        assert!(sent.is_ok_and(|sent| sent.success()), "{signal} cannot be sent");
+        send_signal(&server, signal);
         server.wait().expect("waiting for the child succeeds");
     }
 

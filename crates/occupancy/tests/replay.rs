@@ -38,7 +38,7 @@ fn read_states() -> Vec<OccupancyByDay> {
 }
 
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn forecast_range_covers_80_percent_of_outcomes() {
     let states = read_states();
     let codes: Vec<_> = (0..states.len()).map(|index| format!("{index:02}IMB000011")).collect();
@@ -73,7 +73,7 @@ fn forecast_range_covers_80_percent_of_outcomes() {
 /// Most onsets must be preceded by a warning. An onset is a day on which a state's occupancy
 /// reaches the limit after a week below it.
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn most_limit_crossings_are_preceded_by_a_warning() {
     let thresholds = Thresholds { limits: [LIMIT_PERCENT; 2], ..Thresholds::default() };
     let first = day_number("2020-09-01");

@@ -31,7 +31,7 @@ fn two_equal_hospitals_share_four_patients() {
 }
 
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn sixty_patients_are_within_a_tenth_of_the_optimum() {
     let data = std::env::var_os("TEST_SHARED_DATA")
         .expect("TEST_SHARED_DATA is set to the data directory");

@@ -4,6 +4,7 @@
 mod kannel;
 mod receivers;
 
+use crate::support::mail::MailServer;
 use crate::support::program::CommandOutput;
 use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
@@ -31,7 +32,11 @@ struct ClinicFixture<R = MessageReceivers> {
 
 impl ClinicFixture {
     async fn start() -> Self {
-        let receivers = MessageReceivers::start().await;
+        Self::with_mail_server(MailServer::in_process(0)).await
+    }
+
+    async fn with_mail_server(mail_server: MailServer) -> Self {
+        let receivers = MessageReceivers::start(mail_server);
         let cluster = Cluster::with_settings(&receivers.settings).await;
         let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
         let clues = country.facilities[0].trim_start_matches("facilities/").to_owned();
@@ -134,7 +139,17 @@ fn consent_command(person: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn patient_is_told_of_each_change_and_answers_by_link() {
-    let clinic = ClinicFixture::start().await;
+    check_messages_of_each_change(ClinicFixture::start().await).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: integrations"]
+async fn aiosmtpd_receives_the_mail_of_each_change() {
+    let clinic = ClinicFixture::with_mail_server(MailServer::aiosmtpd().await).await;
+    check_messages_of_each_change(clinic).await;
+}
+
+async fn check_messages_of_each_change(clinic: ClinicFixture) {
     let receivers = &clinic.receivers;
     let clues = &clinic.clues;
     let ana = clinic.register_patient("Ana", [ANA_PHONE, "ana@people.example", ""]).await;

@@ -1,13 +1,11 @@
-//! The receivers of the cluster's messages: a real mail server, and an SMS gateway.
+//! The receivers of the cluster's messages: a mail server, and an SMS gateway.
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use crate::support::mail::MailServer;
 use serde_json::Value;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::fs::PermissionsExt;
-use std::process::{Child, Command};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -28,11 +26,10 @@ pub async fn eventually<T>(what: &str, find: impl AsyncFn() -> Option<T>) -> T {
     }
 }
 
-/// A real mail server (`aiosmtpd`) and a fake SMS gateway. Both keep the messages that they
-/// receive.
+/// A mail server and a fake SMS gateway. Both keep the messages that they receive.
 pub struct MessageReceivers {
-    directory: TempDir,
-    mail_server: Child,
+    _directory: TempDir,
+    mail_server: MailServer,
     /// The `[messages]` table for `cluster.toml` that points the cluster at this mail server and
     /// gateway.
     pub settings: String,
@@ -42,23 +39,16 @@ pub struct MessageReceivers {
 }
 
 impl MessageReceivers {
-    pub async fn start() -> Self {
+    pub fn start(mail_server: MailServer) -> Self {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let bind = || TcpListener::bind("127.0.0.1:0").expect("a port is free");
-        let address = |listener: &TcpListener| listener.local_addr().expect("a bound address");
-        let listener = bind();
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+        let gateway = listener.local_addr().expect("the listener is bound");
+        let smtp = &mail_server.url;
         let secret = directory.path().join("secret");
-        let gateway = address(&listener);
-        let smtp = address(&bind());
-        let mail_server = Command::new("aiosmtpd")
-            .args(["-n", "-l", &smtp.to_string(), "-c", "aiosmtpd.handlers.Mailbox"])
-            .arg(directory.path().join("mail"))
-            .spawn()
-            .expect("aiosmtpd is installed; run tests/browser/install.sh");
         fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("the file is writable");
         fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).expect("a private file");
         let settings = format!(
-            "\n[messages]\npublic_url = \"https://citas.example\"\nsmtp = \"smtp://{smtp}\"\n\
+            "\n[messages]\npublic_url = \"https://citas.example\"\nsmtp = \"{smtp}\"\n\
              mail_from = \"citas@clinic.example\"\ngateway = \"http://{gateway}/\"\n\
              gateway_secret = {secret:?}\nquiet_hours = \"none\"\nreminder_hours = []\n"
         );
@@ -71,9 +61,7 @@ impl MessageReceivers {
                 std::thread::spawn(move || handle_gateway_request(&stream, &hangs, &requests));
             }
         });
-        let receivers = Self { directory, mail_server, settings, hangs, requests };
-        eventually("the mail server", async || TcpStream::connect(smtp).ok()).await;
-        receivers
+        Self { _directory: directory, mail_server, settings, hangs, requests }
     }
 
     /// Returns the bodies that the gateway received, oldest first.
@@ -96,15 +84,8 @@ impl MessageReceivers {
     /// Waits for an e-mail that contains all the `parts`, and returns its headers followed by its
     /// decoded body.
     pub async fn wait_for_mail(&self, parts: &[&str]) -> String {
-        let read = |file: fs::DirEntry| {
-            let mail = fs::read_to_string(file.path()).ok()?;
-            let (head, body) = mail.split_once("\n\n")?;
-            let body = STANDARD.decode(body.split_whitespace().collect::<String>()).ok()?;
-            Some(format!("{head}\n\n{}", String::from_utf8(body).ok()?))
-        };
         eventually(&parts.join(", "), async || {
-            let files = fs::read_dir(self.directory.path().join("mail/new")).ok()?;
-            let mut mails = files.flatten().filter_map(read);
+            let mut mails = self.mail_server.messages().into_iter();
             mails.find(|mail| parts.iter().all(|part| mail.contains(part)))
         })
         .await
@@ -114,7 +95,6 @@ impl MessageReceivers {
 impl Drop for MessageReceivers {
     fn drop(&mut self) {
         self.hangs.store(false, Ordering::Relaxed);
-        drop((self.mail_server.kill(), self.mail_server.wait()));
     }
 }
 

@@ -93,9 +93,9 @@ async fn find_beds(cluster: &mut Cluster) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs OSRM"]
+#[ignore = "suite: integrations"]
 async fn table_from_osrm_resumes_and_changes_the_ranking() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start_without_policy().await;
     import_facilities(&cluster).await;
     assert_eq!(
         find_beds(&mut cluster).await,

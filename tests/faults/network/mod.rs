@@ -36,7 +36,7 @@ enum Fault {
 const FAULT_KIND_COUNT: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs network namespaces"]
+#[ignore = "suite: system-faults"]
 async fn acknowledged_writes_survive_network_faults_exactly_once() {
     run_in_namespaces(
         "faults::network::acknowledged_writes_survive_network_faults_exactly_once",

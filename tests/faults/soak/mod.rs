@@ -29,6 +29,7 @@ const PATIENTS_PER_CLINIC: u32 = 1_000;
 const SLOW_ELECTIONS_INTERVAL_SECONDS: u32 = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: soak"]
 async fn soak_loses_no_booking_and_keeps_memory_flat() {
     // By default, each kind of fault occurs once.
     let interval: u32 = env_number("CUPO_SOAK_FAULT_SECONDS").unwrap_or(1);
@@ -40,7 +41,7 @@ async fn soak_loses_no_booking_and_keeps_memory_flat() {
     let seed = seed();
     let repro_command = format!(
         "CUPO_SEED={seed} CUPO_SOAK_SECONDS={seconds} CUPO_SOAK_FAULT_SECONDS={interval} \
-         CUPO_SOAK_RATE={rate} cargo test -p tests soak -- --nocapture"
+         CUPO_SOAK_RATE={rate} .ci/nightly soak"
     );
     eprintln!("to reproduce: {repro_command}");
 

@@ -5,6 +5,7 @@ use crate::support::proxy::Proxy;
 use crate::support::{Client, Cluster, wait_until};
 use rand::rngs::StdRng;
 use rand::seq::IteratorRandom;
+use rustix::process::Signal;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -105,10 +106,10 @@ impl Nemesis {
                 self.start_node(index);
             }
             Fault::Pause => {
-                self.cluster.nodes[index].signal("STOP");
+                self.cluster.nodes[index].signal(Signal::STOP);
                 self.wait_until_silent(index).await;
                 traffic.wait_for_progress().await;
-                self.cluster.nodes[index].signal("CONT");
+                self.cluster.nodes[index].signal(Signal::CONT);
             }
             Fault::CutLinks => {
                 for (from, to) in (0..NODE_COUNT).flat_map(|other| [(index, other), (other, index)])
@@ -131,7 +132,7 @@ impl Nemesis {
                 self.run(&format!("cluster undrain --node {id}")).await;
             }
             Fault::Replace => self.replace(index).await,
-            Fault::Reload => self.cluster.nodes[index].signal("HUP"),
+            Fault::Reload => self.cluster.nodes[index].signal(Signal::HUP),
         }
         id
     }

@@ -70,7 +70,7 @@ impl Traffic {
 
 impl TrafficState {
     async fn report_beds(self: Arc<Self>, pause: Duration) {
-        let Desk { client, country, history, retry_timeout } = &self.desk;
+        let Desk { client, country, history, retry_timeout, .. } = &self.desk;
         let wards = country.capacities.keys().filter(|name| name.contains("/services/"));
         for (number, ward) in (0..).zip(wards.collect::<Vec<_>>().into_iter().cycle()) {
             if self.stopped.load(Ordering::Relaxed) {

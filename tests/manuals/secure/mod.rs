@@ -19,6 +19,7 @@ const FIRST_STEPS_HEADING: &str = "Run on several machines";
 macro_rules! pages {
     ($($name:ident: $page:literal $(, $heading:literal)*;)*) => {$(
         #[tokio::test]
+        #[ignore = "suite: manuals"]
         async fn $name() {
             run_page($page, &[$($heading),*]).await;
         }
@@ -40,6 +41,7 @@ pages! {
 
 /// The pilot guide sets up its own cluster, so it starts in an empty shell.
 #[tokio::test]
+#[ignore = "suite: manuals"]
 async fn pilot_guide_works() {
     let steps = read_steps("pilot.md");
     assert!(!steps.is_empty(), "pilot.md has no steps");

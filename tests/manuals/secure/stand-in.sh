@@ -23,7 +23,9 @@ ssh() {
     shift
   done
   connect "$1" && shift
-  exec env -i -C "$DESTDIR/home" PATH="$stand_ins:$DESTDIR/usr/bin:/usr/bin:/bin" CUPO_LANG=en \
+  local shell_tools
+  shell_tools=$(dirname "$(type -P env)"):$(dirname "$(type -P bash)")
+  exec env -i -C "$DESTDIR/home" PATH="$stand_ins:$DESTDIR/usr/bin:$shell_tools" CUPO_LANG=en \
     DESTDIR="$DESTDIR" HOME="$DESTDIR/home" TMPDIR="$DESTDIR/tmp" bash -c "$(relocate <<<"$*")"
 }
 

@@ -7,7 +7,7 @@ use ledger::model::Moment;
 use std::path::Path;
 
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn published_messages_have_their_stated_meanings() {
     let folder = Path::new(&std::env::var("TEST_SHARED_DATA").unwrap()).join("exchange");
     let site = site(

@@ -1,6 +1,7 @@
 //! Tests of server startup errors. Each has its own message, exit code and remedy.
 
 use super::{cupo, text};
+use rustix::process::{Pid, Signal, kill_process};
 use std::collections::BTreeSet;
 use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
@@ -108,9 +109,7 @@ impl Drop for Server {
 impl Server {
     /// Stops the server gracefully and returns its exit code.
     fn stop(mut self) -> Option<i32> {
-        let pid = self.0.id().to_string();
-        let status = std::process::Command::new("kill").args(["-TERM", &pid]).status();
-        assert!(status.expect("kill runs").success());
+        kill_process(Pid::from_child(&self.0), Signal::TERM).expect("the server is running");
         self.0.wait().expect("the server exits").code()
     }
 }

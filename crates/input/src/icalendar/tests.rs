@@ -319,7 +319,7 @@ proptest! {
 }
 
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn published_examples_are_read_in_their_zones() {
     let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set");
     let read = |name: &str, today| {

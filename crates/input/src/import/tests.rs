@@ -363,7 +363,7 @@ fn synthetic_country_round_trips() {
 
 /// Ignored by default, because the repository does not contain the published IMSS-Bienestar list.
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn published_list_is_imported() {
     let folder = std::env::var_os("TEST_SHARED_DATA")
         .expect("TEST_SHARED_DATA must point to the data directory");

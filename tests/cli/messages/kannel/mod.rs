@@ -45,7 +45,7 @@ async fn enable_sign_in(cluster: &mut Cluster) {
 
 impl ClinicFixture<Kannel> {
     async fn with_kannel() -> Self {
-        let mut cluster = Cluster::with_identity_keys().await;
+        let mut cluster = Cluster::start().await;
         enable_sign_in(&mut cluster).await;
         let follower = (cluster.leader().await + 1) % cluster.nodes.len();
         let receivers = Kannel::start(&cluster.nodes[follower].address).await;
@@ -132,7 +132,7 @@ impl ClinicFixture<Kannel> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Kannel"]
+#[ignore = "suite: integrations"]
 async fn patient_reaches_a_video_room_by_sms_despite_a_failover() {
     let mut clinic = ClinicFixture::with_kannel().await;
     clinic.register_with_verified_phone().await;
@@ -166,7 +166,7 @@ async fn patient_reaches_a_video_room_by_sms_despite_a_failover() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Kannel"]
+#[ignore = "suite: integrations"]
 async fn dead_numbers_reach_the_call_list_and_the_operator() {
     let clinic = ClinicFixture::with_kannel().await;
     let tested = clinic.run(&format!("message test {ANA_PHONE}")).await;

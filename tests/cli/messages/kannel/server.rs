@@ -64,7 +64,7 @@ impl Kannel {
             .current_dir(self.directory.path())
             .stdin(Stdio::piped())
             .stderr(log);
-        self.processes.push(command.spawn().expect("Kannel is installed; run tests/install.sh"));
+        self.processes.push(command.spawn().expect("Kannel is installed"));
     }
 
     fn log(&self, program: &str) -> String {

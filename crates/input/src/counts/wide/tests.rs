@@ -154,7 +154,7 @@ proptest! {
 }
 
 #[test]
-#[ignore = "needs the published data"]
+#[ignore = "suite: published-data"]
 fn published_nhsn_example_gives_the_difference() {
     let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set");
     let file = std::path::Path::new(&folder).join("exchange/nhsn-style-beds.csv");
