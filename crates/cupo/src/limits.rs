@@ -23,6 +23,10 @@ pub const SYNC_RECEIPT_BYTES_MAX: usize = 1_024;
 /// two seconds.
 pub const SYNC_SETTLE_TIME: Duration = Duration::from_secs(3);
 
+/// How long a result without an end marker, such as text, must stay unchanged before a repeating
+/// synchronisation sends it. A writer on another machine may pause, and nothing else shows that.
+pub const SYNC_UNMARKED_AGE: Duration = Duration::from_secs(60);
+
 /// The age from which a result's file is sent without that wait. It allows for a file server whose
 /// clock is behind.
 pub const SYNC_SETTLED_AGE: Duration = Duration::from_secs(600);

@@ -165,7 +165,7 @@ async fn sync(
     let outbox = Outbox::open(&args.folder, &outgoing, warnings)?;
     let mut failures = Vec::new();
     for request in outgoing {
-        failures.extend(answer(context, &outbox, request, warnings).await.err());
+        failures.extend(answer(context, args, &outbox, request, warnings).await.err());
     }
     if args.receive || key.is_some() {
         let incoming: Vec<_> = requests.iter().filter(|it| is_own(&it.reader)).collect();
@@ -181,6 +181,7 @@ async fn sync(
 /// Sends a request's file, if it is owed or has changed.
 async fn answer(
     context: &Context,
+    args: &SyncArgs,
     outbox: &Outbox,
     request: &v1::DocumentRequest,
     warnings: &mut Vec<Texts<String>>,
@@ -188,12 +189,15 @@ async fn answer(
     let Some(file) = outbox.file_for(request)? else { return Ok(()) };
     let document = read_document(file)?;
     let name = &request.name;
+    // A document of the index is complete, because it has the published hash.
+    let is_result = request.document.is_none();
+
     match outbox.next_step(request, file, &document) {
         Step::Nothing => {}
         Step::Outdated => warnings.push(t!("care-sync-outdated", name, file = file.display())),
         Step::Send if !request.permitted => warnings.push(t!("care-sync-needs-consent", name)),
-        // A document of the index is complete, because it has the published hash.
-        Step::Send if request.document.is_none() && !outbox.is_finished(file, &document).await => {
+        Step::Send if is_result && args.every.is_some() && outbox.may_grow(file, &document) => {}
+        Step::Send if is_result && !outbox.is_finished(file, &document).await => {
             warnings.push(t!("care-sync-unfinished", name, file = file.display()));
         }
         Step::Send => {

@@ -24,6 +24,12 @@ pub(super) fn extension(document: &[u8]) -> &'static str {
     }
 }
 
+/// Whether a document's format shows where it ends, so that [`is_truncated`] is conclusive.
+pub(super) fn has_end_marker(document: &[u8]) -> bool {
+    use FileFormat::{Jpeg, Pdf, Png, Webp};
+    matches!(detect_format(document), Some(Pdf | Jpeg | Png | Webp))
+}
+
 /// Whether a document is empty or lacks its format's end marker. Any bytes may follow the marker.
 pub(super) fn is_truncated(document: &[u8]) -> bool {
     let last = |marker: &[u8]| find_last(document, marker);

@@ -6,6 +6,7 @@ mod document_sync;
 mod file_contents;
 mod inbox;
 pub(super) mod line;
+mod open_files;
 mod outbox;
 pub(super) mod stock;
 pub(super) mod study;

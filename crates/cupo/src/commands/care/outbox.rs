@@ -1,9 +1,10 @@
 //! The folder from which `cupo document sync` answers requests. The cluster cannot read a result,
 //! so the folder keeps a receipt for each, by which a correction is told from an unchanged file.
 
-use super::file_contents;
+use super::{file_contents, open_files};
 use crate::limits::{
     SYNC_LISTED_FILES_MAX, SYNC_RECEIPT_BYTES_MAX, SYNC_SETTLE_TIME, SYNC_SETTLED_AGE,
+    SYNC_UNMARKED_AGE,
 };
 use errors::LocalError;
 use i18n::{Texts, t};
@@ -58,7 +59,7 @@ pub(super) struct Outbox {
     results: BTreeMap<String, Vec<PathBuf>>,
     /// The files by hash. It is empty unless a document of the index is owed.
     documents: BTreeMap<String, PathBuf>,
-    /// The version of each result's file when the folder was `listed`.
+    /// The version of each result's file when the folder was `listed`, unless a writer had it open.
     versions: BTreeMap<PathBuf, Version>,
     listed: Instant,
 }
@@ -101,6 +102,8 @@ impl Outbox {
                 None => others.push((version(&file), name)),
             }
         }
+        let open = open_files::open_for_writing();
+        outbox.versions.retain(|file, _| file.canonicalize().is_ok_and(|it| !open.contains(&it)));
         outbox.listed = Instant::now();
 
         let requested: BTreeSet<_> = requests.iter().map(|it| result_stem(it)).collect();
@@ -127,6 +130,12 @@ impl Outbox {
             tokio::time::sleep_until(self.listed + SYNC_SETTLE_TIME).await;
         }
         version(file) == Some((modified, size)) && hash_file(file) == Some(hash(document))
+    }
+
+    /// Whether a result has no end marker, and changed so recently that its writer may have paused.
+    pub fn may_grow(&self, file: &Path, document: &[u8]) -> bool {
+        let age = self.versions.get(file).and_then(|(modified, _)| modified.elapsed().ok());
+        age.is_some_and(|age| age < SYNC_UNMARKED_AGE) && !file_contents::has_end_marker(document)
     }
 
     /// For the results that are no longer requested, warns of changed files, and deletes the
@@ -292,6 +301,38 @@ mod tests {
             let (is_finished, ()) =
                 tokio::join!(outbox.is_finished(&file, contents.as_bytes()), writer);
             assert_eq!(is_finished, expected, "{contents}");
+        }
+    }
+
+    #[cfg(target_os = "linux")]
+    #[tokio::test(start_paused = true)]
+    async fn file_that_its_writer_keeps_open_is_not_finished() {
+        for (is_writer, expected) in [(true, false), (false, true)] {
+            let folder = tempfile::tempdir().unwrap();
+            let file = folder.path().join("study-7.txt");
+            fs::write(&file, "Sample").unwrap();
+            let _open = fs::File::options().read(true).append(is_writer).open(&file).unwrap();
+
+            let outbox = Outbox::open(folder.path(), &[], &mut Vec::new()).unwrap();
+            assert_eq!(outbox.is_finished(&file, b"Sample").await, expected);
+        }
+    }
+
+    #[test]
+    fn only_a_recent_file_without_an_end_marker_may_grow() {
+        let now = SystemTime::now();
+        for (contents, modified, expected) in [
+            ("Sample", now, true),
+            ("Sample", now - SYNC_UNMARKED_AGE, false),
+            ("%PDF-1.7\n%%EOF", now, false),
+        ] {
+            let folder = tempfile::tempdir().unwrap();
+            let file = folder.path().join("study-7");
+            fs::write(&file, contents).unwrap();
+            fs::File::open(&file).unwrap().set_modified(modified).unwrap();
+
+            let outbox = Outbox::open(folder.path(), &[], &mut Vec::new()).unwrap();
+            assert_eq!(outbox.may_grow(&file, contents.as_bytes()), expected, "{contents}");
         }
     }
 }
