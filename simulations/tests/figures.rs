@@ -43,12 +43,19 @@ fn list_visits(ledger: &Ledger, journal: &[Event]) -> BTreeMap<u64, (u64, Option
     let mut groups = BTreeMap::<u64, Vec<_>>::new();
     for event in journal {
         if let EventKind::Granted {
-            commitment, place: Place::Slot(_), service, start, group, ..
+            commitment,
+            place: Place::Slot(_),
+            service,
+            start,
+            group,
+            length_seconds,
+            ..
         } = event.kind
         {
             let kind = ledger.service(service).expect("services are never removed").profile.kind;
             let is_local = matches!(kind, ServiceKind::Outpatient(_));
-            let slot = (is_local, start.seconds(), commitment.0, service, event.facility);
+            let length = u64::from(length_seconds.0.unwrap_or(3_600));
+            let slot = (is_local, start.seconds(), commitment.0, service, event.facility, length);
             groups.entry(commitment.0 - u64::from(group.index)).or_default().push(slot);
         }
     }
@@ -56,14 +63,14 @@ fn list_visits(ledger: &Ledger, journal: &[Event]) -> BTreeMap<u64, (u64, Option
     let mut visits = BTreeMap::new();
     for mut slots in groups.into_values() {
         slots.sort_unstable();
-        while let Some(&(_, _, first, _, facility)) = slots.first() {
+        while let Some(&(_, _, first, _, facility, _)) = slots.first() {
             let mut reached = vec![slots.remove(0)];
-            while let Some((is_local, start, id, service, _)) = reached.pop() {
+            while let Some((_, start, id, service, _, length)) = reached.pop() {
                 visits.insert(id, (first, facility));
-                reached.extend(slots.extract_if(.., |other| match start.abs_diff(other.1) {
-                    0 => true,
-                    1..3_600 if other.0 != is_local => true,
-                    apart => other.3 == service && apart < 12 * 3_600,
+                reached.extend(slots.extract_if(.., |other| {
+                    let earlier_length = if start < other.1 { length } else { other.5 };
+                    let apart = start.abs_diff(other.1);
+                    apart < earlier_length || other.3 == service && apart < 2 * earlier_length
                 }));
             }
         }

@@ -63,6 +63,7 @@ fn booking(day: Day, number: u64) -> Event {
             reason: None,
             sender: AddedField(None),
             agreed: AddedField(None),
+            length_seconds: AddedField(None),
         },
     }
 }

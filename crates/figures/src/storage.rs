@@ -10,7 +10,7 @@ use std::path::PathBuf;
 const ENTRY_BYTES: usize = 12;
 
 /// Part of every checksum. Raise it when the files or the definitions change: nodes then recount.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 
 /// Where the files are.
 pub enum Storage {

@@ -269,7 +269,8 @@ fn pathway_is_missed_at_a_hospital_that_could_not_treat() {
 const SLOT: Place = Place::Slot(SlotId { agenda: AgendaId(0), index: 0 });
 const PATIENT: PersonId = PersonId(std::num::NonZero::<u128>::MIN);
 
-/// Books slots together, each given by its service and its minute. Their IDs start at `minute`.
+/// Books half-hour slots together, each given by its service and its minute. Their IDs start at
+/// `minute`.
 fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
     let grant = |(index, &(service, start)): (u8, &(u32, u64))| EventKind::Granted {
         commitment: CommitmentId(minute + u64::from(index)),
@@ -287,6 +288,7 @@ fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
         reason: None,
         sender: AddedField(None),
         agreed: AddedField(None),
+        length_seconds: AddedField(Some(1_800)),
     };
     (0..).zip(slots).map(|slot| (minute, grant(slot))).collect()
 }
@@ -319,7 +321,9 @@ fn slots_of_one_visit_count_once() {
     for (slots, visits) in [
         (&[(1, 630), (1, 600)][..], 1),
         (&[(1, 600), (REMOTE, 615)], 1),
-        (&[(1, 600), (REMOTE, 660), (REMOTE, 600), (1, 660)], 1),
+        (&[(1, 600), (REMOTE, 630), (REMOTE, 600), (1, 630)], 1),
+        (&[(1, 600), (1, 660), (1, 630)], 1),
+        (&[(1, 600), (1, 660)], 2),
         (&[(1, 600), (2, 630)], 2),
         (&[(1, 600), (1, 600 + DAY_MINUTES)], 2),
     ] {
@@ -331,6 +335,17 @@ fn slots_of_one_visit_count_once() {
         assert_eq!(period.wait(Wait::Appointment, None).count, visits, "{slots:?}");
         assert_eq!(period.no_shows(), Share { count: visits, total: visits }, "{slots:?}");
     }
+}
+
+#[test]
+fn long_visit_counts_once_in_a_journal_without_lengths() {
+    let mut journal = book(0, &[(1, 600), (1, 660), (1, 900)]);
+    for (_, event) in &mut journal {
+        if let EventKind::Granted { length_seconds, .. } = event {
+            length_seconds.0 = None;
+        }
+    }
+    assert_eq!(totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 2);
 }
 
 #[test]

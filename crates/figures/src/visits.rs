@@ -3,15 +3,15 @@
 
 use crate::catalogue::Catalogue;
 use crate::counts::{Counts, Key, Measure, NO_FACILITY};
-use ledger::limits::{CORRECTION_WINDOW_SECONDS, SAME_DAY_SECONDS};
-use ledger::model::{Ending, Place};
+use ledger::limits::CORRECTION_WINDOW_SECONDS;
+use ledger::model::{BookedSlot, CommitmentId, Ending, Moment, Place, ServiceId};
 use ledger::{Event, EventKind};
 use prost::Message;
 use std::collections::BTreeMap;
 
-/// A teleconsultation's room starts less than this time before or after the specialist's slot. The
-/// journal does not record when a slot ends, so overlaps are unknown.
-const ROOM_OFFSET_SECONDS: u64 = 3_600;
+/// The length of a slot whose event has none, as below feature level 11. Few slots are longer, so a
+/// long visit still counts once.
+const ASSUMED_LENGTH_SECONDS: u32 = 3_600;
 
 /// One slot of a group.
 #[derive(Clone, Copy, PartialEq, Message)]
@@ -31,14 +31,18 @@ struct Part {
     start: u64,
     #[prost(uint32, optional, tag = "7")]
     ending: Option<u32>,
+    #[prost(uint32, tag = "8")]
+    length_seconds: u32,
 }
 
 impl Part {
-    const fn is_same_visit(&self, other: &Self) -> bool {
-        let apart = self.start.abs_diff(other.start);
-        apart == 0
-            || self.service == other.service && apart < SAME_DAY_SECONDS
-            || self.is_remote != other.is_remote && apart < ROOM_OFFSET_SECONDS
+    const fn slot(&self) -> BookedSlot {
+        BookedSlot {
+            booking: CommitmentId(self.booking),
+            service: ServiceId(self.service),
+            start: Moment::from_seconds(self.start),
+            length_seconds: self.length_seconds,
+        }
     }
 }
 
@@ -59,11 +63,11 @@ impl Group {
         self.parts.push(new);
         self.latest = self.latest.max(new.start);
 
-        let connected = self.parts.iter().filter(|part| part.is_same_visit(&new));
-        let visits: Vec<u64> = connected.map(|part| part.visit).collect();
+        let slots: Vec<_> = self.parts.iter().map(Part::slot).collect();
+        let visit = new.slot().visit_in(&slots);
         self.parts.sort_by_key(|part| (!part.is_remote, part.start, part.booking));
         let mut first = None;
-        for part in self.parts.iter_mut().filter(|part| visits.contains(&part.visit)) {
+        for part in self.parts.iter_mut().filter(|part| visit.contains(&part.slot())) {
             part.visit = *first.get_or_insert(part.booking);
         }
     }
@@ -95,7 +99,13 @@ impl Visits {
         let facility = event.facility.map_or(NO_FACILITY, |id| id.0);
         let (booking, ending, is_undone) = match event.kind {
             EventKind::Granted {
-                commitment, place: Place::Slot(_), service, start, group, ..
+                commitment,
+                place: Place::Slot(_),
+                service,
+                start,
+                group,
+                length_seconds,
+                ..
             } if group.count > 1 => {
                 let first = commitment.0.saturating_sub(group.index.into());
                 self.groups.entry(first).or_default().add(Part {
@@ -106,6 +116,7 @@ impl Visits {
                     is_remote: catalogue.is_remote(service),
                     start: start.seconds(),
                     ending: None,
+                    length_seconds: length_seconds.0.unwrap_or(ASSUMED_LENGTH_SECONDS),
                 });
                 return;
             }

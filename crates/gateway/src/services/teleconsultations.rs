@@ -73,7 +73,7 @@ pub(super) fn arrival_from_home(
 
 /// Returns when the room is open of the teleconsultation that a commitment is part of.
 pub(super) fn open_period(view: &View, id: CommitmentId) -> Option<Range<Moment>> {
-    let parts = view.visit_parts(view.specialist_commitment(id)?);
+    let parts = view.visit_bookings_in_service(view.specialist_commitment(id)?);
     let first = view.commitment(*parts.first()?)?;
     let last = view.commitment(*parts.last()?)?;
     let Place::Slot(slot) = last.place else { return None };
@@ -142,7 +142,7 @@ fn video_link(
     specialist: CommitmentId,
 ) -> Option<String> {
     // All slots of a long visit share the room of the first.
-    let first = *view.visit_parts(specialist).first()?;
+    let first = *view.visit_bookings_in_service(specialist).first()?;
     let hash = Sha256::digest([contact.salt, first.0].map(u64::to_be_bytes).concat());
     let room = audit::to_hex(&hash[..12]);
     let link = contact.link.replace(schedule::ROOM_PLACEHOLDER, &room);

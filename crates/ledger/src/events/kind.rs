@@ -168,6 +168,8 @@ pub enum EventKind {
         sender: AddedField<FacilityId>,
         /// When staff agreed the transfer, if they entered it afterwards.
         agreed: AddedField<Moment>,
+        /// The length of a slot that was granted with others, which tells their visits apart.
+        length_seconds: AddedField<u32>,
     } = 30,
     /// A hold became a booking.
     Booked {

@@ -75,29 +75,17 @@ impl Ledger {
         self.state().participants(id)
     }
 
-    /// Returns the parts of a long visit in time order: `id`, and the commitments granted together
-    /// with it for adjacent slots of the same service. A gap shorter than one slot is ignored,
-    /// since it is only a buffer between slots.
+    /// Returns the bookings of the [visit](crate::model::BookedSlot::visit_in) that `id` belongs
+    /// to, in time order. It always includes `id`.
     #[must_use]
-    pub fn visit_parts(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        let group = self.commitment(id).into_iter().flat_map(|booking| booking.group_ids(id));
-        let mut slots: Vec<_> = group
-            .filter_map(|member| {
-                let Place::Slot(slot) = self.commitment(member)?.place else { return None };
-                let agenda = self.agenda(slot.agenda)?;
-                Some((agenda.service, Place::Slot(slot), member))
-            })
-            .collect();
-        slots.sort_by_key(|(service, slot, _)| (*service, self.slot_start_of(*slot)));
+    pub fn visit_bookings(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        self.state().visit_bookings(id)
+    }
 
-        let mut visits = slots.chunk_by(|(service, slot, _), (next_service, next, _)| {
-            service == next_service
-                && (self.places_conflict(*slot, *next) || self.state().is_next_slot(*slot, *next))
-        });
-        match visits.find(|visit| visit.iter().any(|(.., member)| *member == id)) {
-            Some(visit) => visit.iter().map(|(.., member)| *member).collect(),
-            None => alloc::vec![id],
-        }
+    /// Returns those bookings of a visit that are in the same service as `id`, in time order.
+    #[must_use]
+    pub fn visit_bookings_in_service(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        self.state().visit_bookings_in_service(id)
     }
 
     /// Returns the specialist's commitment in a teleconsultation: the first of the appointment's

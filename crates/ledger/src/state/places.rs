@@ -5,8 +5,8 @@ use crate::events::EventKind;
 use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
 use crate::model::{
-    AddedField, Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place,
-    Registered, Service, ServiceId, ServiceStatus, SlotId, Status,
+    AddedField, Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Feature, Moment,
+    Place, Registered, Service, ServiceId, ServiceStatus, SlotId, Status,
 };
 use crate::rejection::Rejection;
 use alloc::sync::Arc;
@@ -32,6 +32,15 @@ impl State {
     pub fn agenda_of(&self, slot: SlotId) -> Result<&Agenda, Rejection> {
         let agenda = self.agendas.get(u64::from(slot.agenda.0)).ok_or(Rejection::UnknownAgenda)?;
         if agenda.has_slot(slot) { Ok(agenda) } else { Err(Rejection::UnknownSlot) }
+    }
+
+    /// Returns the length of a commitment's slot, if the journal needs it to tell visits apart.
+    fn journalled_length(&self, commitment: &Commitment) -> Option<u32> {
+        let Place::Slot(slot) = commitment.place else { return None };
+        if commitment.group.count == 1 || !self.level.supports(Feature::ReportFacts) {
+            return None;
+        }
+        Some(self.agenda_of(slot).ok()?.shape.length_seconds)
     }
 
     /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
@@ -258,6 +267,7 @@ impl ApplyContext<'_> {
                 reason,
                 sender: AddedField(commitment.sender()),
                 agreed: AddedField(commitment.agreed()),
+                length_seconds: AddedField(self.state.journalled_length(&commitment)),
             },
         );
         if commitment.deadline < Moment::MAX {

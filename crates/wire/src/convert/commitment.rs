@@ -117,8 +117,8 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
 
 /// Whether the patient has arrived for any slot or participant of a visit.
 fn has_patient_arrived(view: &View, id: CommitmentId) -> bool {
-    let mut bookings = view.visit_parts(id).into_iter().flat_map(|part| view.participants(part));
-    bookings.any(|(_, booking)| booking.status == Status::Arrived)
+    let mut bookings = view.visit_bookings(id).into_iter().filter_map(|it| view.commitment(it));
+    bookings.any(|booking| booking.status == Status::Arrived)
 }
 
 /// Returns the slots of a commitment's service that were granted together with it.

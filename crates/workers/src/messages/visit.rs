@@ -85,14 +85,11 @@ impl<'a> Visit<'a> {
 
 /// Whether any slot is closed of the visit that booking `id` belongs to.
 pub fn is_stranded(view: &View, id: CommitmentId) -> bool {
-    let mut group = view.commitment(id).into_iter().flat_map(|booking| booking.group_ids(id));
-    group.any(|member| {
-        view.is_stranded(member) && first_booking(view, member) == first_booking(view, id)
-    })
+    view.visit_bookings(id).into_iter().any(|member| view.is_stranded(member))
 }
 
 /// Returns the first booking of the visit that booking `id` belongs to.
 fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
-    let first = view.visit_parts(id)[0];
+    let first = view.visit_bookings(id)[0];
     view.participants(first).map(|(participant, _)| participant).min().unwrap_or(first)
 }

@@ -223,8 +223,8 @@ features! {
     InitialSummaries = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
-    /// For reports, the journal records that a waiting patient already has a visit, and that a
-    /// patient arrived at a hospital that could not treat them.
+    /// For reports, the journal records that a waiting patient already has a visit, that a patient
+    /// arrived at a hospital that could not treat them, and the lengths of a group's slots.
     ReportFacts = 11,
     /// A pathway's time limit can run from the first symptom or the diagnosis.
     PathwayOnset = 11,

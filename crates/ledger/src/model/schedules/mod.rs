@@ -9,4 +9,5 @@ pub(crate) mod opening;
 pub(crate) mod quota;
 pub(crate) mod schedule;
 pub(crate) mod staffing;
+pub(crate) mod visit;
 pub(crate) mod waiting;

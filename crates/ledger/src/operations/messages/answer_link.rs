@@ -50,7 +50,7 @@ impl AnswerLink {
             (true, false) => Release { commitment, fencing }.apply(context),
             (false, true) => Attend { commitment }.apply(context),
             (false, false) if context.state.level.supports(Feature::SingleVisitAnswers) => {
-                let visit = context.state.contiguous_bookings(commitment);
+                let visit = context.state.visit_bookings(commitment);
                 Cancel { commitment }.apply_to_members(context, |member| visit.contains(member))
             }
             (false, false) => Cancel { commitment }.apply(context),

@@ -1,42 +1,37 @@
 //! Slots that were booked together, such as the two halves of a long visit.
 
-use crate::model::{Booker, CommitmentId, Feature, Moment, Place, SlotId, Status};
+use crate::model::{BookedSlot, Booker, CommitmentId, Feature, Moment, Place, SlotId, Status};
 use crate::rejection::Rejection;
 use crate::state::State;
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the bookings of a group that overlap or continue `id`, directly or through each
-    /// other, in ID order. They are what its patient attends in one sitting.
-    pub(crate) fn contiguous_bookings(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        let Some(booking) = self.commitments.get(id.0) else { return Vec::new() };
-        let mut found = alloc::vec![id];
-        let mut unvisited = alloc::vec![booking.place];
-
-        while let Some(place) = unvisited.pop() {
-            for member in booking.group_ids(id) {
-                let Some(other) = self.commitments.get(member.0) else { continue };
-                let is_joined = self.places_conflict(place, other.place)
-                    || self.is_next_slot(place, other.place)
-                    || self.is_next_slot(other.place, place);
-                if is_joined && !found.contains(&member) {
-                    found.push(member);
-                    unvisited.push(other.place);
-                }
-            }
-        }
-
-        found.sort_unstable();
-        found
+    /// Returns the bookings of the [visit](BookedSlot::visit_in) that `id` belongs to, in time
+    /// order. Returns only `id` for a bed, or if its slot is no longer known.
+    pub(crate) fn visit_bookings(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        let Some(own) = self.booked_slot(id) else { return alloc::vec![id] };
+        let members = self.commitments.get(id.0).into_iter().flat_map(|it| it.group_ids(id));
+        let group: Vec<_> = members.filter_map(|member| self.booked_slot(member)).collect();
+        own.visit_in(&group).into_iter().map(|slot| slot.booking).collect()
     }
 
-    /// Whether `next` follows `place` in one service. A gap shorter than a slot is only a buffer.
-    pub(crate) fn is_next_slot(&self, place: Place, next: Place) -> bool {
-        let (Place::Slot(slot), Place::Slot(_)) = (place, next) else { return false };
-        let Ok(agenda) = self.agenda_of(slot) else { return false };
-        let end = agenda.shape.slot_end(slot.index);
-        let buffer = end..end.plus_seconds(agenda.shape.length_seconds.into());
-        self.service_id_of(next) == Ok(agenda.service) && buffer.contains(&self.slot_start_of(next))
+    /// Returns those bookings of a visit that are in the same service as `id`, in time order.
+    pub(crate) fn visit_bookings_in_service(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        let service = |id| self.booked_slot(id).map(|slot| slot.service);
+        let mut bookings = self.visit_bookings(id);
+        bookings.retain(|other| service(*other) == service(id));
+        bookings
+    }
+
+    fn booked_slot(&self, booking: CommitmentId) -> Option<BookedSlot> {
+        let Place::Slot(slot) = self.commitments.get(booking.0)?.place else { return None };
+        let agenda = self.agenda_of(slot).ok()?;
+        Some(BookedSlot {
+            booking,
+            service: agenda.service,
+            start: agenda.shape.slot_start(slot.index),
+            length_seconds: agenda.shape.length_seconds,
+        })
     }
 
     /// Returns the members of a booking's group that must move with it, including itself.
