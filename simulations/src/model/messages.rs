@@ -221,7 +221,12 @@ impl Model {
 
     fn cancel_named_visit(&mut self, id: CommitmentId) -> Result<Done, Rejection> {
         let booking = self.live_booking(id)?;
-        let mut group = booking.group(id);
+        self.cancel_members(&booking, self.visit_of(id))
+    }
+
+    /// Returns the members of a booking's group that its patient attends in one sitting.
+    pub(crate) fn visit_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        let mut group = self.commitments[&id].group(id);
         group.retain(|member| self.commitments.contains_key(member));
         let span = |place| {
             let Place::Slot(slot) = place else { return None };
@@ -248,7 +253,7 @@ impl Model {
             let joined = group.iter().filter(|one| visit.iter().any(|other| touches(one, other)));
             visit = joined.copied().collect();
         }
-        self.cancel_members(&booking, visit)
+        visit
     }
 
     pub(super) fn issue_code(&mut self, operation: &IssueCode) -> Result<Done, Rejection> {

@@ -51,9 +51,19 @@ impl Model {
         if !self.commitments[&id].status.is_live() {
             return Err(Rejection::AlreadyEnded);
         }
+
+        let service = |id: &CommitmentId| self.service_of(self.commitments[id].place);
+        let mut parts = if self.level.0 >= 11 { self.visit_of(id) } else { vec![id] };
+        parts.retain(|part| {
+            service(part) == service(&id) && self.commitments[part].status.is_live()
+        });
+        parts.sort_by_key(|part| self.slot_start_or_zero(self.commitments[part].place));
+
         let mut after = self.clone();
-        after.change_commitment(id, |item| item.extras.modality.0 = Some(operation.modality));
-        after.set_basis(id, after.recheck_basis(id, Action::Book)?);
+        for part in parts {
+            after.change_commitment(part, |it| it.extras.modality.0 = Some(operation.modality));
+            after.set_basis(part, after.recheck_basis(part, Action::Book)?);
+        }
         *self = after;
         Ok(Done::Empty)
     }

@@ -217,7 +217,8 @@ features! {
     /// Institutions and admission rules record when they last changed, so that an edit of an
     /// outdated copy can be rejected.
     ExpectedRevisions = 11,
-    /// A visit of several slots cannot be moved in part after the patient has arrived.
+    /// A visit of several slots cannot be moved in part after the patient has arrived, and
+    /// changes its modality as a whole.
     WholeVisits = 11,
     /// A hold, booking or referral is stored with its summary in one command.
     InitialSummaries = 11,

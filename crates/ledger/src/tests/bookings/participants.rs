@@ -155,3 +155,19 @@ fn long_visit_is_not_split_after_arrival() {
         }
     }
 }
+
+#[test]
+fn modality_changes_in_every_slot_of_one_visit() {
+    for (level, expected) in [(10, [false, true, false]), (11, [true, true, false])] {
+        let script = run_table_at_level(
+            level,
+            "
+            0 f3 publish OCIMB000023/tele start=90000 step=3600 => agenda 2
+            1 d1 book 1-0 + 1-1 + 2-0 + 0-1 person=1 => granted 0 at 0,0,0,0
+            2 d1 modality 3 Telephone => ok
+            ",
+        );
+        let modality = |id| script.ledger.commitment(CommitmentId(id)).unwrap().modality();
+        assert_eq!([0, 1, 2].map(|id| modality(id) == Some(Modality::Telephone)), expected);
+    }
+}
