@@ -251,6 +251,7 @@ const fn target_commitment(operation: &Operation) -> Option<CommitmentId> {
         Operation::AnswerLink(operation) => Some(operation.commitment),
         Operation::SetModality(operation) => Some(operation.commitment),
         Operation::Cancel(operation) => Some(operation.commitment),
+        Operation::CancelVisit(operation) => Some(operation.commitment),
         Operation::CancelSeries(operation) => Some(operation.commitment),
         Operation::TransferSeries(operation) => Some(operation.commitment),
         Operation::Arrive(operation) => Some(operation.commitment),

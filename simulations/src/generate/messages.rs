@@ -8,8 +8,8 @@ use ledger::model::{
     ReplyKey, ReplySource, Topic,
 };
 use ledger::operations::{
-    AnswerLink, EnterCode, IssueCode, PutOptOut, QueueMessage, RecordCall, RecordDelivery,
-    RecordReceipt,
+    AnswerLink, CancelVisit, EnterCode, IssueCode, PutOptOut, QueueMessage, RecordCall,
+    RecordDelivery, RecordReceipt,
 };
 
 impl CommandDraft<'_> {
@@ -60,6 +60,7 @@ impl CommandDraft<'_> {
                 Operation::RecordDelivery(RecordDelivery { commitment, sequence, medium, accepted })
             }
             2 => Operation::RecordCall(RecordCall { commitment, reached: flag }),
+            3 if !flag && sequence == 1 => Operation::CancelVisit(CancelVisit { commitment }),
             3 => Operation::AnswerLink(AnswerLink {
                 commitment,
                 confirms: flag,

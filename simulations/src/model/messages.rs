@@ -2,7 +2,6 @@
 
 use super::Model;
 use super::bookings::commitments::find_commitment;
-use super::schedules::agendas::slot_span;
 use ledger::limits::{
     CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, CODES_PER_PERIOD_MAX,
     HANDLED_REPLY_SECONDS,
@@ -12,8 +11,8 @@ use ledger::model::{
     Place, ReceiptStatus, ReplyOutcome, ReplySource, Role, Status,
 };
 use ledger::operations::{
-    AnswerLink, Attend, Cancel, Confirm, EnterCode, IssueCode, PutOptOut, QueueMessage, RecordCall,
-    RecordDelivery, RecordReceipt, Release,
+    AnswerLink, Attend, CancelVisit, Confirm, EnterCode, IssueCode, PutOptOut, QueueMessage,
+    RecordCall, RecordDelivery, RecordReceipt, Release,
 };
 use ledger::{Done, Limit, Rejection};
 
@@ -185,8 +184,7 @@ impl Model {
             (Status::Held, true) => self.confirm(&Confirm { commitment, fencing }),
             (Status::Held, false) => self.release(&Release { commitment, fencing }),
             (_, true) => self.confirm_attendance(&Attend { commitment }),
-            (_, false) if self.level.0 >= 11 => self.cancel_named_visit(commitment),
-            (_, false) => self.cancel(&Cancel { commitment }),
+            (_, false) => self.cancel_visit(&CancelVisit { commitment }),
         }
     }
 
@@ -217,43 +215,6 @@ impl Model {
         }
         self.replies.insert((key.subject, key.id), HandledReply { key, written, outcome });
         Ok(Done::Empty)
-    }
-
-    fn cancel_named_visit(&mut self, id: CommitmentId) -> Result<Done, Rejection> {
-        let booking = self.live_booking(id)?;
-        self.cancel_members(&booking, self.visit_of(id))
-    }
-
-    /// Returns the members of a booking's group that its patient attends in one sitting.
-    pub(crate) fn visit_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        let mut group = self.commitments[&id].group(id);
-        group.retain(|member| self.commitments.contains_key(member));
-        let span = |place| {
-            let Place::Slot(slot) = place else { return None };
-            Some(slot_span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
-        };
-        let leads_to = |first, second| {
-            let both = span(first).zip(span(second));
-            self.service_of(first) == self.service_of(second)
-                && both.is_some_and(|((from, until), (next, _))| {
-                    until <= next && next.seconds_since(until) < until.seconds_since(from)
-                })
-        };
-        let touches = |one: &CommitmentId, other: &CommitmentId| {
-            let first = self.commitments[one].place;
-            let second = self.commitments[other].place;
-            one == other
-                || self.conflicts(first, second)
-                || leads_to(first, second)
-                || leads_to(second, first)
-        };
-
-        let mut visit = vec![id];
-        for _ in &group {
-            let joined = group.iter().filter(|one| visit.iter().any(|other| touches(one, other)));
-            visit = joined.copied().collect();
-        }
-        visit
     }
 
     pub(super) fn issue_code(&mut self, operation: &IssueCode) -> Result<Done, Rejection> {

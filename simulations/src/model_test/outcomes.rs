@@ -194,6 +194,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
         ],
     ),
     ("Cancel", &["Empty AlreadyArrived", BOOKING_ERRORS]),
+    ("CancelVisit", &["Empty UpgradeUnfinished"]),
     (
         "Arrive",
         &[
@@ -528,6 +529,8 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("ReturnReferral", "OtherQuota PractitionerBusy"),
     ("Correct", "HasAnother PersonDied UnknownSlot Rebooked"),
     ("CancelSeries", RARE_BOOKING_ERRORS),
+    ("CancelVisit", RARE_BOOKING_ERRORS),
+    ("CancelVisit", "UnknownCommitment NotYours"),
     ("TransferSeries", RARE_BOOKING_ERRORS),
     ("TransferSeries", SLOT_HOLD_ERRORS),
     ("TransferSeries", SERVICE_ERRORS),

@@ -155,7 +155,7 @@ impl Link<'_> {
             let request = RecordNoShowRequest { name, author, request_id, policy_version: None };
             self.session.send(call!(BookingServiceClient::record_no_show, request)).await
         } else {
-            let request = CancelBookingRequest { name, author, request_id, policy_version: None };
+            let request = CancelBookingRequest { name, author, request_id, ..Default::default() };
             self.session.send(call!(BookingServiceClient::cancel_booking, request)).await
         };
         if let Err(reason) = answer(result)? {

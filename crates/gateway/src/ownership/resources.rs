@@ -66,7 +66,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
         service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
-        booking commitment: Confirm Release Extend Cancel Transfer Correct;
+        booking commitment: Confirm Release Extend Cancel CancelVisit Transfer Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;

@@ -9,8 +9,8 @@ use crate::search::slots::service_zone;
 use crate::state::GatewayState;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::limits::WAITING_OFFERS_MAX;
-use ledger::model::{CommitmentId, Moment, PersonId, ServiceId, WaitingEntry};
-use ledger::operations::{Attend, Cancel, Exchange, JoinWaiting, LeaveWaiting};
+use ledger::model::{CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry};
+use ledger::operations::{Attend, Cancel, CancelVisit, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::{Operation, Rejection, View};
 use prost::bytes::Bytes;
 use wire::convert::{commitment, request};
@@ -24,12 +24,26 @@ pub(super) async fn confirm_attendance(
     input: &v1::ConfirmAttendanceRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
-    let operation = match input.attending {
-        Some(true) => Operation::Attend(Attend { commitment }),
-        Some(false) => Operation::Cancel(Cancel { commitment }),
-        None => return Err(FieldError::new("attending", Problem::Missing).into()),
+    let attending =
+        input.attending.ok_or_else(|| FieldError::new("attending", Problem::Missing))?;
+
+    let operation = |view: &View, input: &v1::ConfirmAttendanceRequest| {
+        if attending {
+            Ok(Operation::Attend(Attend { commitment }))
+        } else {
+            Ok(cancellation(view, commitment, input.visit_only))
+        }
     };
-    gateway.change_without_result(call, input, |_, _| Ok(operation.clone())).await
+    gateway.change_without_result(call, input, operation).await
+}
+
+/// Returns the operation that cancels a booking with its group, or only with its visit.
+pub(super) fn cancellation(view: &View, commitment: CommitmentId, visit_only: bool) -> Operation {
+    if visit_only && view.level().supports(Feature::SingleVisitAnswers) {
+        Operation::CancelVisit(CancelVisit { commitment })
+    } else {
+        Operation::Cancel(Cancel { commitment })
+    }
 }
 
 /// Swaps two patients' places. For appointments, returns the new bookings.

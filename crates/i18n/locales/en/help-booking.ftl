@@ -17,7 +17,8 @@ help-booking-compare-file = The list, as booking list -o csv|json|ndjson prints 
 help-booking-transfer = Move a booking to another place, in one step
 
 help-booking-confirm = Turn a hold into a booking
-help-booking-cancel = Cancel a booking
+help-booking-cancel = Cancel a booking, and those that were made together with it
+help-booking-cancel-visit-only = Cancel only this visit, and keep the others that were booked with it
 help-booking-cancel-following = Also cancel the following visits of the series
 help-booking-exchange = Swap the beds or appointments of two patients, even when there is no free capacity
 help-booking-exchange-with = The number of the other booking

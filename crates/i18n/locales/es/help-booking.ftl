@@ -17,7 +17,8 @@ help-booking-compare-file = La lista, en el formato de booking list -o csv|json|
 help-booking-transfer = Cambia una reserva a otro lugar, en un solo paso
 
 help-booking-confirm = Convierte un apartado en reserva
-help-booking-cancel = Cancela una reserva
+help-booking-cancel = Cancela una reserva y las que se hicieron junto con ella
+help-booking-cancel-visit-only = Cancela solo esta cita y conserva las demás que se agendaron con ella
 help-booking-cancel-following = Cancela también las citas siguientes de la serie
 help-booking-exchange = Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno
 help-booking-exchange-with = Número de la otra reserva

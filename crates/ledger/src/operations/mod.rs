@@ -26,7 +26,7 @@ pub use beds::report::Report;
 pub use bookings::arrive::Arrive;
 pub use bookings::attend::Attend;
 pub use bookings::book_series::BookSeries;
-pub use bookings::cancel::Cancel;
+pub use bookings::cancel::{Cancel, CancelVisit};
 pub use bookings::cancel_series::CancelSeries;
 pub use bookings::confirm::Confirm;
 pub use bookings::correct::Correct;

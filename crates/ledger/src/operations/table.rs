@@ -62,6 +62,8 @@ macro_rules! each_operation {
     43 Extend: ANY, Base;
     /// Cancel a booking.
     44 Cancel: ANY, Base;
+    /// Cancel one visit of a group.
+    563 CancelVisit: ANY, SingleVisitAnswers;
     /// Record a patient's arrival.
     45 Arrive: ANY, Base;
     /// Discharge a patient.

@@ -6685,6 +6685,8 @@ pub struct ConfirmAttendanceRequest {
     pub name: ::prost::alloc::string::String,
     #[prost(bool, optional, tag = "2")]
     pub attending: ::core::option::Option<bool>,
+    #[prost(bool, tag = "3")]
+    pub visit_only: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -14456,6 +14458,8 @@ pub struct ExtendHoldResponse {
 pub struct CancelBookingRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub visit_only: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

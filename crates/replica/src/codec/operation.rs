@@ -7,14 +7,14 @@ use super::wire::{Input, write_varint};
 use ledger::Operation;
 use ledger::operations::{
     Acknowledge, AffiliationLine, AnswerConsentRequest, Arrive, AttachEnvelope, BlockSlots, Cancel,
-    ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity, ConsentAnswer,
-    Correct, CountBeds, CountersignOrder, CredentialChange, DecideBooking, Discharge, Disclose,
-    Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend, FeedAffiliations,
-    Fulfil, GrantConsent, Heartbeat, Hold, HoldItem, HoldOrBook, Justify, LinkPerson,
-    MergeFacility, MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey, PutFacility,
-    PutInstitution, PutPolicy, PutService, RaiseLevel, RecordDeath, RecordExport, RecordRead,
-    RegisterPerson, Release, ReleaseEnvelope, ReopenFacility, ReopenService, Report, ReviewBooking,
-    RevokeConsent, ShredEnvelope, Transfer, UnlinkPerson, WithdrawAgenda,
+    CancelVisit, ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity,
+    ConsentAnswer, Correct, CountBeds, CountersignOrder, CredentialChange, DecideBooking,
+    Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend,
+    FeedAffiliations, Fulfil, GrantConsent, Heartbeat, Hold, HoldItem, HoldOrBook, Justify,
+    LinkPerson, MergeFacility, MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey,
+    PutFacility, PutInstitution, PutPolicy, PutService, RaiseLevel, RecordDeath, RecordExport,
+    RecordRead, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility, ReopenService, Report,
+    ReviewBooking, RevokeConsent, ShredEnvelope, Transfer, UnlinkPerson, WithdrawAgenda,
 };
 use prost::encoding::WireType;
 
@@ -52,6 +52,7 @@ messages! {
     Release { 1 one commitment, 2 one fencing }
     Extend { 1 one commitment, 2 one fencing, 3 one seconds }
     Cancel { 1 one commitment }
+    CancelVisit { 1 one commitment }
     Arrive { 1 one commitment }
     Discharge { 1 one commitment }
     Fulfil { 1 one commitment }

@@ -299,7 +299,10 @@ async fn write(
             rpc_write!(context, Bookings.record_discharge(RecordDischargeRequest { name }))
         }
         BookingAction::Withdrawal => {
-            rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))
+            rpc_write!(
+                context,
+                Bookings.cancel_booking(CancelBookingRequest { name, visit_only: true })
+            )
         }
     };
     Ok(response?.revision)

@@ -2,7 +2,7 @@
 
 use crate::model::{Commitment, Model, ModelMutant};
 use ledger::model::{AddedField, CommitmentId, Ending, Moment, Place, Revision, Role, Status};
-use ledger::operations::{Arrive, Cancel, Discharge, Dispute, Fulfil, NoShow};
+use ledger::operations::{Arrive, Cancel, CancelVisit, Discharge, Dispute, Fulfil, NoShow};
 use ledger::{Done, Rejection};
 
 impl Model {
@@ -86,7 +86,16 @@ impl Model {
         self.cancel_members(&booking, together)
     }
 
-    pub(crate) fn cancel_members(
+    pub(crate) fn cancel_visit(&mut self, operation: &CancelVisit) -> Result<Done, Rejection> {
+        let commitment = operation.commitment;
+        let booking = self.live_booking(commitment)?;
+        if self.level.0 < 11 || matches!(booking.place, Place::Bed(_)) {
+            return self.cancel(&Cancel { commitment });
+        }
+        self.cancel_members(&booking, self.visit_of(commitment))
+    }
+
+    fn cancel_members(
         &mut self,
         booking: &Commitment,
         mut together: Vec<CommitmentId>,

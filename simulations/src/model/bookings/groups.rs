@@ -9,6 +9,38 @@ use ledger::operations::Transfer;
 use ledger::{Done, Granted, Rejection};
 
 impl Model {
+    /// Returns the members of a booking's group that its patient attends in one sitting.
+    pub(crate) fn visit_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        let mut group = self.commitments[&id].group(id);
+        group.retain(|member| self.commitments.contains_key(member));
+        let span = |place| {
+            let Place::Slot(slot) = place else { return None };
+            Some(slot_span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
+        };
+        let leads_to = |first, second| {
+            let both = span(first).zip(span(second));
+            self.service_of(first) == self.service_of(second)
+                && both.is_some_and(|((from, until), (next, _))| {
+                    until <= next && next.seconds_since(until) < until.seconds_since(from)
+                })
+        };
+        let touches = |one: &CommitmentId, other: &CommitmentId| {
+            let first = self.commitments[one].place;
+            let second = self.commitments[other].place;
+            one == other
+                || self.conflicts(first, second)
+                || leads_to(first, second)
+                || leads_to(second, first)
+        };
+
+        let mut visit = vec![id];
+        for _ in &group {
+            let joined = group.iter().filter(|one| visit.iter().any(|other| touches(one, other)));
+            visit = joined.copied().collect();
+        }
+        visit
+    }
+
     pub(crate) fn move_booking_group(&mut self, operation: &Transfer) -> Result<Done, Rejection> {
         let own = self.commitments[&operation.commitment].clone();
         self.check_doctors_order(&operation.candidates, Some(own.place))?;

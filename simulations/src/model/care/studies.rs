@@ -10,7 +10,7 @@ use ledger::model::{
     FormerReader, Moment, PersonId, Place, ResultHistory, ServiceId, ServiceKind, Specialty,
     Status, Study, StudyId,
 };
-use ledger::operations::{BookStudy, Cancel, CancelStudy, Hold, HoldOrBook, Transfer};
+use ledger::operations::{BookStudy, CancelStudy, CancelVisit, Hold, HoldOrBook, Transfer};
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
@@ -275,7 +275,7 @@ impl Model {
             [Some(study.booking), operation.with_visit.then_some(study.visit)].into_iter().flatten()
         {
             if after.live(commitment).is_some() {
-                after.cancel(&Cancel { commitment })?;
+                after.cancel_visit(&CancelVisit { commitment })?;
             }
         }
         *self = after;

@@ -121,6 +121,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
             let request = v1::ConfirmAttendanceRequest {
                 name,
                 attending,
+                visit_only: true,
                 policy_version,
                 author,
                 request_id,

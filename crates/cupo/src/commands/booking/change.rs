@@ -29,6 +29,9 @@ pub enum BookingChange {
         booking: BookingArg,
         #[arg(long, help = localize(t!("help-booking-cancel-following")))]
         following: bool,
+        #[arg(long, conflicts_with = "following",
+            help = localize(t!("help-booking-cancel-visit-only")))]
+        visit_only: bool,
     },
     #[command(about = localize(t!("help-booking-exchange")))]
     Exchange {
@@ -145,11 +148,13 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
             }
             Ok(Exit::Success)
         }
-        BookingChange::Cancel { booking: args, following: true } => {
+        BookingChange::Cancel { booking: args, following: true, .. } => {
             cancel_series(context, name(args)).await
         }
-        BookingChange::Cancel { booking: args, .. } => {
-            change!(context, cancel_booking, CancelBookingRequest { name(args) })
+        BookingChange::Cancel { booking: args, visit_only, .. } => {
+            change!(context, cancel_booking, CancelBookingRequest {
+                name(args), visit_only: *visit_only
+            })
         }
         BookingChange::Exchange { booking: args, with } => {
             exchange(context, name(args), *with).await

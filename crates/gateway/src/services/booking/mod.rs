@@ -22,8 +22,7 @@ use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};
 use ledger::model::{CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
 use ledger::operations::{
-    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release,
-    ShredEnvelope,
+    Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, ShredEnvelope,
 };
 use ledger::{Done, Granted, Operation, Rejection, View};
 use std::sync::Arc;
@@ -91,9 +90,9 @@ impl BookingService for BookingHandler {
         &self,
         request: Request<v1::CancelBookingRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |_: &View, input: &v1::CancelBookingRequest| {
+        let operation = |view: &View, input: &v1::CancelBookingRequest| {
             let commitment = names::commitment("name", &input.name)?;
-            Ok(Operation::Cancel(Cancel { commitment }))
+            Ok(appointments::cancellation(view, commitment, input.visit_only))
         };
         self.0.handle_change(request, operation).await
     }

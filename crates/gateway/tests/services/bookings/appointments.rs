@@ -227,3 +227,34 @@ async fn next_offer_avoids_a_declined_morning() {
         [first, second].map(|entry| entry.slot_start_time.expect("a slot").seconds);
     assert!(second - first > 12 * 3_600, "{first}, {second}");
 }
+
+#[tokio::test]
+async fn cancellation_spares_other_visits_only_on_request() {
+    let (world, _) = clinic("America/Mexico_City", 7).await;
+    let mut desk = world.booking().await;
+    let free = slots(&world).await;
+
+    for (declines, visit_only) in [(true, true), (true, false), (false, true), (false, false)] {
+        let legs = [&free[0], &free[2]].map(|slot| book(&slot.name).legs).concat();
+        let request = v1::BookRequest { legs, ..book(&free[0].name) };
+        let grants = desk.book(request).await.expect("book two visits").into_inner().grants;
+        let name = grants[0].name.clone();
+
+        let cancelled = if declines {
+            let request = change_request!(ConfirmAttendanceRequest {
+                name: name,
+                attending: Some(false),
+                visit_only: visit_only
+            });
+            desk.confirm_attendance(request).await
+        } else {
+            let request =
+                change_request!(CancelBookingRequest { name: name, visit_only: visit_only });
+            desk.cancel_booking(request).await
+        };
+        cancelled.expect("cancel the first visit");
+
+        let other = change_request!(CancelBookingRequest { name: grants[1].name.clone() });
+        assert_eq!(desk.cancel_booking(other).await.is_ok(), visit_only, "{declines}");
+    }
+}

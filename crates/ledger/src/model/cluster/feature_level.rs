@@ -242,8 +242,8 @@ features! {
     ResultMessages = 11,
     /// A patient's reply acts once, and not after a later decision.
     OrderedReplies = 11,
-    /// A patient's link or reply cancels only the visit that it names, and the rest of its group
-    /// can still move.
+    /// One visit of a group can be cancelled alone, as a link, a reply and a study's cancellation
+    /// do. The rest of the group can still move.
     SingleVisitAnswers = 11,
 }
 

@@ -1,6 +1,6 @@
-//! Cancel a booking.
+//! Cancel a booking with its group, or with its visit.
 
-use crate::model::{Commitment, CommitmentId, Ending, Status};
+use crate::model::{Commitment, CommitmentId, Ending, Feature, Place, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -21,7 +21,7 @@ impl Cancel {
     }
 
     /// Cancels only those members of the booking's group that `is_included` selects.
-    pub(crate) fn apply_to_members(
+    fn apply_to_members(
         &self,
         context: &mut ApplyContext<'_>,
         is_included: impl Fn(&CommitmentId) -> bool,
@@ -46,5 +46,28 @@ impl Cancel {
             }
         }
         Ok(Done::Empty)
+    }
+}
+
+/// Cancels all slots and participants of a booking's visit. Other visits of its group stand. A bed
+/// is no visit, so it ends with its whole group.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct CancelVisit {
+    /// Any booking of the visit.
+    pub commitment: CommitmentId,
+}
+
+impl CancelVisit {
+    /// Rejections: those of [`Cancel`], for the members of the visit. Below
+    /// [`Feature::SingleVisitAnswers`], only other operations call this, and it cancels the group.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let cancel = Cancel { commitment: self.commitment };
+        let is_bed = matches!(context.state.find_commitment(self.commitment)?.place, Place::Bed(_));
+        if is_bed || !context.state.level.supports(Feature::SingleVisitAnswers) {
+            return cancel.apply(context);
+        }
+
+        let visit = context.state.visit_bookings(self.commitment);
+        cancel.apply_to_members(context, |member| visit.contains(member))
     }
 }

@@ -7,7 +7,7 @@ use crate::model::{
     AddedField, CommitmentId, FacilityId, Moment, PersonId, Place, ServiceKind, Specialty, Status,
     Study, StudyId,
 };
-use crate::operations::{Cancel, Hold, HoldOrBook, Transfer};
+use crate::operations::{CancelVisit, Hold, HoldOrBook, Transfer};
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
 use alloc::vec;
@@ -168,7 +168,7 @@ pub struct CancelStudy {
 
 impl CancelStudy {
     /// Rejections, in order: [`Rejection::UnknownStudy`], [`Rejection::StudyCompleted`], those of
-    /// [`Cancel`].
+    /// [`CancelVisit`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let study = context.state.care.studies.get(self.study).cloned();
         let study = study.filter(|it| it.cancelled.0.is_none()).ok_or(Rejection::UnknownStudy)?;
@@ -180,7 +180,7 @@ impl CancelStudy {
                 [study.booking].into_iter().chain(self.with_visit.then_some(study.visit))
             {
                 if context.state.live_commitment(commitment).is_some() {
-                    Cancel { commitment }.apply(context)?;
+                    CancelVisit { commitment }.apply(context)?;
                 }
             }
             Ok(())

@@ -1,7 +1,7 @@
 //! Apply the answer that a patient gave through the link in a message, or by text.
 
-use crate::model::{AddedField, CommitmentId, Feature, ReplyOutcome, ReplySource, Status};
-use crate::operations::{Attend, Cancel, Confirm, Release};
+use crate::model::{AddedField, CommitmentId, ReplyOutcome, ReplySource, Status};
+use crate::operations::{Attend, CancelVisit, Confirm, Release};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
 
@@ -21,8 +21,8 @@ pub struct AnswerLink {
 
 impl AnswerLink {
     /// Rejections: for a hold, those of [`Confirm`] or [`Release`]; otherwise those of [`Attend`]
-    /// or [`Cancel`]. A cancellation by text records its rejection instead, so that it cannot
-    /// succeed when it is repeated.
+    /// or [`CancelVisit`]. A cancellation by text records its rejection instead, so that it
+    /// cannot succeed when it is repeated.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Some(reply) = self.reply.0 else { return self.answer(context) };
         let extras = context.state.find_commitment(self.commitment)?.extras.as_deref();
@@ -49,11 +49,7 @@ impl AnswerLink {
             (true, true) => Confirm { commitment, fencing }.apply(context),
             (true, false) => Release { commitment, fencing }.apply(context),
             (false, true) => Attend { commitment }.apply(context),
-            (false, false) if context.state.level.supports(Feature::SingleVisitAnswers) => {
-                let visit = context.state.visit_bookings(commitment);
-                Cancel { commitment }.apply_to_members(context, |member| visit.contains(member))
-            }
-            (false, false) => Cancel { commitment }.apply(context),
+            (false, false) => CancelVisit { commitment }.apply(context),
         }?;
 
         // Record `LinkAnswered` only if the answer changed something, so that repeated clicks on a

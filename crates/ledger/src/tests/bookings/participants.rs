@@ -171,3 +171,27 @@ fn modality_changes_in_every_slot_of_one_visit() {
         assert_eq!([0, 1, 2].map(|id| modality(id) == Some(Modality::Telephone)), expected);
     }
 }
+
+#[test]
+fn one_visit_is_cancelled_and_restored_without_the_rest_of_its_group() {
+    let mut script = run_table_at_level(
+        11,
+        "
+        0 f3 publish OCIMB000023/tele start=90000 step=3600 => agenda 2
+        1 d1 book 1-0 + 1-1 + 0-1 + 2-0 person=1 => granted 0 at 0,0,0,0
+        ",
+    );
+
+    for (line, expected) in [
+        ("2 d2 cancel-visit 2 => NotYours", [true; 4]),
+        ("2 d1 cancel-visit 2 => ok", [false, false, false, true]),
+        ("3 d1 correct 0 cancel => ok", [true; 4]),
+        ("3600 f3 arrive 0 => ok", [true; 4]),
+        ("3601 d1 cancel-visit 1 => AlreadyArrived", [true; 4]),
+        ("3602 d1 cancel-visit 3 => ok", [true, true, true, false]),
+    ] {
+        script.lines(line);
+        let is_live = |id| script.ledger.commitment(CommitmentId(id)).unwrap().status.is_live();
+        assert_eq!([0, 1, 2, 3].map(is_live), expected, "{line}");
+    }
+}

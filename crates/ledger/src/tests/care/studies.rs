@@ -291,3 +291,14 @@ fn closed_consultation_does_not_flag_the_study_booking() {
         assert_eq!(flags, expected, "{slots}");
     }
 }
+
+#[test]
+fn cancelled_study_spares_a_consultation_of_its_group() {
+    let together = "1 o1 book 2-2 + 1-0 person=1 => granted 0 at 0,0\n1 o1 study";
+    for (level, stands) in [(10, false), (11, true)] {
+        let booked = BOOKED.replace("1 o1 study", together);
+        let table = format!("0 o1 level {level} => ok{booked}2 o1 cancel-study 1 => ok");
+        let script = crate::tests::check(&table);
+        assert_eq!(script.ledger.commitment(CommitmentId(0)).unwrap().status.is_live(), stands);
+    }
+}

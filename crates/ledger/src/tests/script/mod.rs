@@ -282,6 +282,7 @@ impl Script {
                 seconds: small("for", 60),
             }),
             "cancel" => Operation::Cancel(Cancel { commitment: commitment() }),
+            "cancel-visit" => Operation::CancelVisit(CancelVisit { commitment: commitment() }),
             "arrive" => Operation::Arrive(Arrive { commitment: commitment() }),
             "discharge" => Operation::Discharge(Discharge { commitment: commitment() }),
             "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),

@@ -63,7 +63,10 @@ pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
     if context.fields.has("following") {
         rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
     } else {
-        rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))?;
+        rpc_write!(
+            context,
+            Bookings.cancel_booking(CancelBookingRequest { name, visit_only: true })
+        )?;
     }
     redirect_to_booking(context)
 }
