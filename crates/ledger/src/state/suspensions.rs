@@ -132,12 +132,17 @@ impl ApplyContext<'_> {
         self.review_alerts_at(facility);
     }
 
-    /// Ends a facility's suspensions for which `is_over` is true.
+    /// Ends a facility's suspensions for which `is_over` is true. If that reopens its building, the
+    /// offer of its stock is queued.
     pub fn end_suspensions(&mut self, facility: FacilityId, is_over: impl Fn(&Suspension) -> bool) {
         let Some(record) = self.state.facilities.get(facility.0.into()) else { return };
         let ended: Vec<_> = record.suspensions().iter().copied().filter(is_over).collect();
         if ended.is_empty() {
             return;
+        }
+
+        if self.state.building_closure(facility).is_some_and(|closure| ended.contains(closure)) {
+            self.queue_stock_offers(facility);
         }
         for Suspension { target, .. } in ended {
             self.state.put_suspension(facility, target, None);

@@ -110,6 +110,24 @@ impl Model {
         stock.map_or(0, |it| it.packs(medicine).saturating_sub(reserved))
     }
 
+    pub(crate) fn release_packs_at(&mut self, at: FacilityId) {
+        for (id, line) in self.care.lines.clone() {
+            if reserved_at(&line, at) > 0 {
+                self.release_packs(id);
+            }
+        }
+    }
+
+    /// Marks a reopened pharmacy's stock for the lines that wait for it.
+    pub(crate) fn free_awaited_stock(&mut self, at: FacilityId) {
+        let Some(stock) = self.care.pharmacies.get(&at) else { return };
+        for line in self.care.lines.values() {
+            if line.is_waiting() && stock.packs(line.medicine) > 0 {
+                self.care.freed.insert((at, line.medicine));
+            }
+        }
+    }
+
     /// Reserves the reported or freed stock for the oldest waiting lines nearby.
     pub(crate) fn offer_freed_stock(&mut self) {
         for (at, medicine) in std::mem::take(&mut self.care.freed) {

@@ -64,7 +64,7 @@ impl Model {
                 }
             }
         }
-        self.withdraw_offers_if_closed(facility);
+        self.apply_closure(facility);
         self.update_escalations_at(facility);
         Ok(Done::Empty)
     }
@@ -84,11 +84,12 @@ impl Model {
         })
     }
 
-    pub(crate) fn withdraw_offers_if_closed(&mut self, facility: FacilityId) {
+    pub(crate) fn apply_closure(&mut self, facility: FacilityId) {
         if self.building_closure(facility).is_none() {
             return;
         }
 
+        self.release_packs_at(facility);
         let before = self.clone();
         for service in before.facilities[&facility].services.values() {
             for (id, agenda) in before.agendas.iter().filter(|(_, it)| it.service == *service) {
@@ -111,6 +112,10 @@ impl Model {
         id: FacilityId,
         keep: impl Fn(&Suspension) -> bool,
     ) {
+        if self.building_closure(id).is_some_and(|closure| !keep(&closure)) {
+            self.free_awaited_stock(id);
+        }
+
         let Some(facility) = self.facilities.get_mut(&id) else { return };
         if !facility.suspensions.iter().all(&keep) {
             facility.suspensions.retain(keep);

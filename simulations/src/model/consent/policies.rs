@@ -45,7 +45,7 @@ impl Model {
         }
         self.level = self.level.max(operation.to);
         for facility in Vec::from_iter(self.facilities.keys().copied()) {
-            self.withdraw_offers_if_closed(facility);
+            self.apply_closure(facility);
         }
         Ok(Done::Empty)
     }

@@ -229,7 +229,7 @@ features! {
     ReportFacts = 11,
     /// A pathway's time limit can run from the first symptom or the diagnosis.
     PathwayOnset = 11,
-    /// A closed building's slots are blocked, and its pharmacy offers no packs.
+    /// A closed building's slots are blocked, and its pharmacy neither offers nor reserves packs.
     BuildingClosures = 11,
     /// A referral's destination is checked against the patient's need until the admission.
     DestinationWatch = 11,

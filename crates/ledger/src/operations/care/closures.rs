@@ -1,7 +1,6 @@
 //! How stock, reservations and owed documents follow the closure or merge of their facility.
 
-use crate::CareChange;
-use crate::model::{FacilityId, Feature, LineId, MedicineId, Pharmacy};
+use crate::model::{FacilityId, Feature, LineId, Pharmacy};
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
@@ -45,12 +44,7 @@ impl ApplyContext<'_> {
 
     /// Withdraws a pharmacy's stock and releases its reservations. Returns their lines.
     fn empty_pharmacy(&mut self, id: FacilityId) -> Vec<LineId> {
-        let all = (id, MedicineId(0), LineId(0))..=(id, MedicineId(u16::MAX), LineId(u64::MAX));
-        let lines: Vec<_> =
-            self.state.care.reserved.range(all).map(|((.., line), _)| *line).collect();
-        for line in &lines {
-            self.release_packs(*line, CareChange::LineReleased);
-        }
+        let lines = self.release_reservations_at(id);
         self.state.care_mut().pharmacies.update(id.0.into(), |stock| stock.shelf = Vec::new());
         lines
     }

@@ -1,7 +1,7 @@
 //! Suspend and resume a facility's intake, a ward or a capability.
 
 use crate::limits::SUSPENSIONS_MAX;
-use crate::model::{FacilityId, Suspension, SuspensionReason, SuspensionTarget};
+use crate::model::{FacilityId, Feature, Suspension, SuspensionReason, SuspensionTarget};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -77,6 +77,9 @@ impl Resume {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.state.require_open_facility(self.facility)?;
         context.end_suspensions(self.facility, |suspension| suspension.target == self.target);
+        if context.state.level.supports(Feature::BuildingClosures) {
+            context.offer_due_stock();
+        }
         Ok(Done::Empty)
     }
 }

@@ -1,13 +1,13 @@
 //! The stock of pharmacies, and its offer to the oldest waiting lines.
 
 use super::Care;
-use crate::Rejection;
 use crate::limits::{STOCK_OFFER_BUDGET, STOCK_OFFER_METRES, STOCK_OFFER_SCAN_MAX};
 use crate::model::{
     Action, Basis, FacilityId, LineId, Medicine, MedicineId, Moment, PersonId, Pharmacy, Position,
     Purpose,
 };
 use crate::state::{ApplyContext, State};
+use crate::{CareChange, Rejection};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -145,6 +145,26 @@ impl State {
 }
 
 impl ApplyContext<'_> {
+    /// Releases a pharmacy's reservations, and returns their lines.
+    pub fn release_reservations_at(&mut self, id: FacilityId) -> Vec<LineId> {
+        let all = (id, MedicineId(0), LineId(0))..=(id, MedicineId(u16::MAX), LineId(u64::MAX));
+        let lines: Vec<_> =
+            self.state.care.reserved.range(all).map(|((.., line), _)| *line).collect();
+        for line in &lines {
+            self.release_packs(*line, CareChange::LineReleased);
+        }
+        lines
+    }
+
+    /// Queues the offer of a pharmacy's stock of each medicine for which a line waits.
+    pub fn queue_stock_offers(&mut self, id: FacilityId) {
+        let care = &self.state.care;
+        let Some(pharmacy) = care.pharmacies.get(id.0.into()) else { return };
+        let awaited = care.shortages.keys().map(|(medicine, _)| *medicine);
+        let stocked: Vec<_> = awaited.filter(|medicine| pharmacy.packs(*medicine) > 0).collect();
+        self.state.care_mut().offers_due.extend(stocked.into_iter().map(|medicine| (id, medicine)));
+    }
+
     /// Reserves reported or freed stock for the oldest lines. What exceeds [`STOCK_OFFER_BUDGET`]
     /// waits for the next log entry.
     pub fn offer_due_stock(&mut self) {

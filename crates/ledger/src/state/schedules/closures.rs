@@ -1,4 +1,4 @@
-//! Blocks the slots of a closed building.
+//! Blocks the slots of a closed building, and releases the packs that are reserved there.
 //!
 //! The slots are derived from the suspension, apart from those that staff block. Reopening the
 //! building therefore restores every appointment that was not moved, and undoes no other block.
@@ -77,8 +77,15 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Blocks or reopens a facility's slots after its closure began, changed or ended, and
-    /// withdraws the waiting-list offers of the blocked ones.
+    /// withdraws the waiting-list offers of the blocked ones. A closure also releases the
+    /// pharmacy's reservations, so that no patient travels there for them.
     pub fn apply_closure(&mut self, facility: FacilityId) {
+        if self.state.building_closure(facility).is_some()
+            && !self.release_reservations_at(facility).is_empty()
+        {
+            self.offer_due_stock();
+        }
+
         for (service, id) in self.state.agendas_at(facility) {
             let Some(before) = self.state.refresh_suspended_slots(id) else { continue };
             let Some(agenda) = self.state.agendas.get(id.0.into()) else { continue };

@@ -25,9 +25,29 @@ fn closed_building_offers_no_packs() {
         2 f1 suspend OCIMB000011 all building lasts=60 => ok
         3 f1 stock HERE 5 => ok
         4 f1 reserve-line HERE line=1 => NoStock
-        62 f1 reserve-line HERE line=1 => facility 0
+        62 f1 dispense HERE 2 => ok
         ",
     );
+}
+
+#[test]
+fn packs_are_released_while_their_building_is_closed() {
+    for closure in [
+        "3 o1 level 11 => ok
+        4 f1 suspend OCIMB000011 all building lasts=60 => ok",
+        "3 o1 level 10 => ok
+        4 f1 suspend OCIMB000011 all building lasts=60 => ok
+        4 f1 dispense HERE 3 => TooManyPacks { packs: 2 }
+        4 o1 level 11 => ok",
+    ] {
+        check(&format!(
+            "2 f1 stock HERE 5 => ok
+            {closure}
+            5 f1 dispense HERE 2 => NotReserved
+            6 f1 resume OCIMB000011 all => ok
+            7 f1 dispense HERE 2 => ok"
+        ));
+    }
 }
 
 #[test]
