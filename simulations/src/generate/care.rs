@@ -6,9 +6,9 @@ use super::policies::permissive_rule;
 use ledger::model::{
     AddedField, AttachmentId, AttachmentParent, Audience, Author, BasisKind, Channel, Clave, Day,
     DocumentId, DocumentKind, DocumentRequestId, DocumentSource, Encrypted, Ending, FacilityId,
-    FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId, Moment, Place,
-    Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed, ServiceKind, SlotId, Specialty,
-    StoredFile, StudyId, Text,
+    FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId, Moment,
+    PersonId, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed, ServiceKind,
+    SlotId, Specialty, StoredFile, StudyId, Text,
 };
 use ledger::operations::{
     AddAttachment, AddService, AttachmentTarget, BookStudy, CancelLine, CancelStudy,
@@ -333,6 +333,25 @@ impl CommandDraft<'_> {
             }),
             _ => Operation::RewrapAttachment(RewrapAttachment { attachment, key }),
         }
+    }
+
+    /// Generates the next step towards packs that are reserved for a person whom `issuer` treats.
+    pub fn prescription_step(&mut self, person: PersonId, issuer: FacilityId) -> Operation {
+        if self.model.care.medicines.is_empty() {
+            let medicine = Medicine { clave: Clave(1), name: Text::default(), group: 4 };
+            return Operation::PutMedicines(PutMedicines { medicines: vec![medicine] });
+        } else if self.rng.once_in(3) {
+            return Operation::ReportStock(self.stock_report(issuer));
+        }
+
+        Operation::EnterLine(EnterLine {
+            person,
+            issuer,
+            folio: Text::new(self.rng.one_of(["A7", "1-23", "12-3"])).expect("it fits"),
+            medicine: MedicineId(0),
+            packs: 1,
+            expires: self.now.plus_seconds(864_000),
+        })
     }
 
     fn document_operation(&mut self) -> Operation {

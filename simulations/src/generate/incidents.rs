@@ -69,6 +69,11 @@ impl CommandDraft<'_> {
             }),
             14 => self.grant_consent(),
             15 => self.put_details(),
+            16.. if record.stage >= Stage::Arrived
+                && let Some(offer) = record.offers.last() =>
+            {
+                self.prescription_step(person, model.services.get(&offer.service)?.facility)
+            }
             _ => {
                 let offering = self.offering(true, &[]);
                 Operation::MakeOffers(MakeOffers { referral, round: record.round, offering })

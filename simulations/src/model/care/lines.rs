@@ -86,8 +86,12 @@ impl Model {
             None if own.len() < LINES_PER_PERSON_MAX => (self.care.next_id(1), Vec::new(), 0),
             None => return Err(Rejection::CareLimitReached { bound: Limit::Lines }),
         };
+        let casualty = match same {
+            Some((_, old)) => self.people[&old.person].identification.as_ref().map(|_| old.person),
+            None => self.casualty_treated_at(new.person, new.issuer),
+        };
         let line = PrescriptionLine {
-            person,
+            person: casualty.unwrap_or(person),
             medicine: new.medicine,
             packs: new.packs,
             folio: new.folio.clone(),
@@ -331,10 +335,14 @@ impl Model {
 
     /// After one of a person's legal bases ends, moves their reservations to another, or ends them.
     /// Returns the number that ended.
-    pub(crate) fn recheck_reservations(&mut self, person: PersonId) -> u32 {
+    pub(crate) fn recheck_reservations(
+        &mut self,
+        person: PersonId,
+        is_affected: impl Fn(&Reservation) -> bool,
+    ) -> u32 {
         let mut released = 0;
         for (id, line) in self.lines_of(person) {
-            let Some(old) = line.reservation.filter(|it| it.basis.is_some()) else { continue };
+            let Some(old) = line.reservation.filter(|it| is_affected(it)) else { continue };
             match self.facility_basis(person, old.pharmacy, Action::Book, Purpose::Prescription) {
                 Ok(basis) => {
                     self.line_mut(id).reservation = Some(Arc::new(Reservation { basis, ..*old }))

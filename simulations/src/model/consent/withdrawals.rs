@@ -78,7 +78,8 @@ impl Model {
             }
             _ => None,
         };
-        let reservations = person.map_or(0, |person| self.recheck_reservations(person));
+        let reservations =
+            person.map_or(0, |person| self.recheck_reservations(person, |it| it.basis.is_some()));
         let dependants = self.commitments_on_basis(kind, reference);
         let mut released = if self.level.0 >= 10 { reservations } else { 0 };
         for id in &dependants {

@@ -4,7 +4,8 @@ use crate::model::Model;
 use ledger::Done;
 use ledger::model::{
     Action, AgeGroup, AttachmentParent, BasisKind, CalendarOwner, Case, DetailField, Disposition,
-    Identification, Moment, NeedKind, PersonId, PersonStatus, ReferralId, Role, Status,
+    FacilityId, Identification, Moment, NeedKind, PersonId, PersonStatus, ReferralId, Role, Stage,
+    Status,
 };
 use ledger::operations::EndRepresentation;
 use std::sync::Arc;
@@ -64,6 +65,20 @@ impl Model {
             self.identifications_of(person).into_iter().flat_map(|(_, it)| &it.referrals);
         let casualties = referrals.filter_map(|id| self.identified_casualty(*id));
         casualties.filter(|id| *id == person || is_here(*id)).min()
+    }
+
+    pub(crate) fn casualty_treated_at(&self, person: PersonId, at: FacilityId) -> Option<PersonId> {
+        let mut casualties = Vec::new();
+        for &referral in self.identifications_of(person).iter().flat_map(|(_, it)| &it.referrals) {
+            let Some(casualty) = self.identified_casualty(referral) else { continue };
+            let parties = self.attachment_parties(AttachmentParent::ToReferral { referral });
+            let was_received = self.referrals[&referral].stage >= Stage::Arrived
+                && parties.is_ok_and(|(_, [_, receiver])| receiver == Some(at));
+            if casualty == person || was_received {
+                casualties.push(casualty);
+            }
+        }
+        casualties.into_iter().min()
     }
 
     pub(crate) fn replace_casualty_age(
@@ -169,6 +184,8 @@ impl Model {
         self.return_records(patient, &note);
         self.return_death_effects(person, patient, &note);
         self.remove_details(person, &note.fields);
+        self.recheck_reservations(patient, |_| true);
+        self.recheck_reservations(person, |it| it.basis.is_some());
         self.review_bases(patient, &note);
         for id in [patient, person] {
             self.revoke_links_about(id);

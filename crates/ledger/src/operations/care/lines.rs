@@ -69,8 +69,16 @@ impl EnterLine {
 
         // A line that is entered again keeps its ID, so its revoked codes must stay revoked.
         let revoked = same.and_then(|(_, old)| state.pickup_code_revoked(old, now));
+        // A casualty's line stays under their own record, so that it leaves with it.
+        let casualty = match same {
+            Some((_, old)) => {
+                state.identifications_of(person).map(|(id, _)| id).find(|id| *id == old.person)
+            }
+            None => state.casualty_treated_at(self.person, self.issuer),
+        };
+        let owner = casualty.unwrap_or(person);
         let line = PrescriptionLine {
-            person,
+            person: owner,
             medicine: self.medicine,
             packs: self.packs,
             folio: self.folio.clone(),
@@ -91,7 +99,7 @@ impl EnterLine {
         let id = same.map_or_else(|| care.lines.next_id(), |(id, _)| *id);
         care.put_line(id, Some(line));
         context.state.details.touch(Some(person), now);
-        let event = CareEvent::new(CareChange::LineEntered, id, Some(person));
+        let event = CareEvent::new(CareChange::LineEntered, id, Some(owner));
         context.emit_care(Some(self.issuer), CareEvent { count: self.packs, basis, ..event });
         Ok(Done::Recorded { id: id.0 })
     }

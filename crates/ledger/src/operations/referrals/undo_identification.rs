@@ -5,8 +5,9 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Makes an incident's patient unidentified again. They keep their referral and their bed. A death
-/// stays with the one for whom it was reported, and is undone for the other.
+/// Makes an incident's patient unidentified again. They keep their referral, their bed and their
+/// prescription lines. A death stays with the one for whom it was reported, and is undone for the
+/// other.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct UndoIdentification {
     /// The patient's referral, which may be closed.

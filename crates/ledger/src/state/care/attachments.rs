@@ -63,7 +63,7 @@ impl State {
     }
 
     /// Returns the facility of a referral's booking. An offer alone gives no access to files.
-    fn booked_facility_of(&self, referral: &Referral) -> Option<FacilityId> {
+    pub(crate) fn booked_facility_of(&self, referral: &Referral) -> Option<FacilityId> {
         let service = match self.commitments.get(referral.commitment?.0) {
             Some(booking) => self.service_id_of(booking.place).ok()?,
             None => referral.offers.iter().rfind(|it| it.answer == OfferAnswer::Accepted)?.service,

@@ -277,9 +277,19 @@ impl ApplyContext<'_> {
             _ => None,
         };
         let Some(person) = person else { return 0 };
+        self.recheck_reservations_of(person, |reservation| reservation.basis.is_some())
+    }
+
+    /// Finds the current legal basis of each selected reservation of a person, and releases those
+    /// that have none. Returns their number.
+    pub fn recheck_reservations_of(
+        &mut self,
+        person: PersonId,
+        is_selected: impl Fn(&Reservation) -> bool,
+    ) -> u32 {
         let mut released = 0;
         for (id, line) in self.state.rows_of(&self.state.care.lines, person) {
-            let Some(old) = line.reservation.filter(|old| old.basis.is_some()) else { continue };
+            let Some(old) = line.reservation.filter(|old| is_selected(old)) else { continue };
             match self.state.prescription_basis(person, old.pharmacy, Action::Book, self.moment) {
                 Ok(basis) => drop(self.update_line(id, |line| {
                     line.reservation = Some(Arc::new(Reservation { basis, ..*old }));

@@ -3,8 +3,8 @@
 
 use crate::events::EventKind;
 use crate::model::{
-    AgeGroup, Author, Feature, Identification, NeedKind, Person, PersonId, PersonStatus,
-    ReferralId, Role, Status,
+    AgeGroup, Author, FacilityId, Feature, Identification, NeedKind, Person, PersonId,
+    PersonStatus, ReferralId, Role, Stage, Status,
 };
 use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
@@ -51,6 +51,24 @@ impl State {
         person: Option<PersonId>,
     ) -> Option<PersonId> {
         referral.and_then(|id| self.identified_casualty(id)).or(person)
+    }
+
+    /// Returns the casualty whom a facility means by this ID of a person: the one whose own ID it
+    /// is, or whom it has received, even if it has since discharged them.
+    pub fn casualty_treated_at(&self, person: PersonId, facility: FacilityId) -> Option<PersonId> {
+        let was_received = |id: ReferralId| {
+            self.referrals.records.get(id.0).is_some_and(|referral| {
+                let destination = self.booked_facility_of(referral);
+                referral.stage >= Stage::Arrived
+                    && destination.map(|id| self.surviving_facility(id)) == Some(facility)
+            })
+        };
+
+        let referrals = self.identifications_of(person).flat_map(|(_, it)| &it.referrals);
+        let meant = referrals.filter_map(|id| {
+            self.identified_casualty(*id).filter(|own| *own == person || was_received(*id))
+        });
+        meant.min()
     }
 
     /// Whether merging `patient` into `person` is an identification that can be undone.

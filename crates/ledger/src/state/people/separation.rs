@@ -106,6 +106,9 @@ impl ApplyContext<'_> {
         self.revoke_links_about(person);
 
         self.review_bases_of(patient);
+        // The patient loses the person's coverage, and the person loses the patient's consents.
+        self.recheck_reservations_of(patient, |_| true);
+        self.recheck_reservations_of(person, |reservation| reservation.basis.is_some());
         for id in identification.consents {
             self.on_basis_lost(BasisKind::Consent, id.0, None);
         }

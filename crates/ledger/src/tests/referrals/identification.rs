@@ -166,6 +166,26 @@ fn any_dead_unidentified_patient_leaves_a_living_persons_record() {
 }
 
 #[test]
+fn treating_hospitals_prescriptions_leave_with_the_casualty() {
+    let script = run("3 o1 medicine => ok
+        3 c9 grant 1 => consent 0
+        3 f1 arrive 0 => ok
+        4 o1 identify 0 1 => person 1
+        5 f1 enter-line OCIMB000011 1 folio=A1 => recorded 1
+        5 f2 enter-line OCIMS000015 1 folio=B1 => recorded 2
+        6 f1 discharge 0 => ok
+        7 f1 enter-line OCIMB000011 1 folio=A2 => recorded 3
+        8 f2 stock OCIMS000015 3 => ok
+        9 o1 unidentify 0 => person 11");
+
+    let lines = script.ledger.lines().iter();
+    let owners = lines.map(|(_, line)| (line.person, line.reservation.is_some()));
+    // Only the person is covered at the pharmacy that has the packs.
+    let expected = [(person(11), false), (person(1), true), (person(11), false)];
+    assert_eq!(owners.collect::<alloc::vec::Vec<_>>(), expected);
+}
+
+#[test]
 fn replay_separates_the_patients() {
     for death in DEATHS {
         let mut base = run("");
