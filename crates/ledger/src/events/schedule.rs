@@ -1,8 +1,8 @@
 //! Scheduling events of appointment services.
 
 use crate::model::{
-    AddedField, AgendaId, Assignment, CommitmentId, Horizon, Modality, PersonId, ServiceId,
-    Sessions, Timetable, WaitingEntry,
+    AddedField, AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PersonId,
+    ServiceId, Sessions, Timetable, WaitingEntry,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -118,11 +118,13 @@ pub enum ScheduleEvent {
         /// Whether staff reached the patient.
         reached: bool,
     },
-    /// A patient used the link in a message to confirm or decline. The events caused by that answer
-    /// follow this one.
+    /// A patient confirmed or declined through the link in a message, or by text. The events caused
+    /// by that answer follow this one.
     LinkAnswered {
         /// The appointment or offered slot.
         commitment: CommitmentId,
+        /// The patient's text, if that is the cause.
+        reply: AddedField<HandledReply>,
     },
     /// Slots were blocked or reopened with their building.
     SlotsSuspended {
@@ -143,7 +145,7 @@ impl ScheduleEvent {
         match self {
             Self::Attending { commitment }
             | Self::Called { commitment, .. }
-            | Self::LinkAnswered { commitment }
+            | Self::LinkAnswered { commitment, .. }
             | Self::ModalitySet { commitment, .. }
             | Self::Replaced { commitment, .. } => Some(*commitment),
             Self::PlaceOffered { entry, .. } => entry.hold,

@@ -1,10 +1,10 @@
 //! The recent replies of patients. Providers repeat their callbacks, to any node and in any order.
 
 use super::ApplyContext;
+use crate::Rejection;
 use crate::digest::{Digest, record_hash};
 use crate::limits::{HANDLED_REPLIES_MAX, HANDLED_REPLY_SECONDS};
 use crate::model::{HandledReply, Moment, ReplyKey, ReplyOutcome, ReplySource};
-use crate::{Done, Rejection};
 use imbl::{OrdMap, OrdSet};
 
 /// The most old replies that a new one evicts; more than one, so that the table can shrink.
@@ -49,7 +49,8 @@ impl Replies {
         self.records.range((subject, 0)..=(subject, u64::MAX)).map(|(_, it)| it.written).max()
     }
 
-    fn evict(&mut self, now: Moment) {
+    /// Adds a reply that was just handled, and evicts old ones.
+    pub fn record(&mut self, reply: HandledReply, now: Moment) {
         for _ in 0..EVICTED_PER_REPLY {
             if let Some(&(written, key)) = self.order.get_min()
                 && (is_expired(written, now) || self.records.len() >= HANDLED_REPLIES_MAX)
@@ -57,6 +58,7 @@ impl Replies {
                 self.remove(key);
             }
         }
+        self.insert(reply);
     }
 
     pub const fn digest(&self) -> Digest {
@@ -73,17 +75,17 @@ const fn is_expired(written: Moment, now: Moment) -> bool {
 }
 
 impl ApplyContext<'_> {
-    /// Runs `act` and records its outcome, unless the reply is a repetition, or was written before
-    /// `decided` or before another reply on its subject. A rejection from `act` records nothing.
+    /// Runs `act`, unless the reply is a repetition, or was written before `decided` or before
+    /// another reply on its subject. Returns what the caller must record; `None` for a repetition.
     pub fn apply_reply(
         &mut self,
         reply: ReplySource,
         decided: Option<Moment>,
         act: impl FnOnce(&mut Self) -> Result<ReplyOutcome, Rejection>,
-    ) -> Result<Done, Rejection> {
+    ) -> Result<Option<HandledReply>, Rejection> {
         let key = reply.key;
         if self.state.replies.get(key).is_some() {
-            return Ok(Done::Empty);
+            return Ok(None);
         }
 
         // A provider's clock may be ahead, and it counts whole seconds.
@@ -93,9 +95,6 @@ impl ApplyContext<'_> {
         let is_outdated =
             is_expired(written, now) || latest.is_some_and(|at| written.seconds() < at.seconds());
         let outcome = if is_outdated { ReplyOutcome::Outdated } else { act(self)? };
-
-        self.state.replies.evict(now);
-        self.state.replies.insert(HandledReply { key, written, outcome });
-        Ok(Done::Empty)
+        Ok(Some(HandledReply { key, written, outcome }))
     }
 }

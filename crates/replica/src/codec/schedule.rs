@@ -87,7 +87,7 @@ choices! {
         12 SeriesBooked { 1 one service, 2 one first, 3 one count },
         13 Replaced { 1 one commitment, 2 one successor },
         150 Called { 1 one commitment, 2 one reached },
-        151 LinkAnswered { 1 one commitment },
+        151 LinkAnswered { 1 one commitment, 10 added reply },
         160 SlotsSuspended { 1 one agenda, 2 one first, 3 one count, 4 one suspended },
     }
 }

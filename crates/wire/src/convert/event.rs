@@ -394,7 +394,7 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
             let kind = if *reached { Kind::Called } else { Kind::CallUnanswered };
             non_status_change(view, kind, *commitment)
         }
-        EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment }) => {
+        EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment, .. }) => {
             non_status_change(view, Kind::LinkAnswered, *commitment)
         }
         EventKind::Corrected { commitment, ended, number, deadline, reason } => {

@@ -1,6 +1,6 @@
 //! Apply the answer that a patient gave through the link in a message, or by text.
 
-use crate::model::{AddedField, CommitmentId, ReplyOutcome, ReplySource, Status};
+use crate::model::{AddedField, CommitmentId, HandledReply, ReplyOutcome, ReplySource, Status};
 use crate::operations::{Attend, CancelVisit, Confirm, Release};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -24,7 +24,33 @@ impl AnswerLink {
     /// or [`CancelVisit`]. A cancellation by text records its rejection instead, so that it
     /// cannot succeed when it is repeated.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let Some(reply) = self.reply.0 else { return self.answer(context) };
+        let first_event = context.events.len();
+        let handled = if let Some(reply) = self.reply.0 {
+            self.answer_by_text(context, reply)?
+        } else {
+            self.answer(context)?;
+            None
+        };
+
+        // Repeated clicks on a link must not fill the journal. A new text is journalled even if it
+        // changed nothing, so that a restored cluster recognises its repetition.
+        if handled.is_some() || context.events.len() > first_event {
+            context.apply_schedule_event(ScheduleEvent::LinkAnswered {
+                commitment: self.commitment,
+                reply: AddedField(handled),
+            });
+            // Move `LinkAnswered` before the events that the answer caused, so that the booking's
+            // last event still shows its status.
+            context.events[first_event..].rotate_right(1);
+        }
+        Ok(Done::Empty)
+    }
+
+    fn answer_by_text(
+        &self,
+        context: &mut ApplyContext<'_>,
+        reply: ReplySource,
+    ) -> Result<Option<HandledReply>, Rejection> {
         let extras = context.state.find_commitment(self.commitment)?.extras.as_deref();
         let restored = extras.and_then(|extras| extras.restored.0);
         // A text confirms when it arrives, which says nothing about the order of writing.
@@ -44,22 +70,11 @@ impl AnswerLink {
         let record = context.state.find_commitment(commitment)?;
         let is_held = record.status == Status::Held;
         let fencing = record.fencing;
-        let first_event = context.events.len();
         match (is_held, confirms) {
             (true, true) => Confirm { commitment, fencing }.apply(context),
             (true, false) => Release { commitment, fencing }.apply(context),
             (false, true) => Attend { commitment }.apply(context),
             (false, false) => CancelVisit { commitment }.apply(context),
-        }?;
-
-        // Record `LinkAnswered` only if the answer changed something, so that repeated clicks on a
-        // link cannot fill the journal.
-        if context.events.len() > first_event {
-            context.apply_schedule_event(ScheduleEvent::LinkAnswered { commitment });
-            // Move `LinkAnswered` before the events that the answer caused, so that the booking's
-            // last event still shows its status.
-            context.events[first_event..].rotate_right(1);
         }
-        Ok(Done::Empty)
     }
 }

@@ -24,7 +24,13 @@ impl PutOptOut {
     /// Rejections: [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Some(reply) = self.reply.0 else { return self.put(context) };
-        context.apply_reply(reply, None, |context| self.put(context).map(|_| ReplyOutcome::Applied))
+        let put = |context: &mut ApplyContext<'_>| self.put(context).map(|_| ReplyOutcome::Applied);
+
+        // The reply's key derives from the phone number, so it must stay out of the journal.
+        if let Some(handled) = context.apply_reply(reply, None, put)? {
+            context.state.replies.record(handled, context.moment);
+        }
+        Ok(Done::Empty)
     }
 
     fn put(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {

@@ -59,7 +59,12 @@ impl ApplyContext<'_> {
                 all.update(commitment.0, |item| item.extras_mut().called.0 = called);
                 self.facility_of(*commitment)
             }
-            ScheduleEvent::LinkAnswered { commitment } => self.facility_of(*commitment),
+            ScheduleEvent::LinkAnswered { commitment, reply } => {
+                if let Some(reply) = reply.0 {
+                    self.state.replies.record(reply, self.moment);
+                }
+                self.facility_of(*commitment)
+            }
             ScheduleEvent::Waiting { service, entry, .. }
             | ScheduleEvent::PlaceOffered { service, entry } => {
                 self.update_service(*service, |record| put_waiting_entry(record, entry))

@@ -142,7 +142,10 @@ fn opt_out_survives_a_restore_to_an_earlier_time() {
 #[test]
 fn reply_via_message_link_is_journalled_once_before_its_effects() {
     let (mut script, person) = script_with_booking();
-    let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment: BOOKING });
+    let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered {
+        commitment: BOOKING,
+        reply: AddedField(None),
+    });
     for (confirms, event_count) in [(true, 2), (true, 0), (false, 2)] {
         let operation = Operation::AnswerLink(AnswerLink {
             commitment: BOOKING,
@@ -311,6 +314,23 @@ fn only_a_new_reply_cancels_a_restored_appointment() {
     ] {
         answer_as_patient(&mut script, 20, cancel(reply));
         assert_eq!(is_booked(&script, 0), stands, "{reply:?}");
+    }
+}
+
+#[test]
+fn replayed_journal_remembers_replies_that_changed_nothing_too() {
+    let (mut script, _) = script_at_level(11);
+    let (mut restored, _) = script_at_level(11);
+    let cancel = |id| AnswerLink { commitment: BOOKING, confirms: false, reply: text(id, None) };
+    answer_as_patient(&mut script, 2, cancel(1));
+    answer_as_patient(&mut script, 3, cancel(2));
+    script.lines("4 o1 correct 0 cancel => ok");
+
+    restored.ledger.replay(&script.events[restored.events.len()..], script.ledger.revision());
+    assert!(restored.ledger.handled_replies().eq(script.ledger.handled_replies()));
+    for id in [1, 2] {
+        answer_as_patient(&mut restored, 20, cancel(id));
+        assert!(is_booked(&restored, 0), "reply {id}");
     }
 }
 
