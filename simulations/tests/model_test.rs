@@ -84,6 +84,7 @@ const CARE_OUTCOMES: [(&str, &str); 25] = [
     ("ReleaseAttachment", "Empty NotReleasable"),
     ("RemoveAttachment", "Empty UnknownAttachment"),
     ("RecordResultNotice", "Empty UnknownAttachment"),
+    ("RecordResultCall", "Empty UnknownAttachment"),
     ("RewrapAttachment", "Empty UnknownAttachment"),
 ];
 

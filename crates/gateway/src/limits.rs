@@ -457,6 +457,10 @@ pub const NOTICE_SWEEP_BATCH: usize = 2_048;
 /// messages on must not announce a year of results.
 pub(crate) const RESULT_NOTICE_SECONDS: u64 = 7 * 86_400;
 
+/// How long an undelivered message about a result stays on the call list, in seconds. It outlasts a
+/// patient's or a clerk's holiday, and keeps the list of a cluster without messages short.
+pub(crate) const RESULT_CALL_SECONDS: u64 = 30 * 86_400;
+
 /// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 

@@ -14,9 +14,9 @@ use ledger::operations::{
     AddAttachment, AddService, AttachmentTarget, BookStudy, CancelLine, CancelStudy,
     CloseDocumentRequest, Correct, DeclineDocument, Dispense, EnterLine, FetchDocument, Fulfil,
     GrantConsent, OpenAttachment, PublishAgenda, PublishDocument, PutMedicines, PutPolicy,
-    PutService, RaiseLevel, ReadDocuments, RecordLineNotice, RecordResultNotice, ReleaseAttachment,
-    ReleaseLine, RemoveAttachment, RemoveDocument, ReportStock, RequestDocument, ReserveLine,
-    RewrapAttachment, SendDocument, StockCountCutoff, StockRow, UndoDispense,
+    PutService, RaiseLevel, ReadDocuments, RecordLineNotice, RecordResultCall, RecordResultNotice,
+    ReleaseAttachment, ReleaseLine, RemoveAttachment, RemoveDocument, ReportStock, RequestDocument,
+    ReserveLine, RewrapAttachment, SendDocument, StockCountCutoff, StockRow, UndoDispense,
 };
 use ledger::{Command, Operation};
 use std::collections::BTreeMap;
@@ -330,6 +330,11 @@ impl CommandDraft<'_> {
                 withdrawn: self.rng.once_in(2),
                 delivered: self.rng.once_in(2),
                 audience: Audience { revoked: None, media: 2 },
+            }),
+            _ if self.rng.once_in(2) => Operation::RecordResultCall(RecordResultCall {
+                attachment: self.pick_id(&model.care.attachments, |it| it.released),
+                withdrawn: self.rng.once_in(2),
+                reached: !self.rng.once_in(3),
             }),
             _ => Operation::RewrapAttachment(RewrapAttachment { attachment, key }),
         }

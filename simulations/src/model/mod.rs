@@ -191,6 +191,7 @@ macro_rules! attachment_operation {
             | Operation::RemoveAttachment(_)
             | Operation::RewrapAttachment(_)
             | Operation::RecordResultNotice(_)
+            | Operation::RecordResultCall(_)
     };
 }
 
@@ -402,7 +403,8 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::RecordLineNotice(it) if it.audience.0.is_some() => 10,
         Operation::InviteAccount(it) if it.profile.job.0.is_some() => 10,
         Operation::SetAccountJob(_) => 10,
-        Operation::CancelVisit(_) | Operation::RecordResultNotice(_) => 11,
+        Operation::CancelVisit(_) => 11,
+        Operation::RecordResultNotice(_) | Operation::RecordResultCall(_) => 11,
         Operation::RecordReceipt(it) if it.status == ReceiptStatus::ProviderFault => 11,
         Operation::AnswerLink(it) if it.reply.0.is_some() => 11,
         Operation::PutOptOut(it) if it.reply.0.is_some() => 11,

@@ -7,9 +7,10 @@ use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
-use ledger::model::Clues;
+use ledger::model::{AttachmentId, Clues};
 use output::tables::{self, labels};
 use output::{Cell, sheet};
+use wire::names::Numbered;
 use wire::v1;
 use wire::v1::answer_link_request::Answer;
 use wire::v1::message_service_client::MessageServiceClient as Client;
@@ -25,6 +26,8 @@ pub enum MessageCommand {
         clues: Clues,
         #[arg(long, help = localize(t!("message-help-unreached")))]
         unreached: bool,
+        #[arg(long, help = localize(t!("message-help-results")))]
+        results: bool,
         /// The page to list.
         #[command(flatten)]
         page: PageArgs,
@@ -38,9 +41,9 @@ pub enum MessageCommand {
     },
     #[command(about = localize(t!("message-help-called")))]
     Called {
-        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
-            help = localize(t!("help-booking-booking-number")))]
-        booking: u64,
+        #[arg(value_parser = parse_call_subject, value_name = "BOOKING",
+            help = localize(t!("message-help-called-about")))]
+        name: String,
         #[arg(long, help = localize(t!("message-help-no-answer")))]
         no_answer: bool,
     },
@@ -84,7 +87,7 @@ impl LinkArg {
 }
 
 sheet! {
-    /// A table row for the latest message to a patient about a booking, with its delivery status.
+    /// A table row for the latest message to a patient about a booking or a result.
     DELIVERY delivery(delivery: &v1::Delivery, zone: &str) {
         "name" t!("message-column-booking") => Cell::text(&delivery.name);
         "kind" t!("message-column-kind") => labels::message_kind(delivery.kind);
@@ -131,8 +134,8 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
     let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
     match command {
-        MessageCommand::List { clues, unreached, page } => {
-            list(context, *clues, *unreached, page).await
+        MessageCommand::List { clues, unreached, results, page } => {
+            list(context, *clues, *unreached, *results, page).await
         }
         MessageCommand::Test { to, provider } => {
             let provider = provider.clone().unwrap_or_default();
@@ -144,11 +147,14 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
             context.print_all(&TEST_RESULT, &results, test_result)?;
             Ok(if results.iter().all(|it| it.accepted) { Exit::Success } else { Exit::Other })
         }
-        MessageCommand::Called { booking, no_answer } => {
-            let name = format!("bookings/{booking}");
-            let reached = !no_answer;
-            let request =
-                v1::RecordCallRequest { name, reached, policy_version, author, request_id };
+        MessageCommand::Called { name, no_answer } => {
+            let request = v1::RecordCallRequest {
+                name: name.clone(),
+                reached: !no_answer,
+                author,
+                request_id,
+                ..Default::default()
+            };
             let response = request!(context, send, Client::record_call, request)?;
             context.print_changed(&request.name, response.revision)
         }
@@ -199,10 +205,19 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
     }
 }
 
+/// Parses a booking's number or a result's name into a resource name.
+fn parse_call_subject(text: &str) -> Result<String, values::ValueError> {
+    if text.starts_with(AttachmentId::prefix()) {
+        return values::parse_numbered::<AttachmentId>(text);
+    }
+    Ok(format!("bookings/{}", values::parse_commitment_id(text)?))
+}
+
 async fn list(
     context: &Context,
     clues: Clues,
     unreached_only: bool,
+    results: bool,
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
     let facility = context.get_facility(clues).await?;
@@ -212,6 +227,7 @@ async fn list(
         page_token: page.page_token.clone(),
         consistency: None,
         unreached_only,
+        results,
     };
     let page = request!(context, read, Client::list_deliveries, request)?;
     let rows = page.deliveries.iter().map(|it| delivery(it, &facility.time_zone));

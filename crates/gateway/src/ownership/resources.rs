@@ -52,7 +52,7 @@ macro_rules! care_operation {
         | Operation::SendDocument(_) | Operation::FetchDocument(_) | Operation::DeclineDocument(_)
         | Operation::CloseDocumentRequest(_) | Operation::AddAttachment(_)
         | Operation::OpenAttachment(_) | Operation::ReleaseAttachment(_)
-        | Operation::RemoveAttachment(_)
+        | Operation::RemoveAttachment(_) | Operation::RecordResultCall(_)
     };
 }
 

@@ -100,7 +100,7 @@ web-clinic-details-no-patient = This booking has ended or has no registered pati
 web-clinic-no-phone = No phone
 
 web-clinic-calls = Call list
-web-clinic-calls-hint = These patients did not receive the message about their appointment. The soonest appointments are first.
+web-clinic-calls-hint = These patients did not receive their message. The soonest appointments are first.
 web-clinic-calls-pending = To call
 web-clinic-calls-empty = There is nobody to call.
 web-clinic-calls-made = Notified by phone
@@ -110,6 +110,12 @@ web-clinic-calls-reminder = Remind them of their appointment.
 web-clinic-calls-offer = Offer them the slot that became free.
 web-clinic-calls-change = Tell them that their appointment changed.
 web-clinic-calls-cancellation = Tell them that their appointment was cancelled.
+web-clinic-calls-results-pending = Results to announce
+web-clinic-calls-results-made = Results announced by phone
+web-clinic-calls-result = Result { $number }
+web-clinic-calls-result-released = Tell them that their result is ready.
+web-clinic-calls-result-corrected = Tell them that their result was corrected, and not to use the earlier one.
+web-clinic-calls-result-withdrawn = Tell them that their result is no longer valid.
 web-clinic-not-told = Not notified yet
 
 web-clinic-services-hint = Choose a service to change its shifts, close days or open an extra session.

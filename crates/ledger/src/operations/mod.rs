@@ -83,6 +83,7 @@ pub use messages::deliveries::{QueueMessage, RecordDelivery};
 pub use messages::put_opt_out::PutOptOut;
 pub use messages::record_call::RecordCall;
 pub use messages::record_receipt::RecordReceipt;
+pub use messages::record_result_call::RecordResultCall;
 pub use messages::record_result_notice::RecordResultNotice;
 pub use people::attach_envelope::AttachEnvelope;
 pub use people::change_credential::{ChangeCredential, CredentialChange};

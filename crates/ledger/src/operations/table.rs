@@ -224,6 +224,8 @@ macro_rules! each_operation {
     561 PutOptOut: ANY, OptOuts;
     /// Record the delivery of a message about a study's result.
     562 RecordResultNotice: ANY, ResultMessages;
+    /// Record a telephone call about a study's result.
+    564 RecordResultCall: STAFF, ResultMessages;
     /// Record a telephone call to a patient.
     152 RecordCall: STAFF, Messages;
     /// Apply the answer that a patient gave through the link in a message.

@@ -28040,6 +28040,8 @@ pub struct ListDeliveriesRequest {
     pub consistency: ::core::option::Option<Consistency>,
     #[prost(bool, tag = "5")]
     pub unreached_only: bool,
+    #[prost(bool, tag = "6")]
+    pub results: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListDeliveriesResponse {
@@ -28077,6 +28079,8 @@ pub struct RecordCallRequest {
     pub name: ::prost::alloc::string::String,
     #[prost(bool, tag = "2")]
     pub reached: bool,
+    #[prost(enumeration = "MessageKind", tag = "3")]
+    pub kind: i32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -28280,6 +28284,9 @@ pub enum MessageKind {
     Offer = 3,
     Change = 4,
     Cancellation = 5,
+    ResultReleased = 6,
+    ResultCorrected = 7,
+    ResultWithdrawn = 8,
 }
 impl MessageKind {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -28294,6 +28301,9 @@ impl MessageKind {
             Self::Offer => "MESSAGE_KIND_OFFER",
             Self::Change => "MESSAGE_KIND_CHANGE",
             Self::Cancellation => "MESSAGE_KIND_CANCELLATION",
+            Self::ResultReleased => "MESSAGE_KIND_RESULT_RELEASED",
+            Self::ResultCorrected => "MESSAGE_KIND_RESULT_CORRECTED",
+            Self::ResultWithdrawn => "MESSAGE_KIND_RESULT_WITHDRAWN",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -28305,6 +28315,9 @@ impl MessageKind {
             "MESSAGE_KIND_OFFER" => Some(Self::Offer),
             "MESSAGE_KIND_CHANGE" => Some(Self::Change),
             "MESSAGE_KIND_CANCELLATION" => Some(Self::Cancellation),
+            "MESSAGE_KIND_RESULT_RELEASED" => Some(Self::ResultReleased),
+            "MESSAGE_KIND_RESULT_CORRECTED" => Some(Self::ResultCorrected),
+            "MESSAGE_KIND_RESULT_WITHDRAWN" => Some(Self::ResultWithdrawn),
             _ => None,
         }
     }

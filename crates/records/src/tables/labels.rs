@@ -322,6 +322,9 @@ enum_labels! {
         Offer: "offer", t!("message-kind-offer");
         Change: "change", t!("message-kind-change");
         Cancellation: "cancellation", t!("message-kind-cancellation");
+        ResultReleased: "result_released", t!("message-kind-result-released");
+        ResultCorrected: "result_corrected", t!("message-kind-result-corrected");
+        ResultWithdrawn: "result_withdrawn", t!("message-kind-result-withdrawn");
     }
 
     /// Returns the label of a patient message's delivery status.

@@ -8,7 +8,7 @@ use ledger::model::{
 };
 use ledger::operations::{
     AnswerLink, EnterCode, IssueCode, PutOptOut, QueueMessage, RecordCall, RecordDelivery,
-    RecordReceipt, RecordResultNotice,
+    RecordReceipt, RecordResultCall, RecordResultNotice,
 };
 
 messages! {
@@ -24,7 +24,8 @@ messages! {
     Receipts { 1 one accepted, 2 one undelivered, 3 one delivered, 10 added faulty }
     RecordReceipt { 1 one commitment, 2 one sequence, 3 one provider, 4 one status }
     PutOptOut { 1 many remove, 2 maybe add, 10 added reply }
-    ResultNotice { 1 one queued, 2 one status, 3 maybe audience }
+    ResultNotice { 1 one queued, 2 one status, 3 maybe audience, 4 maybe called }
+    RecordResultCall { 1 one attachment, 2 one withdrawn, 3 one reached }
     RecordResultNotice { 1 one attachment, 2 one withdrawn, 3 one delivered, 4 one audience }
     QueueMessage { 1 one commitment, 2 one message }
     RecordDelivery { 1 one commitment, 2 one sequence, 3 one medium, 4 one accepted }

@@ -8,12 +8,12 @@ use ledger::limits::{
 use ledger::model::AttachmentParent::{ToReferral, ToRequest};
 use ledger::model::{
     Action, AddedField, Attachment, AttachmentId, AttachmentParent, DocumentRequestId,
-    DocumentSource, FacilityId, Notice, OfferAnswer, PersonId, Purpose, ResultNotice, Sealed,
-    Stage, StoredFile,
+    DocumentSource, FacilityId, Moment, Notice, OfferAnswer, PersonId, Purpose, ResultNotice,
+    Sealed, Stage, StoredFile,
 };
 use ledger::operations::{
-    AddAttachment, AttachmentTarget, FetchDocument, OpenAttachment, RecordResultNotice,
-    RewrapAttachment,
+    AddAttachment, AttachmentTarget, FetchDocument, OpenAttachment, RecordResultCall,
+    RecordResultNotice, RewrapAttachment,
 };
 use ledger::{Done, Limit, Rejection};
 
@@ -89,6 +89,23 @@ impl Care {
         Ok(())
     }
 
+    pub(super) fn record_result_call(
+        &mut self,
+        call: &RecordResultCall,
+        now: Moment,
+    ) -> Result<(), Rejection> {
+        let found = self.live_attachments().find(|(id, _)| *id == call.attachment);
+        let announced = found.filter(|(_, it)| it.notice.0.is_some());
+        let mut it = announced.ok_or(Rejection::UnknownAttachment)?.1.clone();
+
+        if it.file.is_some() != call.withdrawn {
+            let called = call.reached.then_some(now);
+            it.notice.0 = it.notice.0.map(|old| ResultNotice { called, ..old });
+        }
+        self.attachments.insert(call.attachment, it);
+        Ok(())
+    }
+
     pub(super) fn rewrap_attachment(&mut self, new: &RewrapAttachment) -> Result<(), Rejection> {
         let (old, mut file) = self.attached_file(new.attachment)?;
         if file.key.key_version() < new.key.key_version() {
@@ -101,7 +118,12 @@ impl Care {
 
 impl Model {
     pub(super) fn result_notice(&self) -> AddedField<ResultNotice> {
-        let notice = ResultNotice { queued: self.moment, status: Notice::Pending, audience: None };
+        let notice = ResultNotice {
+            queued: self.moment,
+            status: Notice::Pending,
+            audience: None,
+            called: None,
+        };
         AddedField((self.level.0 >= 11).then_some(notice))
     }
 

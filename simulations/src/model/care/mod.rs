@@ -140,6 +140,7 @@ impl Model {
             }
             Operation::RemoveAttachment(it) => self.remove_attachment(it.attachment)?,
             Operation::RecordResultNotice(it) => self.care.record_result_notice(it)?,
+            Operation::RecordResultCall(it) => self.care.record_result_call(it, self.moment)?,
             Operation::RewrapAttachment(it) => self.care.rewrap_attachment(it)?,
             other => unreachable!("{other:?} has a method of its own"),
         }

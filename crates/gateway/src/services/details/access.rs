@@ -222,8 +222,8 @@ impl<'a> Viewer<'a> {
         })
     }
 
-    /// Returns the access to the patient of a study, line or document request on the caller's
-    /// worklist. It needs the same legal basis as reading that patient's details.
+    /// Returns the access to the patient of a study, line, document request or result on the
+    /// caller's worklist. It needs the same legal basis as reading that patient's details.
     pub fn worklist_access(&self, row: &impl Row) -> Option<CaseAccess> {
         row.facilities().find(|at| self.caller.works_at(self.view, *at))?;
         let (person, _) = self.view.person(row.person()).ok()?;

@@ -7,7 +7,9 @@ use crate::errors::ApiError;
 use crate::services::patient_zone::home_zone;
 use crate::state::GatewayState;
 use ledger::limits::DISCLOSURES_MAX;
-use ledger::model::{self, Case, DocumentRequestId, LineId, PersonId, Purpose, StudyId};
+use ledger::model::{
+    self, AttachmentId, Case, DocumentRequestId, LineId, PersonId, Purpose, StudyId,
+};
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
 use ledger::{Operation, View};
 use replica::{Consistency, Instant};
@@ -165,6 +167,7 @@ enum Record {
     Study(StudyId),
     Line(LineId),
     Request(DocumentRequestId),
+    Attachment(AttachmentId),
 }
 
 impl Record {
@@ -173,11 +176,13 @@ impl Record {
             (names::numbered(field, name).map(Self::Study))
                 .or_else(|_| names::numbered(field, name).map(Self::Line))
                 .or_else(|_| names::numbered(field, name).map(Self::Request))
+                .or_else(|_| names::numbered(field, name).map(Self::Attachment))
                 .map_err(|_| error)
         })
     }
 
-    /// Returns what the caller may see of the patient. A worklist needs only the name.
+    /// Returns what the caller may see of the patient. A worklist needs only the name, and a call
+    /// list the phone too.
     fn patient(
         self,
         gateway: &GatewayState,
@@ -192,10 +197,16 @@ impl Record {
             Self::Study(id) => viewer.worklist_access(view.studies().get(id)?)?,
             Self::Line(id) => viewer.worklist_access(view.lines().get(id)?)?,
             Self::Request(id) => viewer.worklist_access(view.document_requests().get(id)?)?,
+            Self::Attachment(id) => viewer.worklist_access(view.attachments().get(id)?)?,
         };
-        let full_name = stored_details(gateway, view, access.person?)?.full_name;
-        let details = Some(v1::PersonDetails { full_name, ..Default::default() });
-        Some((access, v1::Patient { details, summary: None }))
+
+        let person = access.person?;
+        let full_name = stored_details(gateway, view, person)?.full_name;
+        let mut details = v1::PersonDetails { full_name, ..Default::default() };
+        if matches!(self, Self::Attachment(_)) {
+            details.phone = details_for_viewer(gateway, viewer, person)?.phone;
+        }
+        Some((access, v1::Patient { details: Some(details), summary: None }))
     }
 }
 

@@ -2,6 +2,7 @@
 //! staff should telephone, and the record of those calls.
 
 use super::recipient::Recipient;
+use super::results;
 use super::transport::kind_and_name;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -11,17 +12,19 @@ use crate::ownership::check::Resource;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
-use ledger::model::{CommitmentId, Delivery, Moment, Status, Topic};
+use ledger::model::{AttachmentId, CommitmentId, Delivery, Moment, Status, Topic};
 use ledger::operations::RecordCall;
 use ledger::{Operation, View};
 use notifications::channels::Providers;
+use wire::names::Numbered;
 use wire::v1::{DeliveryStatus, MessageKind};
 use wire::{names, time, v1};
 use workers::limits::PHONE_FALLBACK_SECONDS;
 use workers::messages::visit::{Visit, is_stranded};
 use workers::messages::{plan, series};
 
-/// Lists the message delivery status of a facility's appointments and offered slots, by booking ID.
+/// Lists the message delivery status of a facility's appointments and offered slots, or of its
+/// results, by ID.
 pub(super) async fn list(
     gateway: &GatewayState,
     call: &CallContext,
@@ -30,23 +33,36 @@ pub(super) async fn list(
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let parent = input.parent.clone();
     let unreached_only = input.unreached_only;
-    let filter = v1::ListDeliveriesRequest { parent, unreached_only, ..Default::default() };
+    let filter = v1::ListDeliveriesRequest {
+        parent,
+        unreached_only,
+        results: input.results,
+        ..Default::default()
+    };
     let filter = pagination::filter_fingerprint(&filter);
     let page =
         gateway.page_view_and_start::<u64>(call, &input.page_token, filter, input.consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
     gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
-    let mut ids = live_commitments(&view, facility);
-    ids.extend(view.cancelled_visits(facility));
-    ids.retain(|id| id.0 >= from);
-    ids.sort_unstable();
-    let mut listed = ids.into_iter().filter_map(|id| {
-        let (delivery, needs_call) = delivery_status(gateway, &view, id)?;
+
+    let all: Box<dyn Iterator<Item = _>> = if input.results {
+        let rows = view.rows_at(view.attachments(), facility, from);
+        Box::new(rows.map(|(id, row)| (id.0, results::delivery_status(gateway, &view, id, row))))
+    } else {
+        let mut ids = live_commitments(&view, facility);
+        ids.extend(view.cancelled_visits(facility));
+        ids.retain(|id| id.0 >= from);
+        ids.sort_unstable();
+        Box::new(ids.into_iter().map(|id| (id.0, delivery_status(gateway, &view, id))))
+    };
+    let mut listed = all.filter_map(|(id, status)| {
+        let (delivery, needs_call) = status?;
         (needs_call || !unreached_only).then_some((id, delivery))
     });
+
     let deliveries = listed.by_ref().take(size).map(|(_, delivery)| delivery).collect();
-    let next_page_token = encode_page_token(&view, listed.next().map(|(id, _)| id.0), filter);
+    let next_page_token = encode_page_token(&view, listed.next().map(|(id, _)| id), filter);
     gateway.record_list_read(call, facility);
     Ok(v1::ListDeliveriesResponse { deliveries, next_page_token, revision: view.revision().0 })
 }
@@ -149,6 +165,11 @@ pub(super) async fn record_call(
     call: &CallContext,
     input: &v1::RecordCallRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
+    if input.name.starts_with(AttachmentId::prefix()) {
+        let operation = |view: &View, input: &_| Ok(results::record_call(view, input)?);
+        return gateway.change_without_result(call, input, operation).await;
+    }
+
     let commitment = names::commitment("name", &input.name)?;
     let reached = input.reached;
     let operation = |_: &View, _: &_| Ok(Operation::RecordCall(RecordCall { commitment, reached }));

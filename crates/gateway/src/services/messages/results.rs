@@ -1,13 +1,18 @@
-//! Tells patients that a study's result was released to them, corrected or retracted.
+//! Tells patients that a study's result was released to them, corrected or retracted, and lists
+//! those whom staff must telephone instead.
 
 use super::notices::{LatestNotice, Source};
-use crate::limits::RESULT_NOTICE_SECONDS;
+use super::recipient::Recipient;
+use crate::limits::{RESULT_CALL_SECONDS, RESULT_NOTICE_SECONDS};
 use crate::state::GatewayState;
-use ledger::model::{AttachmentId, Audience, Moment, Notice, ResultNotice};
-use ledger::operations::RecordResultNotice;
+use ledger::model::{Attachment, AttachmentId, Audience, Moment, Notice, ResultNotice};
+use ledger::operations::{RecordResultCall, RecordResultNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
 use notifications::wording::{ResultNews, Wording, Writer};
+use wire::v1::{DeliveryStatus, MessageKind};
+use wire::{FieldError, names, time, v1};
+use workers::limits::PHONE_FALLBACK_SECONDS;
 
 /// The number of a result's first message.
 const RELEASE: u16 = 1;
@@ -50,18 +55,7 @@ impl Source for Results {
             return None;
         }
 
-        let all = view.rows_of(view.attachments(), result.person);
-        let has_other_version = all
-            .iter()
-            .any(|(other, it)| other.0 != id && it.parent == result.parent && it.released);
-        let news = match (result.file.is_some(), has_other_version) {
-            (true, false) => ResultNews::Released,
-            (true, true) => ResultNews::Corrected,
-            (false, false) => ResultNews::Withdrawn,
-            // The correction's own message warns against this version.
-            (false, true) => return None,
-        };
-
+        let news = news(view, AttachmentId(id), result)?;
         let messenger = gateway.settings.messenger.borrow().clone()?;
         Some(writer.result(news, &messenger.page_link("citizen/documents", writer.language)))
     }
@@ -74,6 +68,78 @@ impl Source for Results {
             audience,
         })
     }
+}
+
+/// Returns what a result's latest message says; `None` if another message says it.
+fn news(view: &View, id: AttachmentId, result: &Attachment) -> Option<ResultNews> {
+    let all = view.rows_of(view.attachments(), result.person);
+    let has_other_version =
+        all.iter().any(|(other, it)| *other != id && it.parent == result.parent && it.released);
+    match (result.file.is_some(), has_other_version) {
+        (true, false) => Some(ResultNews::Released),
+        (true, true) => Some(ResultNews::Corrected),
+        (false, false) => Some(ResultNews::Withdrawn),
+        // The correction's own message warns against this version.
+        (false, true) => None,
+    }
+}
+
+/// Returns the status of a result's undelivered message, and whether staff should telephone its
+/// patient. Returns `None` if the message is old or replaced, or the patient has died.
+pub(super) fn delivery_status(
+    gateway: &GatewayState,
+    view: &View,
+    id: AttachmentId,
+    result: &Attachment,
+) -> Option<(v1::Delivery, bool)> {
+    let now = gateway.now(view);
+    let notice = result.notice.0?;
+    let age = now.seconds_since(notice.queued);
+    if age >= RESULT_CALL_SECONDS || view.person(result.person).ok()?.1.has_died() {
+        return None;
+    }
+
+    let kind = match news(view, id, result)? {
+        ResultNews::Released => MessageKind::ResultReleased,
+        ResultNews::Corrected => MessageKind::ResultCorrected,
+        ResultNews::Withdrawn => MessageKind::ResultWithdrawn,
+    };
+    let (status, needs_call) = if notice.called.is_some() {
+        (DeliveryStatus::Called, false)
+    } else if Recipient::for_patient(gateway, view, result.person, now).is_none() {
+        (DeliveryStatus::NoContact, true)
+    } else if notice.status == Notice::Pending {
+        (DeliveryStatus::Pending, age >= PHONE_FALLBACK_SECONDS)
+    } else {
+        (DeliveryStatus::Failed, true)
+    };
+
+    let delivery = v1::Delivery {
+        name: names::numbered_name(id),
+        kind: kind.into(),
+        status: status.into(),
+        update_time: time::timestamp(notice.called.unwrap_or(notice.queued)),
+    };
+    Some((delivery, needs_call))
+}
+
+/// Returns the operation that records a call about a result.
+pub(super) fn record_call(
+    view: &View,
+    input: &v1::RecordCallRequest,
+) -> Result<Operation, FieldError> {
+    let attachment = names::numbered("name", &input.name)?;
+    let withdrawn = match input.kind() {
+        MessageKind::Unspecified => {
+            view.attachments().get(attachment).is_some_and(|result| result.file.is_none())
+        }
+        kind => kind == MessageKind::ResultWithdrawn,
+    };
+    Ok(Operation::RecordResultCall(RecordResultCall {
+        attachment,
+        withdrawn,
+        reached: input.reached,
+    }))
 }
 
 const fn is_recent(notice: &ResultNotice, now: Moment) -> bool {

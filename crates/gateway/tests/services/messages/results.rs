@@ -1,8 +1,10 @@
 //! The messages about studies' results.
 
-use super::clinic::{Clinic, FACILITY, NEW_PHONE, PHONE, slot};
+use super::clinic::{
+    CLINIC, Clinic, FACILITY, FAILING_PHONE, NEW_PHONE, OPERATOR, PHONE, slot, text,
+};
 use super::clinic_with_patient;
-use crate::world::{clock, hospital};
+use crate::world::{clock, hospital, request_id};
 use ledger::Operation;
 use ledger::model::{
     AgendaId, AgendaShape, AttachmentId, AttachmentParent, DocumentRequestId, Encrypted,
@@ -10,9 +12,13 @@ use ledger::model::{
 };
 use ledger::operations::{
     AddAttachment, Arrive, AttachmentTarget, BookStudy, Fulfil, PublishAgenda, PutFacility,
-    PutService, ReleaseAttachment, RemoveAttachment,
+    PutService, RecordDeath, ReleaseAttachment, RemoveAttachment,
 };
+use tonic::Request;
 use wire::convert::catalogue::facility_record;
+use wire::convert::request::author_message;
+use wire::v1::details_service_client::DetailsServiceClient;
+use wire::v1::{self, DeliveryStatus, MessageKind};
 
 /// Adds a laboratory to the clinic, and completes a study there.
 async fn complete_study(clinic: &Clinic, person: PersonId) {
@@ -80,4 +86,86 @@ async fn each_change_to_a_released_result_sends_one_message() {
     clinic.take_sms(NEW_PHONE, "no longer valid").await;
     clinic.wait_until_all_sent().await;
     assert!(clinic.inbox().iter().all(|sms| sms.kind != "result"), "{:?}", clinic.inbox());
+}
+
+async fn results_to_call(clinic: &Clinic) -> Vec<(String, MessageKind)> {
+    let request = v1::ListDeliveriesRequest {
+        parent: CLINIC.into(),
+        unreached_only: true,
+        results: true,
+        ..Default::default()
+    };
+    let response = clinic.messages().await.list_deliveries(request).await;
+    let listed = response.expect("list the calls").into_inner().deliveries;
+    assert!(listed.iter().all(|it| it.status() == DeliveryStatus::NoContact), "{listed:?}");
+    listed.iter().map(|it| (it.name.clone(), it.kind())).collect()
+}
+
+async fn record_call(clinic: &Clinic, name: &str, kind: MessageKind, reached: bool) {
+    let request = v1::RecordCallRequest {
+        name: name.to_owned(),
+        reached,
+        kind: kind.into(),
+        author: Some(author_message(OPERATOR)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    clinic.messages().await.record_call(request).await.expect("record the call");
+}
+
+#[tokio::test]
+async fn each_undelivered_result_message_needs_its_own_call() {
+    let clinic = Clinic::start().await;
+    let person = clinic.register().await;
+    clinic.grant_consent(person).await;
+    complete_study(&clinic, person).await;
+    let retract = Operation::RemoveAttachment(RemoveAttachment { attachment: AttachmentId(2) });
+
+    for (operation, name, kind) in [
+        (upload(1, true), "attachments/1", MessageKind::ResultReleased),
+        (upload(2, true), "attachments/2", MessageKind::ResultCorrected),
+        (retract, "attachments/2", MessageKind::ResultWithdrawn),
+    ] {
+        clinic.apply(operation).await;
+        assert_eq!(results_to_call(&clinic).await, [(name.to_owned(), kind)]);
+        record_call(&clinic, name, kind, true).await;
+        assert_eq!(results_to_call(&clinic).await, []);
+    }
+
+    // Neither an undone call counts, nor one from a list that predates the withdrawal.
+    record_call(&clinic, "attachments/2", MessageKind::Unspecified, false).await;
+    record_call(&clinic, "attachments/2", MessageKind::ResultCorrected, true).await;
+    assert_eq!(results_to_call(&clinic).await.len(), 1);
+
+    for (mistake, listed) in [(None, 0), (Some(text("namesake")), 1)] {
+        clinic.apply(Operation::RecordDeath(RecordDeath { person, mistake })).await;
+        assert_eq!(results_to_call(&clinic).await.len(), listed);
+    }
+
+    clinic.set_phone(person, PHONE).await;
+    clinic.take_sms(PHONE, "no longer valid").await;
+    clinic.wait_until_all_sent().await;
+    assert_eq!(results_to_call(&clinic).await, []);
+}
+
+#[tokio::test]
+async fn only_the_listing_facility_gets_the_phone_of_a_results_patient() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.add_facility("OCIMB000022").await;
+    clinic.set_phone(patient, FAILING_PHONE).await;
+    complete_study(&clinic, patient).await;
+    clinic.apply(upload(1, true)).await;
+    let mut details = DetailsServiceClient::new(clinic.world.channel(0).await);
+
+    for (clues, expected) in [("OCIMB000010", Some(FAILING_PHONE)), ("OCIMB000022", None)] {
+        let names = vec!["attachments/1".to_owned()];
+        let mut request = Request::new(v1::GetPatientsRequest { names, ..Default::default() });
+        for (key, value) in [("x-cupo-author", "facility:1"), ("x-cupo-facility", clues)] {
+            request.metadata_mut().insert(key, value.parse().expect("a header"));
+        }
+
+        let response = details.get_patients(request).await.expect("get the patient").into_inner();
+        let found = response.patients.get("attachments/1").and_then(|it| it.details.as_ref());
+        assert_eq!(found.map(|it| it.phone.as_str()), expected, "{clues}");
+    }
 }

@@ -88,4 +88,6 @@ pub struct ResultNotice {
     pub status: Notice,
     /// Its recipient, once it has been sent.
     pub audience: Option<Audience>,
+    /// When staff told the patient by telephone instead.
+    pub called: Option<Moment>,
 }

@@ -6,4 +6,5 @@ pub(crate) mod deliveries;
 pub(crate) mod put_opt_out;
 pub(crate) mod record_call;
 pub(crate) mod record_receipt;
+pub(crate) mod record_result_call;
 pub(crate) mod record_result_notice;

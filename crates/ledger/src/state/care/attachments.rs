@@ -23,7 +23,9 @@ impl Row for Attachment {
     }
 
     fn facilities(&self) -> impl Iterator<Item = FacilityId> {
-        core::iter::empty()
+        // The custodian telephones a patient whom no message has reached.
+        let undelivered = self.notice.0.filter(|notice| notice.status != Notice::Delivered);
+        undelivered.map(|_| self.custodian).into_iter()
     }
 
     fn has_unsent_message(&self) -> bool {
@@ -119,7 +121,12 @@ impl State {
 impl ApplyContext<'_> {
     /// Returns the unsent message about a result that is released or withdrawn now.
     pub fn new_result_notice(&self) -> AddedField<ResultNotice> {
-        let notice = ResultNotice { queued: self.moment, status: Notice::Pending, audience: None };
+        let notice = ResultNotice {
+            queued: self.moment,
+            status: Notice::Pending,
+            audience: None,
+            called: None,
+        };
         AddedField(self.state.level.supports(Feature::ResultMessages).then_some(notice))
     }
 

@@ -1,16 +1,19 @@
 //! The call list: the patients whom no message reached.
 
-use super::contacts::{Contacts, fetch_deliveries};
+use super::contacts::{Contacts, fetch_deliveries, name_and_phone};
 use super::details;
 use super::period::Clinic;
+use crate::components::patients::PatientsByCase;
 use crate::components::{booking, datetime, forms, layout};
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use i18n::{Message, t};
+use ledger::model::AttachmentId;
 use maud::{Markup, html};
 use std::cmp::Reverse;
+use wire::names::{last_segment, numbered_name};
 use wire::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 
 /// Lists the patients to call, soonest appointment first, and those who were called.
@@ -40,17 +43,22 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let shown = to_call.iter().take(ROWS_MAX).chain(called.iter().take(ROWS_MAX));
     let shown: Vec<_> = shown.copied().collect();
     let contacts = Contacts::with_deliveries(context, &shown, deliveries).await;
+    let results = result_calls(context).await?;
     let row = |booking: &&v1::Commitment| row(context, &clinic, &contacts, booking);
     let body = html! {
         p.hint { (t!(context, "web-clinic-calls-hint")) }
         div id="calls" data-live {
+            (results.pending)
             (forms::list_with_count(t!(context, "web-clinic-calls-pending"),
                 to_call.iter().map(row)))
-            @if to_call.is_empty() { p { (t!(context, "web-clinic-calls-empty")) } }
+            @if to_call.is_empty() && results.pending.0.is_empty() {
+                p { (t!(context, "web-clinic-calls-empty")) }
+            }
             @if !called.is_empty() {
                 (forms::list_with_count(t!(context, "web-clinic-calls-made"),
                     called.iter().map(row)))
             }
+            (results.made)
         }
     };
     context.live_page(t!(context, "web-clinic-calls"), "live", body)
@@ -84,6 +92,74 @@ fn row(
     }
 }
 
+/// The lists of calls about results. A list without rows is empty markup.
+struct ResultCalls {
+    pending: Markup,
+    made: Markup,
+}
+
+async fn result_calls(context: &RequestContext<'_>) -> Result<ResultCalls, PageError> {
+    let mut pending = fetch_result_deliveries(context, true).await?;
+    // A patient who relies on a wrong result comes first.
+    pending.sort_by_key(|delivery| delivery.kind() == MessageKind::ResultReleased);
+    let mut made = fetch_result_deliveries(context, false).await?;
+    made.retain(|delivery| delivery.status() == DeliveryStatus::Called);
+    made.sort_by_key(|delivery| Reverse(datetime::moment(delivery.update_time)));
+
+    let shown = pending.iter().take(ROWS_MAX).chain(made.iter().take(ROWS_MAX));
+    let patients = context.fetch_patients(shown.map(|delivery| &delivery.name).collect()).await;
+    let list = |title: &str, deliveries: &[v1::Delivery]| {
+        let rows = deliveries.iter().map(|delivery| result_row(context, &patients, delivery));
+        html! { @if !deliveries.is_empty() { (forms::list_with_count(title, rows)) } }
+    };
+    Ok(ResultCalls {
+        pending: list(t!(context, "web-clinic-calls-results-pending"), &pending),
+        made: list(t!(context, "web-clinic-calls-results-made"), &made),
+    })
+}
+
+async fn fetch_result_deliveries(
+    context: &RequestContext<'_>,
+    unreached_only: bool,
+) -> Result<Vec<v1::Delivery>, PageError> {
+    Ok(rpc_list!(
+        context,
+        Messages
+            .list_deliveries(ListDeliveriesRequest {
+                parent: context.caller.facility.clone(),
+                consistency: context.read_consistency(),
+                unreached_only,
+                results: true,
+            })
+            .deliveries
+    ))
+}
+
+fn result_row(
+    context: &RequestContext<'_>,
+    patients: &PatientsByCase,
+    delivery: &v1::Delivery,
+) -> Markup {
+    let number = last_segment(&delivery.name);
+    let fields = with("result", number).with("kind", delivery.kind);
+    html! {
+        p {
+            (name_and_phone(context, patients, &delivery.name))
+            (t!(context, "web-clinic-calls-result", number)) br;
+            (context.delivery_tag(delivery.status()))
+            @if let Some(subject) = call_topic(delivery.kind()) { " " (context.translate(subject)) }
+        }
+        div.actions {
+            @if delivery.status() == DeliveryStatus::Called {
+                (forms::button("calls", fields, t!(context, "web-clinic-undo")))
+            } @else {
+                @let label = t!(context, "web-clinic-calls-reached");
+                (forms::button("calls", fields.with("reached", 1), label))
+            }
+        }
+    }
+}
+
 /// Returns what the clerk must tell the patient by phone, in place of an undelivered message of
 /// this kind.
 const fn call_topic(kind: MessageKind) -> Option<Message> {
@@ -94,14 +170,24 @@ const fn call_topic(kind: MessageKind) -> Option<Message> {
         MessageKind::Offer => Some(t!("web-clinic-calls-offer")),
         MessageKind::Change => Some(t!("web-clinic-calls-change")),
         MessageKind::Cancellation => Some(t!("web-clinic-calls-cancellation")),
+        MessageKind::ResultReleased => Some(t!("web-clinic-calls-result-released")),
+        MessageKind::ResultCorrected => Some(t!("web-clinic-calls-result-corrected")),
+        MessageKind::ResultWithdrawn => Some(t!("web-clinic-calls-result-withdrawn")),
     }
 }
 
-/// Records the result of a call about the booking `id`. Unless the `reached` field is set, the
-/// patient goes back on the call list.
+/// Records a call about the booking `id`, or about the `result`. Unless the `reached` field is set,
+/// the patient goes back on the call list.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
-    let name = booking::requested_booking_name(context)?;
+    let (name, kind) = if context.fields.has("result") {
+        let id = AttachmentId(context.required_field("result")?);
+        (numbered_name(id), context.required_field("kind")?)
+    } else {
+        (booking::requested_booking_name(context)?, MessageKind::Unspecified.into())
+    };
     let reached = context.fields.has("reached");
-    let response = rpc_write!(context, Messages.record_call(RecordCallRequest { name, reached }))?;
+
+    let response =
+        rpc_write!(context, Messages.record_call(RecordCallRequest { name, reached, kind }))?;
     layout::redirect(&with("at", response.revision).to_url("calls"))
 }

@@ -72,12 +72,7 @@ impl Contacts {
 
     /// Renders a line with the patient's name and phone, if either is known.
     pub fn name_and_phone(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
-        html! { @if let Some(details) = self.patients.details(&booking.name) {
-            strong { (context.patient_name(&self.patients, &booking.name)) } " · "
-            @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
-            @else { (forms::telephone_link(&details.phone)) }
-            br;
-        } }
+        name_and_phone(context, &self.patients, &booking.name)
     }
 
     /// Renders the name and phone of a patient whom staff must contact, above a line that describes
@@ -113,6 +108,20 @@ impl Contacts {
             None => html! { span.tag.plain { (t!(context, "web-clinic-not-told")) } },
         }
     }
+}
+
+/// Renders a line with the name and phone of a record's patient, if either is known.
+pub fn name_and_phone(
+    context: &RequestContext<'_>,
+    patients: &PatientsByCase,
+    record: &str,
+) -> Markup {
+    html! { @if let Some(details) = patients.details(record) {
+        strong { (context.patient_name(patients, record)) } " · "
+        @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
+        @else { (forms::telephone_link(&details.phone)) }
+        br;
+    } }
 }
 
 /// Formats a booking's number as `Folio 27`.
