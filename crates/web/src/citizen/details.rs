@@ -64,7 +64,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Saves the fields that changed. After a rejection, it shows the form again as it was submitted.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
-    let Some((changed, emptied)) = details_form::changes(&context.fields) else {
+    let changes = details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
+    let Some((changed, emptied)) = changes else {
         return layout::redirect(SAVED_URL);
     };
     match put(context, changed, emptied).await {

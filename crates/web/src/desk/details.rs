@@ -130,7 +130,8 @@ fn phone_card(context: &RequestContext<'_>, case: &Case, stored: &v1::PersonDeta
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let case = case::require_case(context)?;
     context.mark_present(&case.person());
-    let Some((changed, clear)) = details_form::changes(&context.fields) else {
+    let changes = details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
+    let Some((changed, clear)) = changes else {
         return layout::redirect(&case.query().to_url("details"));
     };
 
@@ -140,7 +141,8 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
         context,
         Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
     );
-    let entered = details_form::from_fields(&context.fields);
+    let entered =
+        details_form::from_fields(&context.fields).map_err(|it| context.input_error(it))?;
     respond(context, &case, saved.map(|saved| saved.revision), Some(entered)).await
 }
 

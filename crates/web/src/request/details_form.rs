@@ -2,7 +2,8 @@
 //! was opened, and saves only what its user changed, so that concurrent edits are kept.
 
 use crate::request::fields::Fields;
-use wire::v1::PersonDetails;
+use i18n::{Message, t};
+use wire::v1::{PersonDetails, Sex};
 
 /// The form's fields, named as in [`PersonDetails`].
 pub const FIELDS: [&str; 7] =
@@ -20,7 +21,7 @@ pub fn with_originals(hidden: Fields, values: &Fields) -> Fields {
 }
 
 /// Returns the values that a submitted form changed and the fields that it emptied, if any.
-pub fn changes(form: &Fields) -> Option<(PersonDetails, Vec<String>)> {
+pub fn changes(form: &Fields) -> Result<Option<(PersonDetails, Vec<String>)>, Message> {
     let mut changed = Fields::default();
     let mut emptied = Vec::new();
     for name in FIELDS {
@@ -31,8 +32,9 @@ pub fn changes(form: &Fields) -> Option<(PersonDetails, Vec<String>)> {
         }
     }
 
-    let details = from_fields(&changed);
-    (details != PersonDetails::default() || !emptied.is_empty()).then_some((details, emptied))
+    let details = from_fields(&changed)?;
+    let has_changes = details != PersonDetails::default() || !emptied.is_empty();
+    Ok(has_changes.then_some((details, emptied)))
 }
 
 fn original_name(name: &str) -> String {
@@ -47,18 +49,24 @@ fn to_fields(details: &PersonDetails) -> Fields {
 }
 
 /// Converts a form's values to details.
-pub fn from_fields(fields: &Fields) -> PersonDetails {
+pub fn from_fields(fields: &Fields) -> Result<PersonDetails, Message> {
+    let sex = if fields.text("sex").is_empty() {
+        Sex::Unspecified.into()
+    } else {
+        fields.parsed("sex").ok_or(t!("web-patient-sex-invalid"))?
+    };
+
     let text = |name| fields.text(name).to_owned();
-    PersonDetails {
+    Ok(PersonDetails {
         full_name: text("full_name"),
         birth_date: text("birth_date"),
-        sex: fields.parsed("sex").unwrap_or_default(),
+        sex,
         phone: text("phone"),
         email: text("email"),
         language: text("language"),
         postcode: text("postcode"),
         ..Default::default()
-    }
+    })
 }
 
 #[cfg(test)]
@@ -72,15 +80,20 @@ mod tests {
               &was_phone=5550000001&was_email=ana%40example.org&sex=1",
         );
         let phone = "5550000002".to_owned();
-        let sex = wire::v1::Sex::Female.into();
+        let sex = Sex::Female.into();
         let expected = PersonDetails { phone, sex, ..Default::default() };
-        assert_eq!(changes(&form), Some((expected, vec!["email".to_owned()])));
-        assert_eq!(changes(&initial_values(&from_fields(&form))), None);
+        assert_eq!(changes(&form).unwrap(), Some((expected, vec!["email".to_owned()])));
+        assert_eq!(changes(&initial_values(&from_fields(&form).unwrap())).unwrap(), None);
+    }
+
+    #[test]
+    fn malformed_sex_is_rejected() {
+        assert!(changes(&Fields::read(b"sex=mujer&was_sex=2")).is_err());
     }
 
     #[test]
     fn every_form_field_survives_a_round_trip() {
         let all = FIELDS.iter().zip(1..).fold(Fields::default(), |all, (n, v)| all.with(n, v));
-        assert_eq!(to_fields(&from_fields(&all)).to_string(), all.to_string());
+        assert_eq!(to_fields(&from_fields(&all).unwrap()).to_string(), all.to_string());
     }
 }

@@ -66,7 +66,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// kept.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
-    let Some((details, clear)) = details_form::changes(&context.fields) else {
+    let changes = details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
+    let Some((details, clear)) = changes else {
         return layout::redirect(&booking::url(booking.id));
     };
     let person = reference_by_id(&booking.person);
