@@ -92,6 +92,7 @@ impl Network {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         for _ in 0..bursts {
             request.initial_offering =

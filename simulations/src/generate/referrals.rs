@@ -111,6 +111,7 @@ impl CommandDraft<'_> {
     pub fn request_referral(&mut self) -> Operation {
         let triage = (!self.rng.once_in(3)).then(|| self.triage_level());
         let urgent = triage.is_some_and(|triage| triage <= Triage::Orange);
+        let is_deliberate = self.model.level.0 >= 11 && self.rng.once_in(4);
         Operation::RequestReferral(RequestReferral {
             origin: (!self.rng.once_in(3)).then(|| self.pick_facility()),
             person: (!self.rng.once_in(8)).then(|| self.random_person()),
@@ -122,6 +123,7 @@ impl CommandDraft<'_> {
                 self.rng.once_in(2).then(|| self.offering(urgent, &[])),
             ),
             summary: self.initial_summary(),
+            allow_conflict: AddedField(is_deliberate.then_some(true)),
         })
     }
 
@@ -302,6 +304,7 @@ impl CommandDraft<'_> {
                     known_at: AddedField(None),
                     initial_offering: InitialOffering(Some(self.offering(true, &[]))),
                     summary: AddedField(None),
+                    allow_conflict: AddedField(None),
                 };
                 if self.rng.once_in(3) {
                     request.origin = Some(self.pick_facility());

@@ -106,6 +106,7 @@ impl CommandDraft<'_> {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         command_as(Role::Desk, Operation::RequestReferral(request))
     }

@@ -441,6 +441,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("UndoReferralDeath", "DeathUndone RoleMissing UnknownReferral Forgotten ReasonMissing"),
     ("EndRepresentation", "PersonErased OtherPerson"),
     ("PutDetails", "PersonErased"),
+    ("RequestReferral", "HasAnother"),
     ("VerifyPhone", "PersonErased"),
     ("IssueSignInCode", "PersonErased UpgradeUnfinished"),
     ("EnterSignInCode", "PersonErased UpgradeUnfinished"),

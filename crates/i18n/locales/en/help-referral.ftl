@@ -33,6 +33,7 @@ help-referral-returns = List the pending counter-referrals
 help-referral-returns-by = CLUES of the facility that has to refer the patient back
 help-referral-request-known-at = CLUES of the facility that already treats the person [default: the referring one]
 help-referral-request-ward = In an emergency, the ward to book if it still has a bed [default: the nearest at another facility]
+help-referral-request-another = Refer the patient even if your facility has already booked them a suitable bed
 help-referral-list-asked = CLUES of the facility that got the offer or the patient
 help-referral-list-unacknowledged = Only emergencies that the ward has not acknowledged
 help-referral-list-stage = Only at this stage

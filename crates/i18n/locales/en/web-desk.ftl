@@ -145,6 +145,7 @@ web-desk-enter-only-number-visits = If you enter only the number of visits, they
 web-desk-book-all-none = Book all or none
 web-desk-book-available = Book those that are available
 web-desk-book-despite-conflict = Both are needed: book anyway
+web-desk-bed-already-booked = Your facility has already booked a suitable bed for this patient, so no other was requested. To change the hospital, cancel that booking first.
 web-desk-series-consent = Ask whether the patient authorises { $institution } to book and provide these visits. A series needs their credential, a code sent to their phone, or a colleague's countersignature.
 web-desk-series-consent-until = The consent is valid until { $day }.
 web-desk-visits-booked = Visits booked: { $booked } of { $visits_count }

@@ -33,6 +33,7 @@ help-referral-returns = Lista las contrarreferencias pendientes
 help-referral-returns-by = CLUES de la unidad que debe contrarreferir
 help-referral-request-known-at = CLUES de la unidad que ya atiende a la persona [predeterminado: la de origen]
 help-referral-request-ward = En una urgencia, el servicio que se reserva si aún tiene cama [predeterminado: el más cercano de otra unidad]
+help-referral-request-another = Refiere al paciente aunque tu unidad ya le haya reservado una cama adecuada
 help-referral-list-asked = CLUES de la unidad que recibió la oferta o al paciente
 help-referral-list-unacknowledged = Solo las urgencias que el servicio no ha confirmado de enterado
 help-referral-list-stage = Solo en esta etapa

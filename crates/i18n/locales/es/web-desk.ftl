@@ -134,6 +134,7 @@ web-desk-enter-only-number-visits = Si solo indicas el número de citas, serán 
 web-desk-book-all-none = Reservar todas o ninguna
 web-desk-book-available = Reservar las disponibles
 web-desk-book-despite-conflict = Necesita las dos: reservar de todos modos
+web-desk-bed-already-booked = Tu unidad ya le reservó una cama adecuada a este paciente, así que no se pidió otra. Para cambiar de hospital, cancela primero esa reserva.
 web-desk-series-consent = Pregunta al paciente si autoriza a { $institution } a reservarle y darle estas citas. Para una serie se necesita su credencial, un código enviado a su teléfono o la firma de un colega.
 web-desk-series-consent-until = El consentimiento vale hasta el { $day }.
 web-desk-visits-booked = Citas reservadas: { $booked } de { $visits_count }

@@ -30978,6 +30978,8 @@ pub struct CreateReferralRequest {
     pub expected_tier: i32,
     #[prost(message, optional, tag = "30")]
     pub summary: ::core::option::Option<CaseSummary>,
+    #[prost(bool, tag = "31")]
+    pub another: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

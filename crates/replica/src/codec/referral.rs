@@ -25,7 +25,7 @@ messages! {
     QueueRule { 1 one default_rate }
     RequestReferral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
-        6 added known_at, 7 one initial_offering, 20 added summary
+        6 added known_at, 7 one initial_offering, 20 added summary, 21 added allow_conflict
     }
     TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering }
     Offering {

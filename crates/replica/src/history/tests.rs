@@ -110,6 +110,7 @@ impl World {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         let referral = ids[0];
         let triage = Some(Triage::Green);

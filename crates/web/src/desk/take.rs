@@ -2,7 +2,7 @@
 
 use super::need::{self, CaseWithNeed};
 use super::{agreed, destination, outcome, referral, summary};
-use crate::components::{error_page, forms, hours, layout};
+use crate::components::{booking, error_page, forms, hours, layout};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -109,6 +109,19 @@ fn pending_referral_page(context: &RequestContext<'_>, failure: PageError) -> Pa
     Ok(error_page::page_with_action(context, &pending, &link))
 }
 
+/// Links to the direct booking that stopped a referral, and offers to refer the patient anyway.
+fn booked_bed_page(context: &RequestContext<'_>, failure: PageError) -> PageResult {
+    let names = failure.metadata("booking").ok_or(failure)?;
+    let id = last_segment(&names);
+    let fields = context.fields.clone().with("another", 1);
+    let actions = html! {
+        p { a.button href=(booking::url(id)) { (t!(context, "web-desk-booking-id", id)) } }
+        (forms::button(&context.page, fields, t!(context, "web-desk-book-despite-conflict")))
+    };
+    let booked = context.input_error(t!("web-desk-bed-already-booked"));
+    Ok(error_page::page_with_action(context, &booked, &actions))
+}
+
 /// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
 async fn referral_to_move(
     context: &RequestContext<'_>,
@@ -158,8 +171,15 @@ async fn create_referral(
             preferred_ward: ward.to_owned(),
             expected_tier: tier,
             summary: valid_summary(case_need),
+            another: context.fields.has("another"),
         })
-    )?;
+    );
+    let created = match created {
+        Err(failure) if failure.reason() == Some(ErrorReason::HasAnother) => {
+            return booked_bed_page(context, failure);
+        }
+        created => created?,
+    };
     let is_worse = tier != 0 && created.treatment.as_ref().is_some_and(|it| it.tier > tier);
     let mut query = with("id", created.id);
     if created.repeated {

@@ -6,7 +6,7 @@ use crate::validate::{check_count, check_max_count, check_range, narrow, parse_e
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
-use ledger::model::{
+use ledger::model::{Feature, 
     Acceptance, AddedField, DeclineReason, FacilityId, Intake, Moment, Need, Position,
     ReturnReason, Stage, Suggestion, Triage,
 };
@@ -32,6 +32,7 @@ pub fn parse_request(
     let need = read_need(need_message, now, from).map_err(|error| error.within("need"))?;
     diversion::check_known(view, "need.capabilities", need.required().iter())?;
     pathway::check_defined(view, &need)?;
+    let allows_conflict = input.another && view.level().supports(Feature::DirectTransfers);
     Ok(RequestReferral {
         origin,
         person: request::parse_person_id("person", &input.person)?,
@@ -41,6 +42,7 @@ pub fn parse_request(
         known_at: AddedField(resolve_facility(view, "known_at", &input.known_at)?),
         initial_offering: InitialOffering::default(),
         summary: AddedField(None),
+        allow_conflict: AddedField(allows_conflict.then_some(true)),
     })
 }
 

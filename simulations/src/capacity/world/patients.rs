@@ -96,6 +96,7 @@ impl World<'_> {
             known_at: AddedField(facility),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         // The demand includes the patients whom a facility treats itself, and a search never
         // returns to its origin. So only an emergency for which the facility has no bed names one.

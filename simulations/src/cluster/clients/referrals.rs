@@ -58,6 +58,7 @@ pub fn random_request(rng: &mut ChaCha8Rng, requires_scanner: bool) -> RequestRe
         known_at,
         initial_offering,
         summary: AddedField(None),
+        allow_conflict: AddedField(None),
     }
 }
 

@@ -37,6 +37,30 @@ impl Model {
         Ok(())
     }
 
+    /// Rejects a new referral that one of its sender's direct bookings already serves.
+    pub(crate) fn check_direct_beds(&self, referral: &Referral) -> Result<(), Rejection> {
+        if self.level.0 < 11 || referral.person.is_none() {
+            return Ok(());
+        }
+
+        let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
+        let origin = referral.origin.map(|id| self.surviving_facility(id));
+        let beds = self.commitments.iter().filter(|(id, bed)| {
+            let Place::Bed(ward) = bed.place else { return false };
+            let is_own = self.author == bed.author || self.works_at_sender(bed.extras.sender.0);
+            let is_awaited = bed.status == Status::Booked && !bed.overdue;
+            bed.person.map(resolve) == referral.person
+                && is_own
+                && is_awaited
+                && bed.extras.referral.is_none()
+                && origin != Some(self.services[&ward].facility)
+                && self.admits(ward, &referral.need)
+                && self.booking_alert(**id).is_none()
+        });
+        let booking: Vec<_> = beds.map(|(id, _)| *id).take(32).collect();
+        if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
+    }
+
     pub(super) fn check_second_bed(&self, operation: &Hold, place: Place) -> Result<(), Rejection> {
         let (Some(person), Place::Bed(_)) = (operation.person, place) else { return Ok(()) };
         if self.level.0 < 11 || operation.allow_conflict.0 == Some(true) {

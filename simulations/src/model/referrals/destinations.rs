@@ -47,7 +47,7 @@ impl Model {
         }
     }
 
-    pub(super) fn admits(&self, ward: ServiceId, need: &Need) -> bool {
+    pub(crate) fn admits(&self, ward: ServiceId, need: &Need) -> bool {
         self.services.get(&ward).is_some_and(|ward| {
             need.suits_kind(ward.profile.kind)
                 && need.suits_intake(ward.intake)
@@ -56,7 +56,7 @@ impl Model {
         })
     }
 
-    pub(super) fn booking_alert(&self, id: CommitmentId) -> Option<BedAlert> {
+    pub(crate) fn booking_alert(&self, id: CommitmentId) -> Option<BedAlert> {
         self.report_alert(id).or_else(|| self.suspension_alert(id))
     }
 

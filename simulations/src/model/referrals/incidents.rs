@@ -171,6 +171,7 @@ impl Model {
                 known_at: AddedField(None),
                 initial_offering: patient.initial_offering.clone(),
                 summary: AddedField(None),
+                allow_conflict: AddedField(None),
             };
             let number = self.memberships(incident.id).count() as u16 + 1;
             let member = Arc::new(IncidentMember { incident: incident.clone(), number });

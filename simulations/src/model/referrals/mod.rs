@@ -120,6 +120,9 @@ impl Model {
             }
             return Ok(repeated);
         }
+        if operation.allow_conflict.0 != Some(true) {
+            self.check_direct_beds(&referral)?;
+        }
         let is_emergency = self.is_emergency_referral(&referral);
         let limit =
             if is_emergency { URGENT_REFERRALS_PER_PERSON_MAX } else { REFERRALS_PER_PERSON_MAX };

@@ -178,6 +178,8 @@ pub struct ReferralRequest {
     pub triage: Option<i32>,
     #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
     pub findings: Option<PathBuf>,
+    #[arg(long, requires = "patient", help = localize(t!("help-referral-request-another")))]
+    pub another: bool,
 }
 
 /// Arguments of `cupo referral list`.
@@ -425,6 +427,7 @@ fn create_request(args: &ReferralRequest) -> v1::CreateReferralRequest {
         person: person_bytes(args.person),
         need: Some(need::to_need_message(&args.need)),
         triage: args.triage.unwrap_or_default(),
+        another: args.another,
         ..Default::default()
     }
 }

@@ -147,6 +147,7 @@ fn sample_view() -> View {
             known_at: AddedField(None),
             initial_offering: ledger::operations::InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         })
     };
     apply(Some(author(18, Role::Desk)), refer(Some(1), person(2)));

@@ -5,7 +5,7 @@
 
 use super::hold::Hold;
 use crate::limits::LISTED_CONFLICTS_MAX;
-use crate::model::{Commitment, Feature, PersonId, Place, Referral, Status, Triage};
+use crate::model::{Commitment, CommitmentId, Feature, PersonId, Place, Referral, Status, Triage};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
@@ -54,15 +54,10 @@ impl Hold {
                 status == Status::Booked && class_of(other) == class_of(place) && is_own(bed)
             }
         };
-        let mut booking: Vec<_> = state
+        let repeated = state
             .live_commitments_of_person(person)
-            .filter(|id| state.commitments.get(id.0).is_some_and(is_repeated))
-            .collect();
-        if !booking.is_empty() {
-            booking.sort_unstable();
-            booking.truncate(LISTED_CONFLICTS_MAX);
-            return Err(Rejection::HasAnother { booking });
-        }
+            .filter(|id| state.commitments.get(id.0).is_some_and(is_repeated));
+        check_no_beds(repeated.collect())?;
 
         // A referral that has no bed yet must not delay a patient who has become more urgent.
         let urgency = self.triage.unwrap_or(Triage::Blue);
@@ -71,6 +66,42 @@ impl Hold {
                 && referral.urgency().is_some_and(|referred| referred <= urgency)
         })
     }
+}
+
+impl ApplyContext<'_> {
+    /// Rejects a new referral if its sender has directly booked a bed that still awaits the patient
+    /// and meets the need. A bed at the referring facility is the one that the patient is leaving.
+    pub(crate) fn check_no_direct_bed(&self, referral: &Referral) -> Result<(), Rejection> {
+        let state = &*self.state;
+        let Some(person) = referral.person else { return Ok(()) };
+        if !state.level.supports(Feature::DirectTransfers) {
+            return Ok(());
+        }
+
+        let origin = referral.origin.map(|id| state.surviving_facility(id));
+        let serves = |id: &CommitmentId| {
+            let Some(bed) = state.commitments.get(id.0) else { return false };
+            let Place::Bed(ward) = bed.place else { return false };
+            bed.status == Status::Booked
+                && !bed.overdue
+                && bed.referral().is_none()
+                && self.is_sender(bed.author, bed.sender())
+                && self.facility_of_service(ward) != origin
+                && state.ward_suits(ward, &referral.need)
+                && state.bed_alert(*id).is_none()
+        };
+        check_no_beds(state.live_commitments_of_person(person).filter(serves).collect())
+    }
+}
+
+fn check_no_beds(mut booking: Vec<CommitmentId>) -> Result<(), Rejection> {
+    if booking.is_empty() {
+        return Ok(());
+    }
+
+    booking.sort_unstable();
+    booking.truncate(LISTED_CONFLICTS_MAX);
+    Err(Rejection::HasAnother { booking })
 }
 
 fn check_no_pending_referral(

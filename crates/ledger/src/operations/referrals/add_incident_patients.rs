@@ -165,6 +165,7 @@ impl IncidentPatient {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         let joined =
             ReferralEvent::JoinedIncident { incident: member.incident.id, number: member.number };

@@ -39,6 +39,9 @@ pub struct RequestReferral {
     /// The summary for the receiving facility.
     #[level(InitialSummaries)]
     pub summary: AddedField<Arc<InitialSummary>>,
+    /// Whether the patient needs this bed as well as one that the sender booked directly.
+    #[level(DirectTransfers)]
+    pub allow_conflict: AddedField<bool>,
 }
 
 impl RequestReferral {
@@ -46,8 +49,8 @@ impl RequestReferral {
     /// or unauthorised caller, or a citizen who sets a triage level or origin;
     /// [`Rejection::OutOfBounds`], [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
     /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::PersonDied`], [`Rejection::OutOfBounds`] for too many referrals of one person,
-    /// [`Rejection::TooManyReferrals`].
+    /// [`Rejection::PersonDied`], [`Rejection::HasAnother`], [`Rejection::OutOfBounds`] for too
+    /// many referrals of one person, [`Rejection::TooManyReferrals`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         if author.role == Role::Citizen && (self.triage.is_some() || self.origin.is_some()) {
@@ -77,6 +80,9 @@ impl RequestReferral {
         let has_bed = offering.is_some_and(|offering| !offering.candidates.is_empty());
         if let Some(id) = context.state.repeated_referral(&referral, has_bed, context.moment) {
             return self.repeat(context, id, &referral);
+        }
+        if self.allow_conflict.0 != Some(true) {
+            context.check_no_direct_bed(&referral)?;
         }
         // A person may have more open referrals when the new one is an emergency, so that old
         // referrals that were never closed do not block it.

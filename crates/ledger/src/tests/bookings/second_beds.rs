@@ -48,6 +48,32 @@ fn pending_referral_stops_its_senders_booking() {
 }
 
 #[test]
+fn direct_booking_stops_its_senders_referral() {
+    const REFER: &str = "refer icu person=1 triage=red from=OCIMB000023 office=OCIMB000023";
+    const CREATED: &str = "referral 0 Searching round 0";
+    for (level, meanwhile, request, expected) in [
+        (11, "", format!("d1 {REFER}"), "HasAnother"),
+        (11, "", format!("d2 {REFER}"), "HasAnother"),
+        (10, "", format!("d2 {REFER}"), CREATED),
+        (11, "", format!("d2 {REFER} another=1"), CREATED),
+        // The bed does not meet the need, or no longer awaits the patient.
+        (11, "", format!("d2 {REFER} isolation=1"), CREATED),
+        (11, "2 f4 suspend OCIMB000035 all lasts=3600 => ok", format!("d2 {REFER}"), CREATED),
+        (11, "2 f4 arrive 0 => ok", format!("d2 {REFER}"), CREATED),
+        // The patient moves on from that hospital, or another sender has them.
+        (11, "", "d1 refer icu person=1 triage=red from=OCIMB000035".into(), CREATED),
+        (11, "", "d3 refer icu person=1 triage=red from=OCIMS000015".into(), CREATED),
+    ] {
+        check(&format!(
+            "0 o1 level {level} => ok {SETUP}
+            1 d1 book OCIMB000035/icu person=1 office=OCIMB000023 => granted 0 at 0
+            {meanwhile}
+            3 {request} => {expected}"
+        ));
+    }
+}
+
+#[test]
 fn senders_desks_share_a_bed_after_it_moves() {
     check(&format!(
         "0 o1 level 11 => ok {SETUP}

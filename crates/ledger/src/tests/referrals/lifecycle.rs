@@ -142,6 +142,7 @@ fn total_number_of_referrals_is_limited() {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
         let command = Command {

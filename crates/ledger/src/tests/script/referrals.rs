@@ -32,6 +32,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             known_at: AddedField(options.get("known").map(|text| script.facility(text))),
             initial_offering: initial_offering(),
             summary: AddedField(None),
+            allow_conflict: AddedField(options.contains_key("another").then_some(true)),
         }),
         "triage" => Operation::TriageReferral(TriageReferral {
             referral: id(),

@@ -73,6 +73,7 @@ fn request(number: u64) -> RequestReferral {
         known_at,
         initial_offering,
         summary: AddedField(None),
+        allow_conflict: AddedField(None),
     }
 }
 

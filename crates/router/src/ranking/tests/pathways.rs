@@ -107,6 +107,7 @@ fn request() -> RequestReferral {
         known_at: AddedField(None),
         initial_offering: InitialOffering::default(),
         summary: AddedField(None),
+        allow_conflict: AddedField(None),
     }
 }
 

@@ -21,6 +21,7 @@ fn referral_request_at(triage: Triage, kilometres: i32, sex: Sex) -> RequestRefe
         known_at: AddedField(None),
         initial_offering: InitialOffering::default(),
         summary: AddedField(None),
+        allow_conflict: AddedField(None),
     }
 }
 

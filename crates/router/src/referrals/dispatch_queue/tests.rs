@@ -35,6 +35,7 @@ impl World {
             known_at,
             initial_offering,
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
         let command =

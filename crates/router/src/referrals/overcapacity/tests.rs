@@ -32,6 +32,7 @@ impl World {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         self.apply_as(Role::Desk, Operation::RequestReferral(request));
         id

@@ -51,6 +51,7 @@ impl World {
                 known_at: AddedField(known_at),
                 initial_offering: InitialOffering::default(),
                 summary: AddedField(None),
+                allow_conflict: AddedField(None),
             }),
         );
         ReferralId(number)
@@ -161,6 +162,7 @@ fn initial_offers_match_the_plan_made_after_commit() {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         };
         let advice = plan_initial_offers(
             &ServiceIndex::build(&world.ledger),
@@ -374,6 +376,7 @@ fn referral_without_triage_gets_no_offers() {
             known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
             summary: AddedField(None),
+            allow_conflict: AddedField(None),
         }),
     );
     assert_eq!(world.plan(ReferralId(0)), None);
