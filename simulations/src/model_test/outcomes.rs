@@ -448,7 +448,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("RewrapDetail", "PersonErased"),
     ("PutSummary", "PersonErased UnknownPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
-    ("Confirm", "CannotReplace NotCountersigned NotYetLawful PermissionTooShort"),
+    ("Confirm", "CannotReplace NotCountersigned NotYetLawful PermissionTooShort ReferralPending"),
     ("Correct", OFFERED_PLACE_ERRORS),
     (
         "Correct",

@@ -276,6 +276,7 @@ impl Model {
         let together = hold.group(operation.commitment);
         let bases = self.recheck_legal_bases(&together, Action::Book)?;
         self.check_may_replace(operation.commitment)?;
+        together.iter().try_for_each(|member| self.check_later_referrals(*member))?;
         for (member, basis) in together.iter().copied().zip(bases) {
             self.set_basis(member, basis);
             let held = &self.commitments[&member];

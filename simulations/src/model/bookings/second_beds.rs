@@ -2,8 +2,8 @@
 
 use crate::model::Model;
 use ledger::Rejection;
-use ledger::model::{FacilityId, Place, Referral, Role, Status};
-use ledger::operations::Hold;
+use ledger::model::{CommitmentId, FacilityId, Place, Referral, Role, Status};
+use ledger::operations::{Hold, HoldOrBook};
 
 impl Model {
     pub(super) fn desk_facility(&self) -> Option<FacilityId> {
@@ -61,6 +61,30 @@ impl Model {
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
     }
 
+    /// Rejects the confirmation of a bed that its sender's later referral has superseded.
+    pub(super) fn check_later_referrals(&self, id: CommitmentId) -> Result<(), Rejection> {
+        let hold = &self.commitments[&id];
+        let Some(person) = hold.person else { return Ok(()) };
+        if self.level.0 < 11 || hold.extras.referral.is_some() {
+            return Ok(());
+        }
+
+        let sender = hold.extras.sender.0.map(|id| self.surviving_facility(id));
+        for referral in self.referrals_of(self.resolve_person(person).unwrap_or(person)) {
+            let record = &self.referrals[&referral];
+            let is_own = hold.author == Some(record.author)
+                || record.origin.is_some_and(|id| Some(self.surviving_facility(id)) == sender);
+            if is_own
+                && record.awaits_bed()
+                && hold.granted_at < record.requested
+                && self.place_class(hold.place) == Some(record.need.kind.class())
+            {
+                return Err(Rejection::ReferralPending { referral });
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn check_second_bed(&self, operation: &Hold, place: Place) -> Result<(), Rejection> {
         let (Some(person), Place::Bed(_)) = (operation.person, place) else { return Ok(()) };
         if self.level.0 < 11 || operation.allow_conflict.0 == Some(true) {
@@ -77,7 +101,8 @@ impl Model {
             if operation.agreed.0.is_some() {
                 return bed.status != Status::Held || bed.deadline > self.moment;
             }
-            if bed.extras.referral.is_none() && bed.author == self.author {
+            let is_booking = operation.terms == HoldOrBook::Book;
+            if is_booking && bed.extras.referral.is_none() && bed.author == self.author {
                 return false;
             }
             let is_own = match bed.extras.referral.and_then(|id| self.referrals.get(&id)) {
@@ -97,7 +122,8 @@ impl Model {
 
         self.check_own_referrals(operation, |referral| {
             let Some(referred) = referral.urgency() else { return false };
-            operation.triage.is_none_or(|triage| triage >= referred)
+            let is_more_urgent = operation.triage.is_some_and(|triage| triage < referred);
+            !(is_more_urgent && operation.terms == HoldOrBook::Book)
                 && self.place_class(place) == Some(referral.need.kind.class())
         })
     }

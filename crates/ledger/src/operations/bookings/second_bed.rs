@@ -3,7 +3,7 @@
 //! Anyone who knows a patient's number can declare an emergency for them. Another sender's bed
 //! therefore stops an emergency only in the same ward, or if the transfer is entered afterwards.
 
-use super::hold::Hold;
+use super::hold::{Hold, HoldOrBook};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{Commitment, CommitmentId, Feature, PersonId, Place, Referral, Status, Triage};
 use crate::rejection::Rejection;
@@ -18,7 +18,7 @@ impl Hold {
         context: &ApplyContext<'_>,
     ) -> Result<(), Rejection> {
         match (self.agreed.0, self.person) {
-            (Some(_), Some(person)) => check_no_pending_referral(context, person, |_| true),
+            (Some(_), Some(person)) => check_no_own_referral(context, person, |_| true),
             _ => Ok(()),
         }
     }
@@ -43,12 +43,13 @@ impl Hold {
             Some(referral) => context.is_sender(Some(referral.author), referral.origin),
             None => context.is_sender(bed.author, bed.sender()),
         };
+        let is_booking = self.terms == HoldOrBook::Book;
         let is_repeated = |bed: &Commitment| match (bed.place, bed.status) {
             (Place::Slot(_), _) => false,
             (_, Status::Held) => self.agreed.0.is_some() && bed.deadline > context.moment,
             _ if self.agreed.0.is_some() => true,
             // Released clients may repeat their own emergency booking, and get both beds listed.
-            _ if bed.referral().is_none() && bed.author == context.author => false,
+            _ if is_booking && bed.referral().is_none() && bed.author == context.author => false,
             _ if bed.place == place => true,
             (other, status) => {
                 status == Status::Booked && class_of(other) == class_of(place) && is_own(bed)
@@ -59,9 +60,9 @@ impl Hold {
             .filter(|id| state.commitments.get(id.0).is_some_and(is_repeated));
         check_no_beds(repeated.collect())?;
 
-        // A referral that has no bed yet must not delay a patient who has become more urgent.
-        let urgency = self.triage.unwrap_or(Triage::Blue);
-        check_no_pending_referral(context, person, |referral| {
+        // A referral that has no bed yet must not delay the booking of a more urgent patient.
+        let urgency = self.triage.filter(|_| is_booking).unwrap_or(Triage::Blue);
+        check_no_own_referral(context, person, |referral| {
             Ok(referral.need.kind.class()) == class_of(place)
                 && referral.urgency().is_some_and(|referred| referred <= urgency)
         })
@@ -92,6 +93,27 @@ impl ApplyContext<'_> {
         };
         check_no_beds(state.live_commitments_of_person(person).filter(serves).collect())
     }
+
+    /// Rejects the confirmation of a held bed if its sender has since referred the patient for the
+    /// same kind of bed. A hold does not stop a referral, and the referrer may not know of it.
+    pub(super) fn check_not_referred_since(&self, hold: &Commitment) -> Result<(), Rejection> {
+        let state = &*self.state;
+        let (Place::Bed(_), Some(person)) = (hold.place, hold.person) else { return Ok(()) };
+        if hold.referral().is_some() || !state.level.supports(Feature::DirectTransfers) {
+            return Ok(());
+        }
+
+        let (_, ward) = state.service_of(hold.place)?;
+        let surviving = |id| state.surviving_facility(id);
+        let sender = hold.sender().map(surviving);
+        check_no_referral(self, person, |referral| {
+            let is_same_sender = Some(referral.author) == hold.author
+                || sender.is_some() && sender == referral.origin.map(surviving);
+            is_same_sender
+                && referral.requested > hold.granted
+                && referral.need.kind.class() == ward.profile.kind.class()
+        })
+    }
 }
 
 fn check_no_beds(mut booking: Vec<CommitmentId>) -> Result<(), Rejection> {
@@ -104,17 +126,24 @@ fn check_no_beds(mut booking: Vec<CommitmentId>) -> Result<(), Rejection> {
     Err(Rejection::HasAnother { booking })
 }
 
-fn check_no_pending_referral(
+fn check_no_own_referral(
     context: &ApplyContext<'_>,
     person: PersonId,
     is_same_need: impl Fn(&Referral) -> bool,
 ) -> Result<(), Rejection> {
+    check_no_referral(context, person, |referral| {
+        context.is_sender(Some(referral.author), referral.origin) && is_same_need(referral)
+    })
+}
+
+fn check_no_referral(
+    context: &ApplyContext<'_>,
+    person: PersonId,
+    is_selected: impl Fn(&Referral) -> bool,
+) -> Result<(), Rejection> {
     let state = &*context.state;
     let person = state.people.person(person).map_or(person, |(current, _)| current);
-    let pending = state.referrals.open_referrals_of(person).find(|(_, referral)| {
-        referral.awaits_bed()
-            && context.is_sender(Some(referral.author), referral.origin)
-            && is_same_need(referral)
-    });
+    let mut open = state.referrals.open_referrals_of(person);
+    let pending = open.find(|(_, referral)| referral.awaits_bed() && is_selected(referral));
     pending.map_or(Ok(()), |(referral, _)| Err(Rejection::ReferralPending { referral }))
 }

@@ -1,7 +1,10 @@
 //! A transfer that is entered twice takes one bed.
 
+use crate::model::{CommitmentId, Status};
 use crate::tests::check;
+use crate::tests::script::Script;
 use alloc::format;
+use alloc::vec::Vec;
 
 const SETUP: &str = "
     0 - register 1 registered => person 1
@@ -71,6 +74,68 @@ fn direct_booking_stops_its_senders_referral() {
             3 {request} => {expected}"
         ));
     }
+}
+
+/// A request without a response is either in the log or past its deadline. The log orders it with
+/// the second entry, so these are all pairs of the web UI's requests, in both orders.
+#[test]
+fn patient_entered_twice_at_one_desk_gets_one_bed() {
+    const WARD: &str = "OCIMB000035/icu";
+    const OTHER_WARD: &str = "OCIMB000011/icu";
+    let requests = |ward: &str| {
+        let refer = "refer icu from=OCIMB000023";
+        [
+            format!("hold {ward}"),
+            format!("hold {ward} triage=red"),
+            format!("hold {ward} triage=red agreed=0"),
+            format!("{refer} {ward} triage=yellow advice=offer"),
+            format!("{refer} {ward} triage=red advice=notify"),
+        ]
+    };
+    let enter = |script: &mut Script, second: u32, clerk: &str, request: &str| {
+        submit(script, &format!("{second} {clerk} {request} person=1 office=OCIMB000023"));
+    };
+    let confirm_holds = |script: &mut Script, second: u32| {
+        for id in live_beds(script) {
+            let hold = script.ledger.commitment(id).unwrap();
+            if hold.status == Status::Held && hold.referral().is_none() {
+                submit(script, &format!("{second} d1 confirm {} office=OCIMB000023", id.0));
+            }
+        }
+    };
+
+    for (first, second) in pairs(&requests(WARD), &requests(OTHER_WARD)) {
+        for (clerk, is_confirmed_at_once) in pairs(&["d1", "d2"], &[false, true]) {
+            let mut script = check(&format!("0 o1 level 11 => ok {SETUP}"));
+            enter(&mut script, 1, "d1", &first);
+            assert_eq!(live_beds(&script).len(), 1, "{first}");
+            if is_confirmed_at_once {
+                confirm_holds(&mut script, 2);
+            }
+            enter(&mut script, 3, clerk, &second);
+            confirm_holds(&mut script, 4);
+
+            // By now, a hold that could not be confirmed has expired.
+            script.lines("70 - tick => ok");
+            let beds = live_beds(&script).len();
+            assert_eq!(beds, 1, "{first}, {clerk} {second}, {is_confirmed_at_once}");
+        }
+    }
+}
+
+fn pairs<A: Clone, B: Clone>(left: &[A], right: &[B]) -> Vec<(A, B)> {
+    left.iter().flat_map(|a| right.iter().map(|b| (a.clone(), b.clone()))).collect()
+}
+
+/// Applies a line, whatever its outcome.
+fn submit(script: &mut Script, line: &str) {
+    let (moment, command) = script.parse_line(line);
+    script.ledger.apply(moment, &[command], &mut script.events);
+}
+
+fn live_beds(script: &Script) -> Vec<CommitmentId> {
+    let (person, _) = script.ledger.people_from(0).next().unwrap();
+    script.ledger.live_commitments_of_person(person).collect()
 }
 
 #[test]
