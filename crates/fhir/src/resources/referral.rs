@@ -142,6 +142,9 @@ pub async fn create(context: &Context) -> Result<Value> {
             request_id
         })
     )?;
+    if response.adult_assumed {
+        context.warn(t!("fhir-adult-assumed"));
+    }
     read_back(context, response.id).await
 }
 

@@ -47,6 +47,7 @@ fhir-other-patient = this appointment is not for that patient; cancel it if it i
 fhir-cannot-move = a hold cannot be moved or lengthened; cancel it, and hold or book the new time
 fhir-comment-not-stored = the comment was not stored; give it to the facility directly
 fhir-conflicts = the patient has other reservations that conflict with this one ({ $others }); cancel those that are not needed
+fhir-adult-assumed = the patient's age is unknown, so the bed is for an adult; for a child, withdraw the referral and request it with the bed-attribute paediatric
 fhir-triage-required = priority does not set the urgency; add the triage level to orderDetail, with the system { $system }
 
 fhir-count-repeated = the code { $code } is in more than one group; send it once

@@ -47,6 +47,7 @@ fhir-other-patient = esta cita no es de ese paciente; si es un apartado, cancél
 fhir-cannot-move = un apartado no se puede mover ni alargar; cancélalo y aparta o reserva el nuevo horario
 fhir-comment-not-stored = el comentario no se guardó; comunícalo directamente a la unidad
 fhir-conflicts = el paciente tiene otras reservas que se empalman con esta ({ $others }); cancela las que no necesite
+fhir-adult-assumed = no se conoce la edad del paciente, así que la cama es de adulto; si es menor, retira la referencia y solicítala con el bed-attribute paediatric
 fhir-triage-required = priority no determina la urgencia; agrega el nivel de triage a orderDetail, con el sistema { $system }
 
 fhir-count-repeated = el código { $code } aparece en más de un grupo; envíalo una sola vez

@@ -8,10 +8,12 @@ use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{Case, DetailField, ReferralId, Role};
 use wire::convert::{details, request};
+use wire::limits::ADULT_YEARS;
 use wire::v1;
 
-/// Returns a patient's age and sex, only if the caller may read their details: the choice of a
-/// ward reveals them. The search or referral that uses them is what is audited.
+/// Returns a patient's age and sex if the caller may read their details. The choice of a ward
+/// reveals them, so other staff get only a minor's age, without which a child would be sent to an
+/// adult bed. The search, referral or booking that uses them is what is audited.
 pub(in crate::services) fn stored_age_and_sex(
     gateway: &GatewayState,
     call: &CallContext,
@@ -23,14 +25,22 @@ pub(in crate::services) fn stored_age_and_sex(
     let (person, _) = view.person(person).ok()?;
     view.details(person)?;
     let now = gateway.now(view);
+
     // A trusted loopback caller can claim any identity, and so can read anyone's details.
+    let mut may_read = true;
     if call.caller.authentication != Authentication::TrustedLoopback {
         let caller = call.caller.authentication.caller()?;
-        if caller.author.role == Role::Citizen && !caller.verified {
+        may_read = Viewer::new(call, author, view, now).ok()?.read_basis(person).is_ok();
+        let gets_age = match caller.author.role {
+            Role::Citizen => may_read && caller.verified,
+            Role::Desk | Role::Facility | Role::Operator => true,
+            Role::Auditor => false,
+        };
+        if !gets_age {
             return None;
         }
-        Viewer::new(call, author, view, now).ok()?.read_basis(person).ok()?;
     }
+
     let keys = gateway.details_keys().ok()?;
     let mut stored = v1::PersonDetails::default();
     for field in [DetailField::BirthDate, DetailField::Sex] {
@@ -38,7 +48,13 @@ pub(in crate::services) fn stored_age_and_sex(
             details::set_text(&mut stored, field, text);
         }
     }
-    Some((age_years(&stored.birth_date, now), stored.sex()))
+
+    let age = age_years(&stored.birth_date, now);
+    if may_read {
+        Some((age, stored.sex()))
+    } else {
+        Some((age.filter(|years| *years < ADULT_YEARS), v1::Sex::Unspecified))
+    }
 }
 
 /// Returns the age in a referral's summary. It must not reach the caller without an access check.

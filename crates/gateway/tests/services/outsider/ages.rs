@@ -1,4 +1,4 @@
-//! The stored age selects a bed, but only for callers who may read it.
+//! A patient's age selects their bed.
 
 use super::details::put_details;
 use super::{PATIENT_HOSPITAL, Scenario, need, outcome};
@@ -63,16 +63,32 @@ async fn refer(
 }
 
 #[tokio::test]
-async fn referral_uses_the_stored_age_only_for_its_readers() {
+async fn referral_uses_a_childs_stored_age_for_any_staff() {
     let (scenario, desk) = child_scenario().await;
     let outsider = scenario.outsider();
     for (caller, group, expected) in [
         (&desk, AgeGroup::Unspecified, model::AgeGroup::Paediatric),
         (&desk, AgeGroup::Adult, model::AgeGroup::Adult),
-        (&outsider, AgeGroup::Unspecified, model::AgeGroup::Any),
+        (&outsider, AgeGroup::Unspecified, model::AgeGroup::Paediatric),
     ] {
         assert_eq!(refer(&scenario, caller, referral(&scenario, group)).await.1, expected);
     }
+}
+
+#[tokio::test]
+async fn outsider_learns_nothing_of_an_adults_details() {
+    let (scenario, desk) = child_scenario().await;
+    set_age(&desk, 40).await;
+    let details = v1::PersonDetails { sex: v1::Sex::Female.into(), ..Default::default() };
+    assert_eq!(put_details(&desk, details).await, "");
+
+    let request = referral(&scenario, AgeGroup::Unspecified);
+    let created = Referrals::new(scenario.outsider()).create_referral(request).await;
+    let created = created.expect("create a referral").into_inner();
+    let view = scenario.node.world.nodes[0].replica.view();
+    let stored = view.referral(ReferralId(created.id)).expect("the referral is stored");
+    assert!(created.adult_assumed);
+    assert_eq!(stored.need.sex, model::Sex::Any);
 }
 
 #[tokio::test]
