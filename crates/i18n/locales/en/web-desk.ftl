@@ -224,6 +224,7 @@ web-desk-cancelling-searches-again = If you cancel the booking, the referral sea
 web-desk-correct-summary = Correct the age, sex or reason
 web-desk-age-mismatch = The type of bed does not fit the patient's age. Check the age; if it is right, find another place before you give up this one.
 web-desk-age-mismatch-request = The requested bed does not fit the patient's age. Open the referral to check it.
+web-desk-ward-excludes-age = That ward does not admit patients of this age. Check the age, or choose another ward. If the hospital has accepted the patient, enter an agreed transfer.
 web-desk-age-years = Age in years
 web-desk-age-not-number = Enter the age in whole years, in digits only.
 web-desk-reason = Reason

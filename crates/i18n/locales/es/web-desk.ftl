@@ -210,6 +210,7 @@ web-desk-cancelling-searches-again = Si cancelas la reserva, la referencia busca
 web-desk-correct-summary = Corregir la edad, el sexo o el motivo
 web-desk-age-mismatch = El tipo de cama no corresponde a la edad del paciente. Revisa la edad; si es correcta, busca otro lugar antes de liberar este.
 web-desk-age-mismatch-request = La cama solicitada no corresponde a la edad del paciente. Abre la referencia para revisarla.
+web-desk-ward-excludes-age = Ese servicio no recibe pacientes de esta edad. Revisa la edad o elige otro servicio. Si el hospital ya aceptó al paciente, captura un traslado acordado.
 web-desk-age-years = Edad en años
 web-desk-age-not-number = Escribe la edad en años cumplidos, solo con números.
 web-desk-reason = Motivo

@@ -70,6 +70,9 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         Err(failure) if failure.reason() == Some(ErrorReason::ReferralPending) => {
             return pending_referral_page(context, failure);
         }
+        Err(failure) if is_other_age(&failure) => {
+            return Err(context.input_error(t!("web-desk-ward-excludes-age")));
+        }
         Err(failure) if agreed_time.is_some() => return agreed::rejected(context, failure),
         Err(failure)
             if matches!(
@@ -96,6 +99,12 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         granted.summary_omitted,
     )
     .await
+}
+
+/// Whether the ward was rejected for the patient's age. The search has checked everything else.
+fn is_other_age(failure: &PageError) -> bool {
+    failure.reason() == Some(ErrorReason::InvalidArgument)
+        && failure.rejected_field().as_deref() == Some("legs[0].candidates[0]")
 }
 
 /// Links to the referral that stopped a direct booking.

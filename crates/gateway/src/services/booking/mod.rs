@@ -11,6 +11,7 @@ pub(crate) mod stranded;
 mod take;
 mod upgrade;
 mod visit_problem;
+mod ward_age;
 
 use super::referrals::patient::continue_pathway;
 use super::referrals::treatment_plan;

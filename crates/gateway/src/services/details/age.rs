@@ -13,7 +13,7 @@ use wire::v1;
 
 /// Returns a patient's age and sex if the caller may read their details. The choice of a ward
 /// reveals them, so other staff get only a minor's age, without which a child would be sent to an
-/// adult bed. The search, referral or booking that uses them is what is audited.
+/// adult bed. The search or referral that uses them is what is audited.
 pub(in crate::services) fn stored_age_and_sex(
     gateway: &GatewayState,
     call: &CallContext,

@@ -5,7 +5,8 @@ use super::{PATIENT_HOSPITAL, Scenario, need, outcome};
 use crate::callers::Connection;
 use crate::people::consent::from_now;
 use crate::people::registry::{curp, register};
-use crate::world::{hospital, request_id, ward};
+use crate::referrals::field;
+use crate::world::{book, hospital, request_id, ward};
 use ledger::model::{self, NeedKind, ReferralId, Role};
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::details_service_client::DetailsServiceClient as Details;
@@ -14,6 +15,7 @@ use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 use wire::v1::{self, AgeGroup, BedArea};
 
 const CHILDREN: &str = "OCIMS000022";
+const ADULTS: &str = "OCIMS000034";
 
 fn birth_year(age_years: i64) -> i64 {
     const YEAR_SECONDS: i64 = 31_556_952;
@@ -115,16 +117,57 @@ async fn retry_returns_the_referral_after_the_age_changes() {
     }
 }
 
-#[tokio::test]
-async fn search_for_a_child_finds_paediatric_beds() {
-    let (scenario, desk) = child_scenario().await;
-    let age_group = AgeGroup::Paediatric.into();
+/// Adds a hospital whose only ward admits this age group.
+async fn add_ward(scenario: &Scenario, clues: &str, group: AgeGroup) {
+    let age_group = group.into();
     let bed = v1::BedType { area: BedArea::General.into(), age_group, ..Default::default() };
-    let mut record = v1::FacilityRecord { institution_code: "IMS".into(), ..hospital(CHILDREN, 4) };
+    let mut record = v1::FacilityRecord { institution_code: "IMS".into(), ..hospital(clues, 4) };
     record.services[0].kind =
         Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) });
     scenario.node.world.import(vec![record]).await;
-    scenario.node.world.report(CHILDREN, 1, 4).await;
+    scenario.node.world.report(clues, 1, 4).await;
+}
+
+fn booking(scenario: &Scenario, clues: &str) -> v1::BookRequest {
+    v1::BookRequest { person: scenario.patient_id(), another: true, ..book(&ward(clues)) }
+}
+
+#[tokio::test]
+async fn named_ward_must_admit_the_age_unless_it_agreed() {
+    let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
+    add_ward(&scenario, ADULTS, AgeGroup::Adult).await;
+    let outsider = scenario.outsider();
+    let adult_ward = scenario.staff(30, Role::Facility, ADULTS);
+    let request = |clues| booking(&scenario, clues);
+    let summary = Some(v1::CaseSummary { age_years: Some(40), ..Default::default() });
+
+    for (caller, request) in [
+        (&desk, request(ADULTS)),
+        (&outsider, request(ADULTS)),
+        (&desk, v1::BookRequest { summary, ..request(CHILDREN) }),
+    ] {
+        let response = Bookings::new(caller.clone()).book(request).await;
+        assert_eq!(field(response), "legs[0].candidates[0]");
+    }
+
+    let first = request(CHILDREN);
+    for (caller, request) in [
+        (&desk, first.clone()),
+        (&desk, v1::BookRequest { agreed_time: Some(from_now(-60)), ..request(ADULTS) }),
+        (&adult_ward, request(ADULTS)),
+    ] {
+        assert_eq!(outcome(Bookings::new(caller.clone()).book(request).await), "");
+    }
+
+    set_age(&desk, 40).await;
+    assert_eq!(outcome(Bookings::new(desk).book(first).await), "", "a retry keeps its outcome");
+}
+
+#[tokio::test]
+async fn search_for_a_child_finds_paediatric_beds() {
+    let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
     for (group, expected) in [(AgeGroup::Unspecified, true), (AgeGroup::Adult, false)] {
         let want = Some(v1::consistency::Want::Linearizable(true));
         let request = v1::SearchPlacesRequest {
