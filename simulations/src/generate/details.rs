@@ -3,7 +3,7 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::DISCLOSURES_MAX;
-use ledger::model::{
+use ledger::model::{AgeGroup, 
     AddedField, Author, Case, Detail, DetailField, Encrypted, Feature, InitialSummary, NoteKind,
     PersonId, PhoneAttestation, Role, Sealed,
 };
@@ -43,7 +43,13 @@ impl CommandDraft<'_> {
             set: (0..self.rng.below(4)).map(|_| self.detail()).collect(),
             clear: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
             add_only: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
+            age: self.corrected_age(),
         })
+    }
+
+    fn corrected_age(&mut self) -> AddedField<AgeGroup> {
+        let is_set = self.model.level.0 >= 11 && self.rng.once_in(2);
+        AddedField(is_set.then(|| self.rng.one_of([AgeGroup::Adult, AgeGroup::Paediatric])))
     }
 
     pub fn verify_phone(&mut self) -> Operation {
@@ -90,7 +96,7 @@ impl CommandDraft<'_> {
             false => Case::OfReferral { referral: self.pick_referral(|_| true) },
         };
         let value = (!self.rng.once_in(6)).then(|| self.random_encrypted_value());
-        Operation::PutSummary(PutSummary { case, value })
+        Operation::PutSummary(PutSummary { case, value, age: self.corrected_age() })
     }
 
     pub fn initial_summary(&mut self) -> AddedField<Arc<InitialSummary>> {

@@ -378,6 +378,8 @@ fn required_level(operation: &Operation) -> u16 {
     match operation {
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
         Operation::RequestReferral(it) if it.allow_conflict.0.is_some() => 11,
+        Operation::PutDetails(it) if it.age.0.is_some() => 11,
+        Operation::PutSummary(it) if it.age.0.is_some() => 11,
         Operation::Hold(it) if it.summary.0.is_some() => 11,
         Operation::SetIntake(it) if it.expected.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,

@@ -11,7 +11,7 @@ use alloc::sync::Arc;
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum ReferralEvent {
-    /// The referral was requested, or its sender repeated the request.
+    /// The referral was requested or repeated, or its need was corrected.
     Requested {
         /// The referring facility; `None` for a self-referral.
         origin: Option<FacilityId>,

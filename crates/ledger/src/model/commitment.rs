@@ -1,5 +1,6 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
+use super::catalogue::service::AgeGroup;
 use super::added_field::AddedField;
 use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
@@ -158,6 +159,8 @@ pub struct CommitmentExtras {
     pub sender: AddedField<FacilityId>,
     /// When staff agreed the transfer, if they entered it afterwards.
     pub agreed: AddedField<Moment>,
+    /// The patient's age group, if staff corrected it after taking this bed without a referral.
+    pub corrected_age: AddedField<AgeGroup>,
     /// The time at which the appointment's cancellation was last undone.
     pub restored: AddedField<Moment>,
 }
@@ -184,6 +187,12 @@ impl Commitment {
     #[must_use]
     pub fn agreed(&self) -> Option<Moment> {
         self.extras.as_deref()?.agreed.0
+    }
+
+    /// Returns the patient's age group, if staff corrected it after taking this bed.
+    #[must_use]
+    pub fn corrected_age(&self) -> Option<AgeGroup> {
+        self.extras.as_deref()?.corrected_age.0
     }
 
     /// Returns its legal basis, if any.

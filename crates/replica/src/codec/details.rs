@@ -20,10 +20,10 @@ messages! {
     PhoneAttestation { 1 maybe institution, 2 maybe sole_witness, 3 one proves_identity }
     CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 added request }
     InitialSummary { 1 one request, 2 one value }
-    PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only }
+    PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only, 10 added age }
     VerifyPhone { 1 one person, 2 one phone, 10 added attestation }
     RewrapDetail { 1 one person, 2 one old, 3 one new }
-    PutSummary { 1 one case, 2 maybe value }
+    PutSummary { 1 one case, 2 maybe value, 10 added age }
     RecordDisclosures { 1 maybe institution, 2 many disclosures }
     Disclosure { 1 one person, 2 maybe basis }
     SignInCode {

@@ -138,6 +138,16 @@ pub const fn is_outside_age_group(group: v1::AgeGroup, age_years: Option<u32>) -
     )
 }
 
+/// Returns the only age group whose beds admit this age. An adolescent may use both.
+#[must_use]
+pub const fn required_age_group(age_years: u32) -> Option<AgeGroup> {
+    match age_years {
+        ..ADOLESCENT_YEARS => Some(AgeGroup::Paediatric),
+        ADULT_YEARS.. => Some(AgeGroup::Adult),
+        _ => None,
+    }
+}
+
 /// Returns whether a patient with this triage level should get a bed instead of an appointment.
 /// The services do not enforce this, because released clients may request such an appointment.
 #[must_use]

@@ -483,6 +483,7 @@ impl Model {
                 transferred_from,
                 sender: booking.extras.sender,
                 agreed: booking.extras.agreed,
+                corrected_age: booking.extras.corrected_age,
                 ..CommitmentExtras::default()
             },
         }

@@ -56,6 +56,7 @@ impl Model {
                 && origin != Some(self.services[&ward].facility)
                 && self.admits(ward, &referral.need)
                 && self.booking_alert(**id).is_none()
+                && !self.excludes_corrected_age(**id)
         });
         let booking: Vec<_> = beds.map(|(id, _)| *id).take(32).collect();
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }

@@ -73,7 +73,11 @@ impl Model {
             return Err(Rejection::DetailProtected);
         }
         self.revoke_links_if(person, |field| after.get(field) != before.get(field));
+        let is_corrected = after.get(&DetailField::BirthDate) != before.get(&DetailField::BirthDate);
         self.store_fields(person, after);
+        if let Some(age) = operation.age.0.filter(|_| is_corrected) {
+            self.correct_cases_of(person, age);
+        }
         Ok(Done::Person(person))
     }
 
@@ -123,6 +127,9 @@ impl Model {
             ),
             None => self.summaries.remove(&written_for),
         };
+        if let Some(age) = operation.age.0 {
+            self.correct_case(operation.case, age);
+        }
         Ok(Done::Empty)
     }
 

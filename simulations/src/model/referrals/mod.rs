@@ -1,6 +1,7 @@
 //! Requesting, triaging and closing referrals, and helpers shared by all referral operations.
 
 mod acknowledgements;
+mod ages;
 pub(crate) mod destinations;
 pub(crate) mod duplicates;
 pub(crate) mod emergency_queues;

@@ -1,13 +1,12 @@
-//! The stored age and sex of a patient who needs a bed.
+//! The age and sex of a patient who needs a bed.
 
 use super::access::Viewer;
-use super::encryption::{age_years, decrypt_field, decrypt_summary};
-use super::read::stored_summary;
+use super::encryption::{age_years, decrypt_field};
 use crate::admission::{Authentication, CallContext};
 use crate::state::GatewayState;
 use ledger::View;
-use ledger::model::{Case, DetailField, ReferralId, Role};
-use wire::convert::{details, request};
+use ledger::model::{AddedField, AgeGroup, Case, Commitment, DetailField, Feature, NeedKind, PersonId, Place, Referral, Role};
+use wire::convert::{details, need, request};
 use wire::limits::ADULT_YEARS;
 use wire::v1;
 
@@ -57,13 +56,41 @@ pub(in crate::services) fn stored_age_and_sex(
     }
 }
 
-/// Returns the age in a referral's summary. It must not reach the caller without an access check.
-pub(in crate::services) fn summary_age(
-    gateway: &GatewayState,
+/// Returns the age group for the ledger to apply to a case whose summary gives this age.
+pub(super) fn corrected_age_of_case(
     view: &View,
-    referral: ReferralId,
-) -> Option<u32> {
-    let stored = stored_summary(view, Case::OfReferral { referral })?;
-    let keys = gateway.details_keys().ok()?;
-    decrypt_summary(&keys, stored)?.age_years
+    case: Case,
+    age_years: Option<u32>,
+) -> AddedField<AgeGroup> {
+    // This node may not know of a new case yet.
+    let may_be_bed = match case {
+        Case::OfReferral { referral } => view.referral(referral).is_none_or(is_for_bed),
+        Case::OfCommitment { commitment } => view.commitment(commitment).is_none_or(is_bed),
+    };
+    corrected_age(view, age_years.filter(|_| may_be_bed))
+}
+
+/// Returns the age group for the ledger to apply to the cases of a person of this age.
+pub(super) fn corrected_age_of_person(
+    view: &View,
+    person: PersonId,
+    age_years: Option<u32>,
+) -> AddedField<AgeGroup> {
+    let mut places = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
+    let has_bed = places.any(is_bed) || view.referrals_of(person).any(|(_, it)| is_for_bed(it));
+    corrected_age(view, age_years.filter(|_| has_bed))
+}
+
+/// The age group enters the log unencrypted, so callers pass an age only if it can affect a bed.
+fn corrected_age(view: &View, age_years: Option<u32>) -> AddedField<AgeGroup> {
+    let age_years = age_years.filter(|_| view.level().supports(Feature::AgeCorrections));
+    AddedField(age_years.and_then(need::required_age_group))
+}
+
+const fn is_bed(commitment: &Commitment) -> bool {
+    matches!(commitment.place, Place::Bed(_))
+}
+
+const fn is_for_bed(referral: &Referral) -> bool {
+    matches!(referral.need.kind, NeedKind::Bed { .. })
 }

@@ -12,7 +12,7 @@ mod search;
 mod sources;
 mod write;
 
-pub(super) use age::{stored_age_and_sex, summary_age};
+pub(super) use age::stored_age_and_sex;
 pub(crate) use encryption::stored_details;
 pub(super) use encryption::{DetailValues, age_years, details_for_messages, rewrap_operations};
 pub(super) use repeated::completed_summary;

@@ -238,7 +238,7 @@ fn patient_message(
 }
 
 /// Returns the summary stored for a case, or else the summary of the linked referral or booking.
-pub(super) fn stored_summary(view: &View, case: Case) -> Option<&model::CaseSummary> {
+fn stored_summary(view: &View, case: Case) -> Option<&model::CaseSummary> {
     view.case_summary(case).or_else(|| {
         view.case_summary(match case {
             Case::OfCommitment { commitment } => {

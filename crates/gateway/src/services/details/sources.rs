@@ -8,7 +8,7 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use auth::Profile;
 use identity::Curp;
-use ledger::model::{Author, DetailField, InstitutionCode, PersonId, Revision};
+use ledger::model::{AddedField, Author, DetailField, InstitutionCode, PersonId, Revision};
 use ledger::operations::PutDetails;
 use ledger::{Operation, Outcome, Rejection, View};
 use wire::convert::person::{ParsedPersonReference, parse_reference};
@@ -65,7 +65,7 @@ async fn store_missing(
 
     let set = values.encrypt(&*gateway.details_keys()?, &view, person, ContactSource::AddOnly);
     let add_only = DetailField::ALL.to_vec();
-    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only });
+    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only, age: AddedField(None) });
     for applied in gateway.apply_idempotent(call, viewer.author, [put]).await? {
         if let Outcome::Rejected(rejection) = applied.outcome {
             return Err(rejection.into());
@@ -112,7 +112,7 @@ pub(in crate::services) async fn store_from_account(
     }
     let set = values.encrypt(keys, &view, person, ContactSource::AddOnly);
     let add_only = CONTACT_FIELDS.to_vec();
-    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only });
+    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only, age: AddedField(None) });
     match gateway.apply_idempotent(call, author, [put]).await.as_deref() {
         Ok([applied]) if matches!(applied.outcome, Outcome::Done(_)) => {
             gateway.view_at_least(call, applied.revision).await;
@@ -163,7 +163,7 @@ pub(in crate::services) async fn store_from_feed(
         if !set.is_empty() {
             let clear = Vec::new();
             let add_only = Vec::new();
-            operations.push(Operation::PutDetails(PutDetails { person, set, clear, add_only }));
+            operations.push(Operation::PutDetails(PutDetails { person, set, clear, add_only, age: AddedField(None) }));
         }
     }
     for applied in gateway.apply_idempotent(call, author, operations).await? {

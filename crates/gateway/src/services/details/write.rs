@@ -1,8 +1,9 @@
 //! Changes to details and summaries that a caller requests.
 
 use super::access::{CONTACT_FIELDS, Viewer};
+use super::age::{corrected_age_of_case, corrected_age_of_person};
 use super::contact_source::ContactSource;
-use super::encryption::{DetailValues, decrypt_field, encrypt_summary};
+use super::encryption::{DetailValues, age_years, decrypt_field, encrypt_summary};
 use super::phone_attestation::attest;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -56,8 +57,14 @@ pub(super) async fn put_details(
     if source != ContactSource::Trusted && add_only.is_empty() {
         add_only = CONTACT_FIELDS.to_vec();
     }
+    // Only those who may replace a date of birth can change other senders' referrals with it.
+    let is_trusted_staff = add_only.is_empty() && viewer.author.role != Role::Citizen;
+    let birth_date = values.get(DetailField::BirthDate).filter(|_| is_trusted_staff);
+    let age_years = birth_date.and_then(|date| age_years(date, viewer.now));
+    let age = corrected_age_of_person(&view, person, age_years);
+
     let set = values.encrypt(&*gateway.details_keys()?, &view, person, source);
-    let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only });
+    let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only, age });
     let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::PersonResponse {
         number: request::person_bytes(Some(person)),
@@ -111,8 +118,9 @@ pub(super) async fn put_summary(
         input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
     let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
     let value = encrypt_summary(&*gateway.details_keys()?, Binding::Summary(case), &summary);
-    let revision =
-        apply(gateway, call, input, Operation::PutSummary(PutSummary { case, value })).await?;
+    let age = corrected_age_of_case(&gateway.replica.view(), case, summary.age_years);
+    let operation = Operation::PutSummary(PutSummary { case, value, age });
+    let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::ChangeResponse { revision, ..Default::default() })
 }
 

@@ -131,7 +131,6 @@ impl ReferralService for ReferralHandler {
             if referral.alert != 0 {
                 referral.alternative = alerts::alternative(&self.0, &view, record).await;
             }
-            patient::drop_wards_for_other_age(&self.0, &view, id, &mut referral);
             Ok(v1::GetReferralResponse { referral: Some(referral), revision: view.revision().0 })
         };
         call.respond(record.await)

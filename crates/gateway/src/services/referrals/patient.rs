@@ -121,19 +121,3 @@ pub(in crate::services) fn continue_pathway(
     let is_current = stated.onset_time == booked.onset_time && view.referral_alert(id).is_none();
     (is_primary && is_current).then_some(id)
 }
-
-/// Removes the suggested wards of a referral whose need a corrected age contradicts. They were
-/// found for that need, so only a new request gets a suitable bed.
-pub(super) fn drop_wards_for_other_age(
-    gateway: &GatewayState,
-    view: &View,
-    id: ReferralId,
-    referral: &mut v1::Referral,
-) {
-    let age_years = details::summary_age(gateway, view, id);
-    if referral.need.as_ref().is_some_and(|it| need::need_excludes_age(it, age_years)) {
-        referral.own_ward.clear();
-        referral.stabilising_ward.clear();
-        referral.alternative = None;
-    }
-}

@@ -229,16 +229,24 @@ async fn retry_returns_the_referral_after_the_sex_changes() {
 }
 
 #[tokio::test]
-async fn corrected_age_withdraws_the_suggested_ward() {
+async fn referral_follows_a_corrected_age() {
     let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
+    add_ward(&scenario, ADULTS, AgeGroup::Adult).await;
     let request = v1::CreateReferralRequest {
         origin: format!("facilities/{PATIENT_HOSPITAL}"),
         triage: v1::Triage::Red.into(),
+        preferred_ward: ward(ADULTS),
         ..referral(&scenario, AgeGroup::Adult)
     };
     let name = format!("referrals/{}", refer(&scenario, &desk, request).await.0);
+    let get = async || {
+        let request = v1::GetReferralRequest { name: name.clone(), consistency: None };
+        let found = Referrals::new(desk.clone()).get_referral(request).await.expect("read it");
+        found.into_inner().referral.expect("the referral")
+    };
 
-    for (years, is_suggested) in [(40, true), (4, false)] {
+    for (years, is_unsuitable) in [(40, false), (14, false), (4, true)] {
         let request = v1::PutCaseSummaryRequest {
             name: name.clone(),
             summary: Some(v1::CaseSummary { age_years: Some(years), ..Default::default() }),
@@ -247,9 +255,27 @@ async fn corrected_age_withdraws_the_suggested_ward() {
         };
         Details::new(desk.clone()).put_case_summary(request).await.expect("correct the age");
 
-        let request = v1::GetReferralRequest { name: name.clone(), consistency: None };
-        let found = Referrals::new(desk.clone()).get_referral(request).await.expect("read it");
-        let own_ward = found.into_inner().referral.expect("the referral").own_ward;
-        assert_eq!(!own_ward.is_empty(), is_suggested, "{years}");
+        let found = get().await;
+        assert_eq!(found.alert() == v1::BedAlert::Unsuitable, is_unsuitable, "{years}");
+        assert_eq!(found.alternative.is_some(), is_unsuitable, "{years}");
     }
+
+    set_age(&desk, 40).await;
+    assert_eq!(get().await.alert(), v1::BedAlert::Unspecified);
+}
+
+#[tokio::test]
+async fn outsiders_birth_date_changes_no_referral() {
+    let scenario = Scenario::with_name().await;
+    let desk = scenario.staff(21, Role::Desk, PATIENT_HOSPITAL);
+    let (id, _) = refer(&scenario, &desk, referral(&scenario, AgeGroup::Adult)).await;
+    let outsider = scenario.outsider();
+    let booked = Bookings::new(outsider.clone()).book(scenario.bed_request(v1::Triage::Red)).await;
+    booked.expect("declare an emergency");
+
+    set_age(&outsider, 5).await;
+
+    let view = scenario.node.world.nodes[0].replica.view();
+    let stored = view.referral(ReferralId(id)).expect("the referral is stored");
+    assert_eq!(wire::convert::need::message(&stored.need).kind, bed_need(AgeGroup::Adult).kind);
 }

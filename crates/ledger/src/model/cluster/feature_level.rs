@@ -233,6 +233,9 @@ features! {
     BuildingClosures = 11,
     /// A referral's destination is checked against the patient's need until the admission.
     DestinationWatch = 11,
+    /// A corrected age changes the need of an open referral, and alerts the sender of a bed that no
+    /// longer suits.
+    AgeCorrections = 11,
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
     IdentificationUndo = 11,

@@ -141,6 +141,7 @@ impl Transfer {
             overcapacity: context.state.overbooking_reason(place),
             sender: AddedField(booking.sender()),
             agreed: AddedField(booking.agreed()),
+            corrected_age: AddedField(booking.corrected_age()),
             ..CommitmentExtras::default()
         };
         // The new place is taken before the old one is released, so a transfer within a full ward

@@ -5,7 +5,7 @@ use crate::events::details::DetailsEvent;
 use crate::limit_kind::Limit;
 use crate::limits::PEOPLE_WITH_DETAILS_MAX;
 use crate::model::{
-    AddedField, Detail, DetailField, Encrypted, PersonDetails, PersonId, PhoneAttestation,
+    AddedField, AgeGroup, Detail, DetailField, Encrypted, PersonDetails, PersonId, PhoneAttestation,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -26,6 +26,9 @@ pub struct PutDetails {
     /// ledger enforces this rather than the gateway, so that a value written by a concurrent
     /// request is protected too.
     pub add_only: Vec<DetailField>,
+    /// The age group that a new date of birth requires, which the person's beds must suit.
+    #[level(AgeCorrections)]
+    pub age: AddedField<AgeGroup>,
 }
 
 impl PutDetails {
@@ -57,6 +60,9 @@ impl PutDetails {
         context.state.details.put(person, after);
         if DetailField::CONTACTS.iter().any(|it| before.get(*it).is_some() && is_changed(it)) {
             context.revoke_links_sent_to(person);
+        }
+        if let Some(age) = self.age.0.filter(|_| fields.contains(&DetailField::BirthDate)) {
+            context.correct_age_of_person(person, age);
         }
         if !fields.is_empty() {
             context.emit(None, EventKind::Details(DetailsEvent::DetailsChanged { person, fields }));

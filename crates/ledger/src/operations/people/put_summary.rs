@@ -2,7 +2,7 @@
 
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
-use crate::model::{AddedField, Case, CaseSummary, Encrypted, FacilityId, InitialSummary};
+use crate::model::{AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -17,6 +17,9 @@ pub struct PutSummary {
     pub case: Case,
     /// The summary; `None` removes it.
     pub value: Option<Encrypted>,
+    /// The age group that the summary's age requires, which the case's bed must suit.
+    #[level(AgeCorrections)]
+    pub age: AddedField<AgeGroup>,
 }
 
 impl PutSummary {
@@ -24,7 +27,11 @@ impl PutSummary {
     /// [`Rejection::UnknownReferral`] or [`Rejection::Forgotten`]; [`Rejection::UnknownPerson`],
     /// [`Rejection::PersonErased`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        self.store(context, None)
+        let done = self.store(context, None)?;
+        if let Some(age) = self.age.0 {
+            context.correct_age_of_case(self.case, age);
+        }
+        Ok(done)
     }
 
     fn store(
@@ -78,7 +85,7 @@ impl ApplyContext<'_> {
         summary: &AddedField<Arc<InitialSummary>>,
     ) {
         if let Some(summary) = &summary.0 {
-            let put = PutSummary { case, value: Some(summary.value.clone()) };
+            let put = PutSummary { case, value: Some(summary.value.clone()), age: AddedField(None) };
             put.store(self, Some(summary.request)).ok();
         }
     }

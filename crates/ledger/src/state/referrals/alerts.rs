@@ -5,7 +5,7 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    BedAlert, CommitmentId, Ending, FacilityId, Feature, OfferAnswer, OfferKind, Place, Referral,
+    BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind, Place, Referral,
     ReferralId, ServiceId, Stage, Status, Ward,
 };
 use crate::state::{ApplyContext, State};
@@ -25,7 +25,7 @@ impl State {
 
     /// Returns the alert for the bed of a patient who has not been admitted yet.
     pub fn bed_alert(&self, id: CommitmentId) -> Option<BedAlert> {
-        self.intake_alert(id).or_else(|| self.watch_alert_of_bed(id))
+        self.intake_alert(id).or_else(|| self.watch_alert_of_bed(id)).or_else(|| self.age_alert(id))
     }
 
     /// Returns the alert for a held or booked bed whose ward cannot receive the patient.
@@ -172,10 +172,15 @@ impl ApplyContext<'_> {
             offers.extend(open.filter(|offer| offer.service == service).map(|offer| (*id, *offer)));
         }
         for (id, offer) in offers {
-            self.end_offer(id, &offer, OfferAnswer::Ended, false);
-            if let OfferKind::Held(hold) = offer.kind {
-                self.end_commitment(hold, Ending::Released);
-            }
+            self.withdraw_offer(id, &offer);
+        }
+    }
+
+    /// Ends an open offer and releases its place, through no fault of the service.
+    pub(super) fn withdraw_offer(&mut self, id: ReferralId, offer: &Offer) {
+        self.end_offer(id, offer, OfferAnswer::Ended, false);
+        if let OfferKind::Held(hold) = offer.kind {
+            self.end_commitment(hold, Ending::Released);
         }
     }
 

@@ -1,6 +1,7 @@
 //! The table of referrals and its indexes.
 
 mod acknowledgements;
+mod ages;
 pub(crate) mod alerts;
 pub(crate) mod duplicates;
 pub(crate) mod emergency_queues;

@@ -31,21 +31,21 @@ fn script_with_stored_details() -> (Script, [PersonId; 2]) {
     for person in [first, second] {
         apply(&mut script, put_phone(person, 1)).unwrap();
     }
-    let summary = PutSummary { case: BOOKING, value: Some(encrypted_value(9)) };
+    let summary = PutSummary { case: BOOKING, value: Some(encrypted_value(9)), age: AddedField(None) };
     apply(&mut script, Operation::PutSummary(summary)).unwrap();
     (script, [first, second])
 }
 
-fn encrypted_value(byte: u8) -> Encrypted {
+pub(crate) fn encrypted_value(byte: u8) -> Encrypted {
     Encrypted::new(&[1, byte]).unwrap()
 }
 
 fn put_phone(person: PersonId, byte: u8) -> Operation {
     let set = vec![Detail { field: DetailField::Phone, value: encrypted_value(byte) }];
-    Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only: Vec::new() })
+    Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only: Vec::new(), age: AddedField(None) })
 }
 
-fn apply(script: &mut Script, operation: Operation) -> Result<(), Rejection> {
+pub(crate) fn apply(script: &mut Script, operation: Operation) -> Result<(), Rejection> {
     let author = Some(Author { principal: 1, role: Role::Operator });
     let command = Command { author, ..Command::without_request_id(operation) };
     match script

@@ -1,6 +1,7 @@
 //! Tests of referrals and their offers.
 
 mod acknowledgements;
+mod ages;
 mod alerts;
 mod duplicates;
 mod identification;

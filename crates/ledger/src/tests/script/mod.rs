@@ -381,6 +381,7 @@ fn service(text: &str) -> PutService {
     let area = if code == "icu" { BedArea::Intensive } else { BedArea::General };
     let kind = match kind {
         "beds" => ServiceKind::Bed(BedType { censable: code != "icu", ..BedType::standard(area) }),
+        "adult-beds" => ServiceKind::Bed(BedType { age: AgeGroup::Adult, ..BedType::standard(area) }),
         "slots" => ServiceKind::Outpatient(Specialty(1)),
         "lab" => ServiceKind::Outpatient(Specialty(49)),
         "tele" => ServiceKind::Teleconsultation(Specialty(1)),

@@ -84,6 +84,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             }]),
             clear: Vec::new(),
             add_only: Vec::new(),
+            age: AddedField(None),
         }),
         "erase" => Operation::ErasePerson(ErasePerson { person: person(words[1]) }),
         "feed" => Operation::FeedAffiliations(FeedAffiliations {
