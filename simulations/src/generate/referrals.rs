@@ -17,7 +17,7 @@ use ledger::model::{
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerOffer, Arrive, CloseReferral, CountBeds, Discharge,
     EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers, OfferMode, OfferReply,
-    Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake,
+    Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake, SetOnset,
     TriageReferral,
 };
 use ledger::{Command, Operation};
@@ -127,7 +127,18 @@ impl CommandDraft<'_> {
         })
     }
 
+    fn set_onset(&mut self) -> Operation {
+        let referral = self.pick_referral(|referral| referral.need.pathway.0.is_some());
+        let ago = self.rng.one_of([60, 3_000, 20_000]);
+        let onset = Moment::from_seconds(self.now.seconds().saturating_sub(ago));
+        Operation::SetOnset(SetOnset { referral, onset })
+    }
+
     pub fn triage_referral(&mut self) -> Operation {
+        if self.model.level.0 >= 11 && self.rng.once_in(4) {
+            return self.set_onset();
+        }
+
         let early = |r: &Referral| matches!(r.stage, Stage::Requested | Stage::Searching);
         let referral = self.pick_referral(early);
         let triage = (!self.rng.once_in(4)).then(|| self.triage_level());

@@ -360,6 +360,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("UndoIdentification", &["UpgradeUnfinished NothingToCorrect"]),
     ("UndoReferralDeath", &["UpgradeUnfinished NothingToCorrect"]),
     ("RedirectReferral", &["Referral UpgradeUnfinished RoleMissing WrongStage WardUnsuitable"]),
+    ("SetOnset", &["Referral OutOfBounds:Need"]),
     ("TriageReferral", &["Referral RoleMissing WrongStage", REFERRAL_ERRORS]),
     (
         "MakeOffers",
@@ -442,6 +443,8 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("EndRepresentation", "PersonErased OtherPerson"),
     ("PutDetails", "PersonErased"),
     ("RequestReferral", "HasAnother"),
+    ("SetOnset", "RoleMissing NotYours WrongStage"),
+    ("SetOnset", REFERRAL_ERRORS),
     ("VerifyPhone", "PersonErased"),
     ("IssueSignInCode", "PersonErased UpgradeUnfinished"),
     ("EnterSignInCode", "PersonErased UpgradeUnfinished"),

@@ -103,6 +103,37 @@ async fn onset_is_checked_stored_and_selects_the_limit() {
 }
 
 #[tokio::test]
+async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
+    put_table(&world, example_pathways()).await.expect("put the policy");
+    let mut stroke = heart_attack();
+    stroke.need.as_mut().expect("the need").set_pathway(v1::Pathway::Stroke);
+    let stroke = client.create_referral(stroke).await.expect("refer").into_inner();
+    let plain = client.create_referral(create()).await.expect("refer").into_inner();
+    let correction = |name: &str, onset_time| v1::SetReferralOnsetRequest {
+        name: name.to_owned(),
+        onset_time,
+        author: create().author,
+        request_id: request_id(),
+        ..Default::default()
+    };
+
+    let onset = Some(from_now(-3_600));
+    for (name, onset) in
+        [(&plain.name, onset), (&stroke.name, None), (&stroke.name, Some(from_now(3_600)))]
+    {
+        assert_eq!(field(client.set_referral_onset(correction(name, onset)).await), "onset_time");
+    }
+
+    let corrected = client.set_referral_onset(correction(&stroke.name, onset)).await;
+    let corrected = corrected.expect("correct the onset").into_inner();
+    assert_eq!(corrected.commitment, stroke.commitment);
+    assert_eq!(corrected.treatment.expect("a treatment").limit_seconds, 270 * 60);
+    assert_eq!(get(&mut client, &stroke.name).await.need.expect("the need").onset_time, onset);
+}
+
+#[tokio::test]
 async fn invalid_rule_is_rejected_with_its_field() {
     let world = World::new(1).await;
     world.upgrade_to_newest().await;

@@ -31,6 +31,7 @@ impl Ledger {
             Operation::AnswerOffer(answer) => referred(answer.referral),
             Operation::AdvanceReferral(advance) => referred(advance.referral),
             Operation::RedirectReferral(redirect) => referred(redirect.referral),
+            Operation::SetOnset(onset) => referred(onset.referral),
             _ => false,
         }
     }

@@ -115,6 +115,7 @@ changing! {
     AcknowledgeReferralRequest,
     AnswerOfferRequest,
     AdvanceReferralRequest,
+    SetReferralOnsetRequest,
     RedirectReferralRequest,
     CloseReferralRequest,
     UndoReferralDeathRequest,

@@ -31138,6 +31138,19 @@ pub struct AdvanceReferralRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetReferralOnsetRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub onset_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct RedirectReferralRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
@@ -31626,6 +31639,30 @@ pub mod referral_service_client {
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "RedirectReferral"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn set_referral_onset(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetReferralOnsetRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReferralChangeResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ReferralService/SetReferralOnset",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ReferralService", "SetReferralOnset"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
         pub async fn close_referral(
             &mut self,
             request: impl tonic::IntoRequest<super::CloseReferralRequest>,
@@ -31889,6 +31926,13 @@ pub mod referral_service_server {
         fn redirect_referral(
             &self,
             request: tonic::Request<super::RedirectReferralRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReferralChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn set_referral_onset(
+            &self,
+            request: tonic::Request<super::SetReferralOnsetRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
@@ -32466,6 +32510,52 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RedirectReferralSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ReferralService/SetReferralOnset" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetReferralOnsetSvc<T: ReferralService>(pub Arc<T>);
+                    impl<
+                        T: ReferralService,
+                    > tonic::server::UnaryService<super::SetReferralOnsetRequest>
+                    for SetReferralOnsetSvc<T> {
+                        type Response = super::ReferralChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetReferralOnsetRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ReferralService>::set_referral_onset(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetReferralOnsetSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

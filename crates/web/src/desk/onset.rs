@@ -14,8 +14,7 @@ use ledger::model::{Moment, Pathway};
 use maud::{Markup, html};
 use prost_types::Timestamp;
 use wire::convert::pathway::check_onset;
-use wire::convert::policy::is_emergency;
-use wire::v1;
+use wire::v1::{self, ErrorReason};
 
 /// Returns the time that the clerk gave for this pathway. Another pathway may count from another
 /// event.
@@ -55,8 +54,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&need::query(context).to_url("case"))
 }
 
-/// Repeats the request of the case's referral with another onset, and returns the referral. Returns
-/// `None` if that would book a second bed: only the sender's emergency that is not overdue repeats.
+/// Saves the onset in the case's referral for this pathway, and returns the referral if it took it.
 async fn correct_referral(
     context: &RequestContext<'_>,
     case: &Case,
@@ -64,30 +62,21 @@ async fn correct_referral(
 ) -> Result<Option<u64>, PageError> {
     let Some(item) = need::fetch_bed_referral(context, case).await else { return Ok(None) };
     let pathway = context.fields.parsed::<i32>("pathway");
-    let Some(stored) = item.need.clone().filter(|it| Some(it.pathway) == pathway) else {
-        return Ok(None);
-    };
-
-    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
-    let is_expected = item.stage() < v1::ReferralStage::Arrived
-        && datetime::moment(item.expected_time) > context.now;
-    let is_repeatable = (is_expected || item.stage() == v1::ReferralStage::Searching)
-        && is_emergency(policy.as_ref(), item.urgency)
-        && item.origin == context.caller.facility
-        && item.incident.is_empty();
-    if !is_repeatable {
+    if item.need.map(|need| need.pathway) != pathway {
         return Ok(None);
     }
 
-    let origin = item.origin;
-    let person = item.person;
-    let triage = item.urgency;
-    let need = Some(v1::Need { onset_time: wire::time::timestamp(onset), ..stored });
-    let repeated = rpc_write!(
+    let name = item.name;
+    let onset_time = wire::time::timestamp(onset);
+    let saved = rpc_write!(
         context,
-        Referrals.create_referral(CreateReferralRequest { origin, person, need, triage })
-    )?;
-    Ok(Some(repeated.id))
+        Referrals.set_referral_onset(SetReferralOnsetRequest { name, onset_time })
+    );
+    match saved.as_ref().map_err(PageError::reason) {
+        // The transfer is over, so the time is for the next search.
+        Err(Some(ErrorReason::WrongStage | ErrorReason::ReferralClosed)) => Ok(None),
+        _ => Ok(Some(saved?.id)),
+    }
 }
 
 /// Renders the form, which asks for the event that the rule counts from.

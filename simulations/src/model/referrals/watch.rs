@@ -1,11 +1,14 @@
 //! Whether a referral's destination can still treat its patient.
 
+use super::STAFF_ROLES;
 use crate::model::Model;
 use ledger::limits::ADMISSION_TIMEOUT_SECONDS;
 use ledger::model::{
     BedAlert, Capability, CapabilitySet, DestinationWatch, FacilityCapabilities, Moment, Place,
     Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget, TreatmentTier,
 };
+use ledger::operations::SetOnset;
+use ledger::{Done, Limit, Rejection};
 use std::sync::Arc;
 
 /// Returns the time of a referral's next review, if its timer is running.
@@ -107,6 +110,31 @@ impl Model {
             new.was_in_time |= old.was_in_time;
         });
         self.update_escalation(id);
+    }
+
+    pub(crate) fn set_onset(&mut self, operation: &SetOnset) -> Result<Done, Rejection> {
+        let id = operation.referral;
+        self.require_role(&STAFF_ROLES)?;
+        let mut referral = self.require_open_referral(id)?;
+        self.check_referral_access(&referral)?;
+        if referral.need.pathway.0.is_none() {
+            return Err(Rejection::OutOfBounds { bound: Limit::Need });
+        }
+        if !referral.awaits_bed() {
+            return Err(Rejection::WrongStage { stage: referral.stage });
+        }
+
+        referral.need.onset.0 = Some(operation.onset);
+        referral.round += 1;
+        if let Some(current) = self.primary_treatment(&referral.need)
+            && let Some(decision) = &mut referral.decision
+            && let Some(recorded) = &mut Arc::make_mut(decision).treatment.0
+        {
+            recorded.limit_seconds = current.limit_seconds;
+        }
+        self.change_referral(id, |stored| *stored = referral);
+        self.extend_watch(id);
+        Ok(self.referral_result(id))
     }
 
     pub(super) fn schedule_review(&mut self, id: ReferralId) {

@@ -122,13 +122,8 @@ impl RequestReferral {
             {
                 Arc::make_mut(decision).treatment = AddedField(primary);
             }
-            // A limit from the first symptom is longer than the one that the decision recorded.
-            if request.need.onset.0.is_some()
-                && let Some(primary) = primary
-                && let Some(decision) = &mut referral.decision
-                && let Some(treatment) = &mut Arc::make_mut(decision).treatment.0
-            {
-                treatment.limit_seconds = primary.limit_seconds;
+            if request.need.onset.0.is_some() {
+                referral.use_limit_of(primary);
             }
             referral.round += 1;
             referral.origin = request.origin.or(referral.origin);

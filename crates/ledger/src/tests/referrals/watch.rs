@@ -38,7 +38,7 @@ fn booked(level: u8, declared: Option<DeclaredCapability>, limit: Option<u32>) -
     let mut script = check(&format!(
         "
         0 o1 level {level} => ok
-        0 d1 refer icu triage=red requires=ct => referral 0 Searching round 0
+        0 d1 refer icu triage=red requires=ct stroke=1 => referral 0 Searching round 0
         "
     ));
     import(&mut script, 0, declared);
@@ -169,4 +169,21 @@ fn neurosurgery_is_watched_for_a_severe_casualty() {
         script.line(line);
         assert_referral(&script, 0, Stage::Accepted, alert);
     }
+}
+
+#[test]
+fn onset_can_be_corrected_until_the_arrival() {
+    let mut script = booked(11, Some(scanner()), Some(1_000));
+    script.lines("500 d1 onset 0 450 => referral 0 Accepted round 3 by 0");
+    assert_referral(&script, 0, Stage::Accepted, None);
+
+    script.lines("500 d1 onset 0 100 => referral 0 Accepted round 4 by 0");
+    assert_referral(&script, 0, Stage::Accepted, Some(PastTimeLimit));
+
+    script.lines(
+        "501 d2 onset 0 450 => NotYours
+        502 f1 arrive 0 => ok
+        503 d1 onset 0 450 => WrongStage",
+    );
+    booked(10, None, None).lines("2 d1 onset 0 1 => UpgradeUnfinished");
 }

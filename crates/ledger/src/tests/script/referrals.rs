@@ -70,6 +70,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
                 _ => Progress::Admitted,
             },
         }),
+        "onset" => Operation::SetOnset(SetOnset { referral: id(), onset: moment(words[2]) }),
         "note" => note(script, words),
         "incident" => incident(script, words, options),
         "identify" => Operation::IdentifyPatient(IdentifyPatient {
@@ -211,7 +212,7 @@ fn need(text: &str, options: &Options<'_>) -> Need {
         level: Level::NotApplicable,
         sex: if options.contains_key("female") { Sex::Female } else { Sex::Any },
         capabilities: AddedField(options.get("requires").and_then(required)),
-        pathway: AddedField(None),
+        pathway: AddedField(options.contains_key("stroke").then_some(Pathway::Stroke)),
         onset: AddedField(None),
     }
 }

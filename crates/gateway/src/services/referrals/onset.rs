@@ -1,0 +1,43 @@
+//! Corrects the time from which a pathway's limit runs.
+
+use super::{alerts, state_response, treatment_plan};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use i18n::t;
+use ledger::model::{Referral, Revision};
+use ledger::operations::SetOnset;
+use ledger::{Operation, View};
+use wire::convert::pathway;
+use wire::v1::{self, ErrorReason};
+use wire::{FieldError, Problem, names, time};
+
+const FIELD: &str = "onset_time";
+
+pub(super) async fn set(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SetReferralOnsetRequest,
+) -> Result<v1::ReferralChangeResponse, ApiError> {
+    let referral = names::referral("name", &input.name)?;
+    let onset = input.onset_time.ok_or_else(|| FieldError::new(FIELD, Problem::Missing))?;
+    let onset = time::moment(FIELD, &onset)?;
+    pathway::check_onset(onset, gateway.clock.now())
+        .map_err(|texts| FieldError::inconsistent(FIELD, texts))?;
+
+    let operation = |_: &View, _: &_| Ok(Operation::SetOnset(SetOnset { referral, onset }));
+    let mut response = match gateway.change(call, input, operation).await {
+        Err(error) if error.reason() == ErrorReason::OutOfBounds => {
+            return Err(FieldError::inconsistent(FIELD, t!("pathway-onset-needs-pathway")).into());
+        }
+        changed => state_response(&changed?)?,
+    };
+
+    if let Some(view) = gateway.view_at_least(call, Revision(response.revision)).await {
+        let treatment = view.referral(referral).and_then(Referral::treatment);
+        response.treatment = treatment.map(pathway::treatment_message);
+        response.plan = treatment_plan(gateway, &view, referral).await;
+        alerts::add_to_response(gateway, &view, &mut response).await;
+    }
+    Ok(response)
+}
