@@ -32,6 +32,7 @@ pub fn element_for(resource_type: &str, field: &str) -> Option<&'static str> {
         (_, "study_place" | "visit_place") => "supportingInfo",
         (_, "facility_times") => "location",
         (_, "bed" | "triage") => "orderDetail",
+        (_, "onset_time") => "extension",
         (_, "refusal") => "statusReason",
         (_, "folio") => "groupIdentifier",
         (_, "clave") => "medicationCodeableConcept",

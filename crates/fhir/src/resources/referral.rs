@@ -16,6 +16,7 @@ use bytes::Bytes;
 use calendar::Zone;
 use i18n::{Language, t};
 use ledger::limits::REQUEST_RETENTION_SECONDS;
+use ledger::model::Moment;
 use records::tables::labels;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -27,6 +28,9 @@ const STAGE_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral
 
 /// The extension that tells whether a pathway's fallback was used.
 const TREATMENT_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-treatment";
+
+/// The extension that gives the time from which a pathway's limit runs.
+const ONSET_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-onset";
 
 const DETAIL: &str = "ServiceRequest.orderDetail";
 
@@ -67,6 +71,7 @@ pub async fn read_created(context: &Context, id: u64) -> Result<Value> {
     let is_more_urgent = triage != 0 && (referral.urgency == 0 || triage < referral.urgency);
     let stored = referral.need.clone().unwrap_or_default();
     let requires_more = (need.pathway != 0 && need.pathway != stored.pathway)
+        || (need.onset_time.is_some() && need.onset_time != stored.onset_time)
         || need.capabilities.iter().any(|code| !stored.capabilities.contains(code));
     if is_more_urgent || requires_more || !is_for(&referral, &need) {
         return Err(Error::identifier_used("ServiceRequest"));
@@ -249,7 +254,23 @@ fn parse_need(body: &Value, zone: Zone) -> Result<(v1::Need, i32)> {
     if categories.any(|code| Some(code) != code_in(&own, &kinds)) {
         return Err(Error::contradictory("ServiceRequest.category", "ServiceRequest.code"));
     }
+    need.onset_time = parse_onset(body, zone)?.and_then(wire::time::timestamp);
     Ok((need, triage))
+}
+
+fn parse_onset(body: &Value, zone: Zone) -> Result<Option<Moment>> {
+    let field = "ServiceRequest.extension.valueDateTime";
+    let mut onsets = items(&body["extension"]).iter().filter(|it| it["url"] == ONSET_EXTENSION);
+    let Some(onset) = onsets.next() else { return Ok(None) };
+    if onsets.next().is_some() {
+        return Err(Error::too_many_values(field, 1));
+    }
+
+    // A date alone would count from midnight.
+    let text = onset["valueDateTime"].as_str().filter(|text| text.contains('T'));
+    let text = text.ok_or_else(|| Error::invalid(field, "YYYY-MM-DDThh:mm:ss+zz:zz"))?;
+    let [start, _] = time::span(field, text, zone)?;
+    Ok(Some(start))
 }
 
 /// Sets an enum's value, unless an earlier detail gave it another.
@@ -366,13 +387,15 @@ fn resource(referral: &v1::Referral, language: Language) -> Value {
     let treatment = referral.treatment.as_ref().map(|it| {
         json!({ "url": TREATMENT_EXTENSION, "valueCoding": TREATMENT.coding(it.tier, language) })
     });
+    let onset =
+        instant(need.onset_time).map(|it| json!({ "url": ONSET_EXTENSION, "valueDateTime": it }));
     json!({
         "resourceType": "ServiceRequest",
         "id": referral.id.to_string(),
         "extension": [{
             "url": STAGE_EXTENSION,
             "valueCoding": STAGE.coding(referral.stage, language),
-        }, treatment],
+        }, treatment, onset],
         "status": status,
         "intent": "order",
         "category": [concepts.category],
@@ -392,6 +415,25 @@ fn resource(referral: &v1::Referral, language: Language) -> Value {
 mod tests {
     use super::*;
     use v1::Triage::{Orange, Red, Yellow};
+
+    #[test]
+    fn onset_needs_one_time_of_day_and_is_returned() {
+        let parse = |times: &[&str]| {
+            let onset = |time| json!({ "url": ONSET_EXTENSION, "valueDateTime": time });
+            let body = json!({
+                "code": BED_AREA.concept(v1::BedArea::Emergency.into(), Language::default()),
+                "extension": times.iter().map(onset).collect::<Vec<_>>(),
+            });
+            parse_need(&body, Zone::MEXICO_CITY).ok().map(|(need, _)| need)
+        };
+        let time = "2027-01-05T14:30:00-06:00";
+        for invalid in [&["2027-01-05"][..], &["2027-01-05T14:30:00"], &[time, time]] {
+            assert_eq!(parse(invalid), None, "{invalid:?}");
+        }
+
+        let referral = v1::Referral { need: parse(&[time]), ..Default::default() };
+        assert_eq!(resource(&referral, Language::default())["extension"][2]["valueDateTime"], time);
+    }
 
     #[test]
     fn priority_follows_the_policys_emergency_threshold() {
