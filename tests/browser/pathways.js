@@ -102,6 +102,12 @@ export const pathwayTasks = {
     const corrected = await getReferral(demo, desk.id());
     assert.equal(corrected.commitment, referral.commitment);
     assert.ok(corrected.need.onsetTime < referral.need.onsetTime);
+
+    await desk.expand("Corregir la edad");
+    await desk.page.fill("[name=reason]", "infarto y EVC");
+    await desk.submit();
+    await desk.expectText("El nuevo motivo sugiere Código Cerebro");
+    await desk.activate("No, dejar la solicitud");
     await closeReferral(desk);
     await desk.open("/web/desk/");
     await justifyAll(desk);

@@ -5,7 +5,7 @@ use super::time::TimeInput;
 use crate::normalize::normalize;
 use i18n::t;
 use ledger::model::Moment;
-use wire::v1::Pathway;
+use wire::v1::{Pathway, PathwayRule};
 
 /// How long ago a time of day without a date can be, in hours. An older one may come from a clock
 /// that is fast, or lack its `p.m.`
@@ -126,6 +126,17 @@ fn find_name(key: &str) -> Option<i32> {
     WORDS.into_iter().find(|(_, names, _)| names.contains(&key)).map(|(it, ..)| it.into())
 }
 
+/// Returns those of the policy's pathways that `reason` suggests, and `earlier` did not.
+#[must_use]
+pub fn newly_suggested(reason: &str, earlier: &str, rules: &[PathwayRule]) -> Vec<Pathway> {
+    let answered = suggest(earlier);
+    let mut suggested = suggest(reason);
+    suggested.retain(|pathway| {
+        !answered.contains(pathway) && rules.iter().any(|rule| rule.pathway() == *pathway)
+    });
+    suggested
+}
+
 /// Returns the pathways that a reason for care hints at. Staff must still choose one.
 pub(super) fn suggest(reason: &str) -> Vec<Pathway> {
     let text = format!(" {} ", normalize(reason)).replace("INFARTO CEREBRAL", "EVC");
@@ -183,6 +194,20 @@ mod tests {
             }
         }
         assert!(ParsedNeed::parse("UCI +sin-código +código-trauma").is_err());
+    }
+
+    #[test]
+    fn corrected_reason_suggests_only_a_new_pathway() {
+        let rules = [Pathway::HeartAttack, Pathway::Stroke]
+            .map(|pathway| PathwayRule { pathway: pathway.into(), ..Default::default() });
+        for (reason, earlier, expected) in [
+            ("infarto", "dolor abdominal", &[Pathway::HeartAttack][..]),
+            ("infarto y EVC", "infarto", &[Pathway::Stroke]),
+            ("infarto agudo", "infarto", &[]),
+            ("eclampsia", "", &[]),
+        ] {
+            assert_eq!(newly_suggested(reason, earlier, &rules), expected, "{reason}");
+        }
     }
 
     #[test]

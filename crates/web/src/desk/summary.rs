@@ -1,18 +1,22 @@
 //! The case summary for the receiving facility: the patient's age, sex and reason for care.
 
-use super::{details, referral};
+use super::{details, pathways, patient, referral};
 use crate::components::patients::PatientsByCase;
 use crate::components::{forms, layout, places};
 use crate::limits::REASON_CHARACTERS_MAX;
-use crate::request::calls::FacilityDirectory;
+use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use i18n::t;
+use input::values::need::ParsedNeed;
+use input::values::pathways::newly_suggested;
 use maud::{Markup, html};
+use output::tables;
+use prost::bytes::Bytes;
 use wire::convert::need::{need_excludes_age, ward_excludes_age};
 use wire::names::last_segment;
-use wire::v1;
+use wire::v1::{self, CommitmentStatus as Status};
 
 /// Stores the case summary of a hold, booking or referral, and returns the revision. It uses the
 /// form's second request ID (step 1), because the first one may have been used to create `item`.
@@ -82,7 +86,7 @@ pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str)
     // Hide the form under a `for-KEY/` path, because `enter_case` does not allow its action there.
     html! { @if context.subject_key.is_empty() { details.screen id="summary" {
         summary { (t!(context, "web-desk-correct-summary")) }
-        (forms::form("summary", with("item", item), content))
+        (forms::form("summary", with("item", item).with("was_reason", &summary.reason), content))
     } } }
 }
 
@@ -96,7 +100,95 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
     }
     let sex = fields.parsed("sex").unwrap_or(0);
     let reason = fields.text("reason").trim().into();
-    let revision = put(context, item, v1::CaseSummary { age_years, sex, reason }).await?;
+    let summary = v1::CaseSummary { age_years, sex, reason };
+    let revision = put(context, item, summary.clone()).await?;
+
     let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
-    layout::redirect(&with("id", last_segment(item)).with("at", revision).to_url(page))
+    let url = with("id", last_segment(item)).with("at", revision).to_url(page);
+    match Box::pin(pathway_question(context, item, summary, &url)).await? {
+        Some(question) => context.page(t!(context, "pathway-choose"), question),
+        None => layout::redirect(&url),
+    }
+}
+
+/// Asks about each pathway that a corrected reason newly suggests. A yes opens the patient's search
+/// with that pathway, because the booked hospital may not provide its treatment.
+async fn pathway_question(
+    context: &RequestContext<'_>,
+    item: &str,
+    summary: v1::CaseSummary,
+    back: &str,
+) -> Result<Option<Markup>, PageError> {
+    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
+    let Some(policy) = policy else { return Ok(None) };
+    let earlier = context.fields.text("was_reason");
+    let mut suggested = newly_suggested(&summary.reason, earlier, &policy.pathways);
+    if suggested.is_empty() {
+        return Ok(None);
+    }
+
+    let Some(mut bed) = AwaitedBed::fetch(context, item).await? else { return Ok(None) };
+    suggested.retain(|pathway| i32::from(*pathway) != bed.need.pathway);
+    if bed.referral.is_none() {
+        // Only a referral passes its summary on to the search.
+        bed.need.summary = summary;
+    }
+
+    let question = html! {
+        @for pathway in &suggested {
+            @let name = context.cell_text(tables::pathways::pathway((*pathway).into()));
+            (forms::alert(&t!(context, "pathway-suggested-by-correction", name)))
+            (bed.search_button(context, *pathway, &t!(context, "pathway-accept", name)))
+        }
+        p { a.button href=(back) { (t!(context, "pathway-keep-request")) } }
+    };
+    Ok((!suggested.is_empty()).then_some(question))
+}
+
+/// A bed that is requested, held or booked for a patient who has not arrived.
+struct AwaitedBed {
+    person: Bytes,
+    need: ParsedNeed,
+    referral: Option<u64>,
+}
+
+impl AwaitedBed {
+    async fn fetch(context: &RequestContext<'_>, item: &str) -> Result<Option<Self>, PageError> {
+        let mut name = item.to_owned();
+        if !item.starts_with("referrals/") {
+            let response = context.fetch_booking(item, linearizable()).await?;
+            let booking = response.commitment.ok_or(PageError::NotFound)?;
+            if booking.referral.is_empty() {
+                let is_awaited = booking.slot_start_time.is_none()
+                    && matches!(booking.status(), Status::Held | Status::Booked);
+                let person = booking.person;
+                let need = ParsedNeed::default();
+                return Ok(is_awaited.then_some(Self { person, need, referral: None }));
+            }
+            name = booking.referral;
+        }
+
+        let id = last_segment(&name).parse().map_err(|_| PageError::NotFound)?;
+        let item = referral::fetch(context, id).await?;
+        let stored = item.need.as_ref().ok_or(PageError::NotFound)?;
+        let need = ParsedNeed::from_need(stored, item.urgency);
+        let is_awaited = need.bed.area != 0 && item.stage() < v1::ReferralStage::Arrived;
+        Ok(is_awaited.then_some(Self { person: item.person, need, referral: Some(id) }))
+    }
+
+    fn search_button(
+        &self,
+        context: &RequestContext<'_>,
+        pathway: v1::Pathway,
+        label: &str,
+    ) -> Markup {
+        let mut need = self.need.clone();
+        pathways::toggle(&mut need, pathway);
+
+        let mut fields = with("need", need.to_text(context.language));
+        if let Some(id) = self.referral {
+            fields = fields.with("referral", id);
+        }
+        patient::open_case_button(&self.person, fields, label)
+    }
 }

@@ -5,7 +5,7 @@ mod parser;
 mod vocabulary;
 
 use crate::values::error::{ValueError, invalid};
-use crate::values::pathways::suggest;
+use crate::values::pathways::{newly_suggested, suggest};
 use i18n::{Language, Texts, t};
 use records::tables::{diversion, labels, pathways};
 use wire::AGE_YEARS_MAX;
@@ -128,9 +128,7 @@ impl ParsedNeed {
             return Vec::new();
         }
 
-        let mut suggested = suggest(&self.summary.reason);
-        suggested.retain(|pathway| rules.iter().any(|rule| rule.pathway() == *pathway));
-        suggested
+        newly_suggested(&self.summary.reason, "", rules)
     }
 
     /// Returns this need without the refusal that it kept from `earlier`, if its reason now
