@@ -3,7 +3,7 @@
 use super::options::death::DeathArgs;
 use super::options::fields::position;
 use super::options::person_args::{PersonArgs, person_reference};
-use crate::commands::{CommandError, Context};
+use crate::commands::{CommandError, Context, policy};
 use clap::{Args, Subcommand};
 use client::LATEST;
 use errors::{Exit, LocalError};
@@ -12,7 +12,7 @@ use input::values::need::ParsedNeed;
 use input::values::wristband::Wristband;
 use input::values::{self, Location, ValueError, choices};
 use ledger::model::{Clues, IncidentId};
-use output::tables::incidents;
+use output::tables::{incidents, pathways};
 use std::collections::BTreeMap;
 use wire::convert::incident::group_need;
 use wire::names::last_segment;
@@ -98,7 +98,7 @@ pub struct PatientArgs {
     green: Option<u32>,
     #[arg(long, value_name = "TEXT", value_parser = parse_bed,
         help = localize(t!("incident-need")))]
-    bed: Option<v1::Need>,
+    bed: Option<Box<ParsedNeed>>,
     #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
         help = localize(t!("incident-help-age")))]
     age: Option<i32>,
@@ -109,19 +109,35 @@ pub struct PatientArgs {
     dry_run: bool,
 }
 
-fn parse_bed(text: &str) -> Result<v1::Need, ValueError> {
-    ParsedNeed::parse(text)?.to_need()
+fn parse_bed(text: &str) -> Result<Box<ParsedNeed>, ValueError> {
+    let typed = ParsedNeed::parse(text)?;
+    typed.to_need()?;
+    Ok(Box::new(typed))
 }
 
 impl PatientArgs {
-    fn groups(&self) -> Vec<v1::PatientGroup> {
+    /// Returns the need of `--bed`. A pathway that its text suggests needs a yes or a no.
+    async fn bed(&self, context: &Context) -> Result<Option<v1::Need>, CommandError> {
+        let Some(typed) = &self.bed else { return Ok(None) };
+        if self.pathway.is_none()
+            && !typed.summary.reason.is_empty()
+            && let Some(policy) = policy::get_active(context).await?.policy
+            && let Some(pathway) = typed.unanswered_pathways(&policy.pathways).first()
+        {
+            let name = pathways::pathway((*pathway).into()).to_csv_field().replace('_', "-");
+            return Err(LocalError::impossible(t!("incident-bed-suggests-pathway", name)).into());
+        }
+        Ok(Some(typed.to_need().map_err(|error| LocalError::impossible(error.texts()))?))
+    }
+
+    async fn groups(&self, context: &Context) -> Result<Vec<v1::PatientGroup>, CommandError> {
         let counts = [
             (Triage::Red, self.red),
             (Triage::Orange, self.orange),
             (Triage::Yellow, self.yellow),
             (Triage::Green, self.green),
         ];
-        let need = group_need(self.bed.clone(), self.age, self.pathway);
+        let need = group_need(self.bed(context).await?, self.age, self.pathway);
         let groups = counts.into_iter().filter_map(|(triage, count)| {
             Some(v1::PatientGroup {
                 count: count?,
@@ -129,7 +145,7 @@ impl PatientArgs {
                 need: Some(need.clone()),
             })
         });
-        groups.collect()
+        Ok(groups.collect())
     }
 }
 
@@ -152,7 +168,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
         IncidentCommand::Add { incident, patients } => {
             let request = v1::AddIncidentPatientsRequest {
                 name: incident.name,
-                groups: patients.groups(),
+                groups: patients.groups(context).await?,
                 preview: patients.dry_run,
                 policy_version,
                 author,
@@ -203,7 +219,7 @@ async fn open(
     mut request: v1::CreateIncidentRequest,
 ) -> Result<v1::IncidentResponse, CommandError> {
     request.justification = args.reason;
-    request.groups = args.patients.groups();
+    request.groups = args.patients.groups(context).await?;
     request.preview = args.patients.dry_run;
     let response = request!(context, send, Incidents::create_incident, request)?;
     if let Some(incident) = response.incident.as_ref().filter(|it| !it.name.is_empty()) {

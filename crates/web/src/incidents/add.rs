@@ -61,7 +61,8 @@ async fn send(
     context: &RequestContext<'_>,
     preview: bool,
 ) -> Result<v1::IncidentResponse, PageError> {
-    let groups = parse_groups(context)?;
+    let bed = parse_bed(context).await?;
+    let groups = parse_groups(context, bed.as_ref())?;
     if context.fields.has("id") {
         let name = incident_name(context)?;
         return rpc_write!(
@@ -84,17 +85,31 @@ async fn send(
     )
 }
 
-fn parse_groups(context: &RequestContext<'_>) -> Result<Vec<v1::PatientGroup>, PageError> {
-    let bed = match context.fields.text("bed") {
-        "" => None,
-        text => {
-            let need = ParsedNeed::parse(text).and_then(|parsed| parsed.to_need());
-            Some(need.map_err(|error| context.invalid_input(&error))?)
-        }
-    };
+/// Parses the typed bed. A pathway that its text suggests needs a yes or a no.
+async fn parse_bed(context: &RequestContext<'_>) -> Result<Option<v1::Need>, PageError> {
+    if !context.fields.has("bed") {
+        return Ok(None);
+    }
+    let invalid = |error| context.invalid_input(&error);
+    let typed = ParsedNeed::parse(context.fields.text("bed")).map_err(invalid)?;
+
+    if !context.fields.has("pathway")
+        && let Some(policy) = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy
+        && let Some(pathway) = typed.unanswered_pathways(&policy.pathways).first()
+    {
+        let name = context.cell_text(pathways::pathway((*pathway).into()));
+        return Err(PageError::InvalidInput(t!(context, "incident-pathway-suggested", name)));
+    }
+    Ok(Some(typed.to_need().map_err(invalid)?))
+}
+
+fn parse_groups(
+    context: &RequestContext<'_>,
+    bed: Option<&v1::Need>,
+) -> Result<Vec<v1::PatientGroup>, PageError> {
     let mut groups = Vec::new();
     for (prefix, age, _) in AGE_ROWS {
-        let need = group_need(bed.clone(), age.map(i32::from), context.fields.parsed("pathway"));
+        let need = group_need(bed.cloned(), age.map(i32::from), context.fields.parsed("pathway"));
         for (triage, level) in LEVELS {
             let field = format!("{prefix}{level}");
             if !context.fields.text(&field).is_empty() {
@@ -179,6 +194,12 @@ pub(super) fn form(context: &RequestContext<'_>, was_previewed: bool) -> Markup 
             (t!(context, "incident-pathway"))
             select name="pathway" {
                 option value="" { (t!(context, "incident-no-pathway")) }
+                // The default above is not an answer to a pathway that the typed bed suggests.
+                @if fields.has("bed") {
+                    option value="0" selected[fields.parsed("pathway") == Some(0)] {
+                        (t!(context, "incident-decline-pathway"))
+                    }
+                }
                 @for pathway in PATHWAYS.map(i32::from) {
                     option value=(pathway) selected[fields.parsed("pathway") == Some(pathway)] {
                         (context.cell_text(pathways::pathway(pathway)))
