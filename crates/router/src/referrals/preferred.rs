@@ -8,7 +8,7 @@ use crate::ranking::query::Query;
 use crate::ranking::treatment_plan::{TreatmentPlan, plan_treatment};
 use crate::ranking::{evaluate_service, is_suitable, rank, travel_seconds};
 use crate::referrals::plan::plan_initial_offers;
-use crate::referrals::search::{build_decision, current_query, search_with};
+use crate::referrals::search::{build_decision, current_query, search_with, to_ranked_candidate};
 use ledger::View;
 use ledger::limits::{DECISION_CANDIDATES_MAX, OFFER_CANDIDATES_MAX};
 use ledger::model::{
@@ -214,6 +214,7 @@ fn chosen_offering(
     let travel = travel_seconds(index, view, &query.need, ward, now).unwrap_or_default();
     let mut decision = build_decision(index, view, query, &rank(index, view, query, now), now);
     decision.treatment = AddedField(treatment_at(view, &query.need, ward, travel, now));
+    add_chosen_row(index, view, query, ward, now, &mut decision.rows);
     Offering {
         mode: OfferMode::Notified,
         candidates: vec![Place::Bed(ward)],
@@ -224,4 +225,31 @@ fn chosen_offering(
         decision: Arc::new(decision),
         rerank_within: AddedField(None),
     }
+}
+
+/// Adds the chosen ward to a ranking that omits it. The patient's estimated arrival, and with it
+/// the alerts and the hospital's queue, use the travel time in that row.
+fn add_chosen_row(
+    index: &ServiceIndex,
+    view: &View,
+    query: &Query,
+    ward: ServiceId,
+    now: Moment,
+    rows: &mut Vec<RankedCandidate>,
+) {
+    if rows.iter().any(|row| row.service == ward) {
+        return;
+    }
+    let unrestricted = Query {
+        need: query.need.without_capabilities(),
+        include_full: true,
+        skipped_services: Vec::new(),
+        denied_institutions: Vec::new(),
+        ..query.clone()
+    };
+    let Some(chosen) = evaluate_service(index, view, &unrestricted, ward, now) else { return };
+
+    rows.truncate(DECISION_CANDIDATES_MAX - 1);
+    rows.push(to_ranked_candidate(view, &chosen));
+    rows.sort_by_key(|row| (row.cost, row.service));
 }

@@ -272,6 +272,24 @@ fn suspension_alerts_and_each_override_records_its_treatment() {
 }
 
 #[test]
+fn chosen_ward_outside_the_ranking_records_its_travel_time() {
+    let mut world = world_with(&[(1, BOTH), (200, NEITHER)]);
+    world.apply_ok(with_offers(&world, request()));
+    let index = ServiceIndex::build(&world.ledger);
+    let ward = ServiceId(1);
+    let referral = world.ledger.referral(FIRST).unwrap();
+    let initial_offering = plan_redirect(&index, &world.ledger, referral, ward, world.now);
+    let redirect = RedirectReferral { referral: FIRST, ward, initial_offering };
+    world.apply_ok(Operation::RedirectReferral(redirect));
+
+    let decision = world.ledger.referral(FIRST).unwrap().decision.as_ref().unwrap();
+    let row = decision.rows.iter().find(|row| row.service == ward).expect("the chosen ward");
+    assert!(row.travel_seconds > 7_200);
+    assert!(crate::is_sorted_by_cost(decision));
+    assert!(crate::recompute_costs(&world.ledger, decision).unwrap().iter().all(|it| it.matches));
+}
+
+#[test]
 fn later_pathway_keeps_only_a_bed_that_can_treat() {
     for (nearest, id, ward) in [(BOTH, FIRST, 0), (NEITHER, ReferralId(1), 1)] {
         let mut world = world_with(&[(1, nearest), (30, BOTH)]);
