@@ -78,6 +78,27 @@ fn list_visits(ledger: &Ledger, journal: &[Event]) -> BTreeMap<u64, (u64, Option
     visits
 }
 
+/// Whether a referral has a pathway, and is not a minor casualty with the trauma pathway.
+fn follows_pathway(ledger: &Ledger, need: &Need, history: &[(&Event, &ReferralEvent)]) -> bool {
+    let mut has_origin = false;
+    let mut is_in_incident = false;
+    let mut is_emergency = false;
+    for (_, change) in history {
+        match change {
+            ReferralEvent::Requested { origin, .. } => has_origin |= origin.is_some(),
+            ReferralEvent::JoinedIncident { .. } => is_in_incident = true,
+            ReferralEvent::Triaged { triage, suggested } => {
+                let levels = [*triage, suggested.map(|it| it.triage)];
+                is_emergency = levels.into_iter().flatten().any(|it| ledger.is_emergency(it));
+            }
+            _ => {}
+        }
+    }
+
+    let is_minor = is_in_incident && !has_origin && !is_emergency;
+    need.pathway.0.is_some_and(|pathway| pathway != Pathway::Trauma || !is_minor)
+}
+
 /// Returns when each booking that first answered a referral was requested.
 fn recount_referrals(
     ledger: &Ledger,
@@ -145,7 +166,7 @@ fn recount_referrals(
         }
         let origin = origin.or(request.caller_facility.0);
         let since = request.moment;
-        if needs.last().is_some_and(|need| need.pathway.0.is_some()) {
+        if needs.last().is_some_and(|need| follows_pathway(ledger, need, history)) {
             let start = needs.last().and_then(|need| need.onset.0).unwrap_or(since);
             let end = arrived.map(|(event, _)| event.moment).or(closed).unwrap_or(now);
             let is_late = limit.is_some_and(|it| end.seconds() > start.seconds() + u64::from(it));

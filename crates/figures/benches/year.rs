@@ -32,6 +32,10 @@ impl Catalogue for LargeState {
         None
     }
 
+    fn is_emergency(&self, triage: Triage) -> bool {
+        triage <= Triage::Orange
+    }
+
     fn is_undone(&self, _: Revision) -> bool {
         false
     }

@@ -3,7 +3,7 @@
 use geography::STATES;
 use ledger::View;
 use ledger::model::{
-    FacilityId, InstitutionCode, Need, Revision, ServiceId, ServiceKind, Specialty,
+    FacilityId, InstitutionCode, Need, Revision, ServiceId, ServiceKind, Specialty, Triage,
 };
 
 /// The groups that a facility belongs to.
@@ -25,6 +25,8 @@ pub trait Catalogue {
     fn is_remote(&self, service: ServiceId) -> bool;
     /// Returns the time limit of a need's pathway, in seconds.
     fn pathway_limit(&self, need: &Need) -> Option<u32>;
+    /// Returns whether a triage level counts as an emergency.
+    fn is_emergency(&self, triage: Triage) -> bool;
     /// Returns whether a restore undid this revision.
     fn is_undone(&self, revision: Revision) -> bool;
 }
@@ -53,6 +55,10 @@ impl Catalogue for View {
 
     fn pathway_limit(&self, need: &Need) -> Option<u32> {
         self.pathway_rule(need).map(|rule| rule.limit_seconds)
+    }
+
+    fn is_emergency(&self, triage: Triage) -> bool {
+        Self::is_emergency(self, triage)
     }
 
     fn is_undone(&self, revision: Revision) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::catalogue::Catalogue;
 use crate::counts::{Counts, Key, Measure, NO_FACILITY, Wait};
-use ledger::model::{CommitmentId, NeedKind, Stage, TreatmentTier};
+use ledger::model::{CommitmentId, NeedKind, Pathway, Stage, TreatmentTier};
 use ledger::{Event, EventKind, ReferralEvent};
 use prost::Message;
 
@@ -49,6 +49,11 @@ pub struct Progress {
     /// Whether the hospital lacked a required capability when the patient arrived.
     #[prost(bool, tag = "11")]
     lacked_capability: bool,
+    /// Whether the patient was injured in an incident, as opposed to evacuated.
+    #[prost(bool, tag = "21")]
+    is_casualty: bool,
+    #[prost(bool, tag = "22")]
+    is_emergency: bool,
 }
 
 impl Progress {
@@ -86,6 +91,12 @@ impl Progress {
                 if self.onset.is_some() || self.limit_seconds.is_none() {
                     self.limit_seconds = catalogue.pathway_limit(need).or(self.limit_seconds);
                 }
+            }
+            // Only an evacuation's referrals have an origin.
+            ReferralEvent::JoinedIncident { .. } => self.is_casualty = event.facility.is_none(),
+            ReferralEvent::Triaged { triage, suggested } => {
+                let mut levels = triage.iter().copied().chain(suggested.map(|it| it.triage));
+                self.is_emergency = levels.any(|level| catalogue.is_emergency(level));
             }
             ReferralEvent::Decided { decision, .. } if self.arrived.is_none() => {
                 if let Some(treatment) = decision.treatment.0 {
@@ -133,7 +144,10 @@ impl Progress {
     }
 
     fn pathway_key(&self, facility: u32, measure: Measure) -> Option<Key> {
-        Some(Key::new(facility, measure, self.pathway? as u16))
+        // The trauma pathway does not apply to a minor casualty, who is sent to another hospital.
+        let pathway = self.pathway?;
+        let is_minor = self.is_casualty && !self.is_emergency && pathway == Pathway::Trauma as u32;
+        (!is_minor).then(|| Key::new(facility, measure, pathway as u16))
     }
 
     fn is_late_at(&self, time: u64) -> bool {

@@ -32,6 +32,10 @@ impl Catalogue for Country {
         Some(3_600)
     }
 
+    fn is_emergency(&self, triage: Triage) -> bool {
+        triage <= Triage::Orange
+    }
+
     fn is_undone(&self, revision: Revision) -> bool {
         revision.0 == UNDONE_MINUTE + 1
     }
@@ -46,6 +50,10 @@ fn referral(id: u64, event: ReferralEvent) -> EventKind {
 }
 
 fn request(id: u64) -> EventKind {
+    request_for(id, Pathway::Stroke)
+}
+
+fn request_for(id: u64, pathway: Pathway) -> EventKind {
     let area = BedArea::General;
     let need = Need {
         kind: NeedKind::Bed { area, age: AgeGroup::Adult, isolation: false, ventilator: false },
@@ -53,7 +61,7 @@ fn request(id: u64) -> EventKind {
         level: Level::NotApplicable,
         sex: Sex::Female,
         capabilities: AddedField(None),
-        pathway: AddedField(Some(Pathway::Stroke)),
+        pathway: AddedField(Some(pathway)),
         onset: AddedField(None),
     };
     referral(id, ReferralEvent::Requested { origin: Some(FacilityId(1)), need })
@@ -81,6 +89,10 @@ fn advance(id: u64, stage: Stage) -> EventKind {
     referral(id, ReferralEvent::Advanced { stage, commitment, announced: Moment::ZERO })
 }
 
+const fn is_from_incident_site(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::Referral { event: ReferralEvent::JoinedIncident { .. }, .. })
+}
+
 /// Records the events that `recorder` lacks. Those of one minute belong to one command.
 fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
     for command in journal.chunk_by(|a, b| a.0 == b.0) {
@@ -88,7 +100,7 @@ fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
         let event = |(minute, kind): &(u64, EventKind)| Event {
             revision,
             moment: at(*minute),
-            facility: Some(FacilityId(1)),
+            facility: (!is_from_incident_site(kind)).then_some(FacilityId(1)),
             author: None,
             caller_facility: AddedField(None),
             policy: None,
@@ -223,6 +235,26 @@ fn only_timely_primary_treatment_meets_a_pathway() {
     let day = totals(&mut recorded(&journal), 0, 0);
     assert_eq!(day.pathways(Some(Pathway::Stroke)), Share { count: 1, total: 4 });
     assert_eq!(day.pathways(Some(Pathway::Trauma)), Share::default());
+}
+
+#[test]
+fn trauma_pathway_counts_only_casualties_who_are_emergencies() {
+    let triage = |it| referral(1, ReferralEvent::Triaged { triage: Some(it), suggested: None });
+    let joined = ReferralEvent::JoinedIncident { incident: IncidentId(1), number: 1 };
+    for (pathway, last_level, total) in [
+        (Pathway::Trauma, Triage::Green, 0),
+        (Pathway::Trauma, Triage::Red, 1),
+        (Pathway::Obstetric, Triage::Green, 1),
+    ] {
+        let journal = [
+            (1, request_for(1, pathway)),
+            (1, triage(Triage::Green)),
+            (1, referral(1, joined.clone())),
+            (2, triage(last_level)),
+            (3, advance(1, Stage::Arrived)),
+        ];
+        assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None).total, total);
+    }
 }
 
 #[test]
