@@ -30,8 +30,17 @@ type Facts = Vec<(Option<FacilityId>, Fact)>;
 fn length(wait: Wait, from: Moment, to: Moment) -> u64 {
     match wait {
         Wait::Appointment => Day::from_moment(to).0.saturating_sub(Day::from_moment(from).0).into(),
-        _ => (to.seconds() - from.seconds()) / 60,
+        _ => to.seconds().saturating_sub(from.seconds()) / 60,
     }
+}
+
+/// Returns the time of an event, or the one that its command states for an arrival.
+fn time_of(journal: &[Event], event: &Event) -> Moment {
+    let stated = command_of(journal, event).find_map(|kind| match kind {
+        EventKind::Arrived { time, .. } => time.0,
+        _ => None,
+    });
+    stated.unwrap_or(event.moment)
 }
 
 fn command_of<'a>(journal: &'a [Event], event: &Event) -> impl Iterator<Item = &'a EventKind> {
@@ -168,7 +177,7 @@ fn recount_referrals(
         let since = request.moment;
         if needs.last().is_some_and(|need| follows_pathway(ledger, need, history)) {
             let start = needs.last().and_then(|need| need.onset.0).unwrap_or(since);
-            let end = arrived.map(|(event, _)| event.moment).or(closed).unwrap_or(now);
+            let end = arrived.map(|(event, _)| time_of(journal, event)).or(closed).unwrap_or(now);
             let is_late = limit.is_some_and(|it| end.seconds() > start.seconds() + u64::from(it));
             let is_primary = treatment.is_some_and(|it| it.tier == TreatmentTier::Primary);
             if let Some((event, _)) = arrived {
@@ -184,7 +193,9 @@ fn recount_referrals(
             }
         }
         facts.extend(waits.into_iter().map(|(wait, end)| match end {
-            Some(end) => (end.facility, Fact::Served(wait, length(wait, since, end.moment))),
+            Some(end) => {
+                (end.facility, Fact::Served(wait, length(wait, since, time_of(journal, end))))
+            }
             None if closed.is_some() => (origin, Fact::Unserved(wait)),
             None => (origin, Fact::Waiting(wait, length(wait, since, now))),
         }));

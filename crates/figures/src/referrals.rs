@@ -2,7 +2,7 @@
 
 use crate::catalogue::Catalogue;
 use crate::counts::{Counts, Key, Measure, NO_FACILITY, Wait};
-use ledger::model::{CommitmentId, NeedKind, Pathway, Stage, TreatmentTier};
+use ledger::model::{CommitmentId, Moment, NeedKind, Pathway, Stage, TreatmentTier};
 use ledger::{Event, EventKind, ReferralEvent};
 use prost::Message;
 
@@ -87,7 +87,7 @@ impl Progress {
                     self.specialty = Some(specialty.0.into());
                 }
                 self.pathway = need.pathway.0.map(|pathway| pathway as u32);
-                self.onset = need.onset.0.map(ledger::model::Moment::seconds);
+                self.onset = need.onset.0.map(Moment::seconds);
                 if self.onset.is_some() || self.limit_seconds.is_none() {
                     self.limit_seconds = catalogue.pathway_limit(need).or(self.limit_seconds);
                 }
@@ -111,8 +111,10 @@ impl Progress {
                 self.closed = None;
                 if *stage >= Stage::Arrived {
                     if self.arrived.is_none() {
+                        let (stated, lacked_capability) = arrival_facts(command, *commitment);
+                        let time = stated.map_or(time, Moment::seconds);
                         self.arrived = Some(Milestone { facility, time, booking: commitment.0 });
-                        self.lacked_capability = arrives_without_capability(command, *commitment);
+                        self.lacked_capability = lacked_capability;
                     }
                 } else {
                     // With another booking, this is a later transfer and not an undone arrival.
@@ -206,11 +208,14 @@ impl Progress {
     }
 }
 
-fn arrives_without_capability(command: &[Event], booking: CommitmentId) -> bool {
-    command.iter().any(|event| match event.kind {
-        EventKind::Arrived { commitment, lacks_capability, .. } => {
-            commitment == booking && lacks_capability.0.is_some()
+/// Returns the time that staff gave for an arrival, and whether the hospital lacked a capability.
+fn arrival_facts(command: &[Event], booking: CommitmentId) -> (Option<Moment>, bool) {
+    for event in command {
+        if let EventKind::Arrived { commitment, lacks_capability, time, .. } = event.kind
+            && commitment == booking
+        {
+            return (time.0, lacks_capability.0.is_some());
         }
-        _ => false,
-    })
+    }
+    (None, false)
 }

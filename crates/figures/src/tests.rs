@@ -289,10 +289,30 @@ fn pathway_is_missed_at_a_hospital_that_could_not_treat() {
                     commitment: CommitmentId(1),
                     crossing: None,
                     lacks_capability,
+                    time: AddedField(None),
                 },
             ),
             (3, advance(1, Stage::Arrived)),
             (4, advance(1, Stage::Admitted)),
+        ];
+        assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
+    }
+}
+
+#[test]
+fn arrival_recorded_afterwards_counts_at_its_own_time() {
+    for (time, count) in [(None, 0), (Some(at(40)), 1)] {
+        let arrived = EventKind::Arrived {
+            commitment: CommitmentId(1),
+            crossing: None,
+            lacks_capability: AddedField(None),
+            time: AddedField(time),
+        };
+        let journal = [
+            (1, request(1)),
+            (2, decide(1, TreatmentTier::Primary)),
+            (300, arrived),
+            (300, advance(1, Stage::Arrived)),
         ];
         assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
     }

@@ -6,7 +6,7 @@ use ledger::Operation;
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
-use ledger::model::{
+use ledger::model::{Moment, 
     AddedField, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
 };
 use ledger::operations::{
@@ -121,7 +121,12 @@ impl CommandDraft<'_> {
     }
 
     pub fn arrive(&mut self) -> Operation {
-        Operation::Arrive(Arrive { commitment: self.pick_commitment(is_booked) })
+        let mut arrive = Arrive::now(self.pick_commitment(is_booked));
+        if self.model.level.0 >= 11 && self.rng.once_in(6) {
+            let ago = self.rng.one_of([1, 200, 4_000]);
+            arrive.time.0 = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
+        }
+        Operation::Arrive(arrive)
     }
 
     pub fn discharge(&mut self) -> Operation {

@@ -61,7 +61,7 @@ impl CommandDraft<'_> {
                 Operation::RecordDeath(RecordDeath { person, mistake })
             }
             10 | 11 => Operation::UndoReferralDeath(UndoReferralDeath { referral, mistake }),
-            12 => Operation::Arrive(Arrive { commitment: record.commitment? }),
+            12 => Operation::Arrive(Arrive::now(record.commitment?)),
             13 => Operation::Transfer(Transfer {
                 commitment: record.commitment?,
                 candidates: vec![self.pick_place()],

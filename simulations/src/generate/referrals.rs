@@ -463,7 +463,7 @@ impl CommandDraft<'_> {
             (Stage::Arrived | Stage::Admitted, _) => (Role::Facility, done),
             (Stage::ReturnOwed, _) => (Role::Desk, self.counter_referral_for(id)),
             (Stage::Returned, 0) => (Role::Facility, done),
-            _ => (Role::Facility, Operation::Arrive(Arrive { commitment })),
+            _ => (Role::Facility, Operation::Arrive(Arrive::now(commitment))),
         }
     }
 

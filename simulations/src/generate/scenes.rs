@@ -220,7 +220,7 @@ impl CommandDraft<'_> {
                 Some(Role::Desk),
                 Operation::Extend(Extend { commitment, fencing, seconds: 300 }),
             ),
-            4 => scene.push_as(Some(Role::Facility), Operation::Arrive(Arrive { commitment })),
+            4 => scene.push_as(Some(Role::Facility), Operation::Arrive(Arrive::now(commitment))),
             5 => {
                 let candidates = vec![self.pick_place(), self.pick_place(), self.pick_place()];
                 let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };

@@ -386,6 +386,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetOnset(_) => 11,
+        Operation::Arrive(it) if it.time.0.is_some() => 11,
         Operation::PutPolicy(it)
             if it.policy.pathways.0.as_deref().is_some_and(has_onset_limit) =>
         {

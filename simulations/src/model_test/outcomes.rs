@@ -442,6 +442,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("UndoReferralDeath", "DeathUndone RoleMissing UnknownReferral Forgotten ReasonMissing"),
     ("EndRepresentation", "PersonErased OtherPerson"),
     ("PutDetails", "PersonErased"),
+    ("Arrive", "OutOfBounds:ArrivalSeconds"),
     ("RequestReferral", "HasAnother"),
     ("SetOnset", "RoleMissing NotYours WrongStage"),
     ("SetOnset", REFERRAL_ERRORS),

@@ -62,7 +62,7 @@ pub(super) fn arrival_from_home(
 ) -> Result<Operation, FieldError> {
     match teleconsultation_message(gateway, view, call, id) {
         Some(visit) if visit.sides.len() == 1 && !visit.video_link.is_empty() => {
-            Ok(Operation::Arrive(Arrive { commitment: id }))
+            Ok(Operation::Arrive(Arrive::now(id)))
         }
         _ => {
             let minutes = VIDEO_LINK_LEAD_SECONDS / 60;

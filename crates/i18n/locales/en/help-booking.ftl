@@ -23,6 +23,7 @@ help-booking-cancel-following = Also cancel the following visits of the series
 help-booking-exchange = Swap the beds or appointments of two patients, even when there is no free capacity
 help-booking-exchange-with = The number of the other booking
 help-booking-arrive = Record the patient's arrival
+help-booking-arrive-at = When the patient arrived at a bed, with its UTC offset, if you enter it afterwards
 help-booking-discharge = Record the patient's discharge
 help-booking-fulfil = Record that the appointment took place
 help-booking-no-show = Record that the patient did not show up

@@ -156,6 +156,9 @@ web-ward-expected-time = expected by { $time }
 web-ward-overdue = overdue
 web-ward-emergency = Emergency
 web-ward-arrived = Arrived
+web-ward-earlier-arrival = The arrival was earlier
+web-ward-arrival-time = Time of arrival
+web-ward-record-with-time = Record with this time
 web-ward-no-show = No-show
 # Says that the patient had their consultation.
 web-ward-seen = Seen

@@ -23,6 +23,7 @@ help-booking-cancel-following = Cancela también las citas siguientes de la seri
 help-booking-exchange = Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno
 help-booking-exchange-with = Número de la otra reserva
 help-booking-arrive = Registra la llegada del paciente
+help-booking-arrive-at = Cuándo llegó el paciente a la cama, con su diferencia respecto a UTC, si lo capturas después
 help-booking-discharge = Registra el egreso del paciente
 help-booking-fulfil = Registra que se atendió la consulta
 help-booking-no-show = Registra que el paciente no se presentó

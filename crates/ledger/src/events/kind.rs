@@ -196,6 +196,8 @@ pub enum EventKind {
         /// Set if the hospital then lacked a capability that the patient's referral requires. A
         /// pathway requires those of its preferred treatment.
         lacks_capability: AddedField<bool>,
+        /// When the patient arrived, if staff recorded it afterwards.
+        time: AddedField<Moment>,
     } = 33,
     /// The patient missed the arrival deadline.
     Overdue {

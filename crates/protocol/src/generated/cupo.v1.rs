@@ -14499,6 +14499,8 @@ pub struct ExchangeBookingsRequest {
 pub struct RecordArrivalRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

@@ -196,7 +196,7 @@ choices! {
         },
         31 Booked { 1 one commitment, 2 one deadline, 3 maybe crossing },
         32 Extended { 1 one commitment, 2 one deadline },
-        33 Arrived { 1 one commitment, 2 maybe crossing, 10 added lacks_capability },
+        33 Arrived { 1 one commitment, 2 maybe crossing, 10 added lacks_capability, 11 added time },
         34 Overdue { 1 one commitment },
         35 Disputed { 1 one commitment, 2 maybe reason },
         36 Ended {

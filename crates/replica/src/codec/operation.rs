@@ -53,7 +53,7 @@ messages! {
     Extend { 1 one commitment, 2 one fencing, 3 one seconds }
     Cancel { 1 one commitment }
     CancelVisit { 1 one commitment }
-    Arrive { 1 one commitment }
+    Arrive { 1 one commitment, 10 added time }
     Discharge { 1 one commitment }
     Fulfil { 1 one commitment }
     NoShow { 1 one commitment }

@@ -11,7 +11,9 @@ use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use http::StatusCode;
 use i18n::{Message, t};
+use input::values::time::parse_time;
 use maud::{Markup, html};
+use prost_types::Timestamp;
 use std::cmp::Reverse;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
@@ -100,6 +102,37 @@ pub fn main_button(
 ) -> Markup {
     let fields = with("id", booking).with("what", step.code()).with("page", back);
     forms::main_button("record", fields, context.translate(step.texts().0))
+}
+
+/// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
+pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
+    let fields = with("id", booking).with("what", BookingAction::Arrival.code()).with("page", back);
+    let content = html! {
+        label {
+            (t!(context, "web-ward-arrival-time"))
+            input type="datetime-local" name="arrived" required;
+        }
+        button { (t!(context, "web-ward-record-with-time")) }
+    };
+    html! { details id="earlier-arrival" {
+        summary { (t!(context, "web-ward-earlier-arrival")) }
+        (forms::form("record", fields, content))
+    } }
+}
+
+/// Returns the time in that form, or `None` for any other form.
+fn arrival_time(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+) -> Result<Option<Timestamp>, PageError> {
+    if !context.fields.has("arrived") {
+        return Ok(None);
+    }
+
+    let time = parse_time(context.fields.text("arrived"))
+        .and_then(|time| time.resolve_in(datetime::zone(&booking.time_zone)))
+        .map_err(|error| context.invalid_field(t!(context, "web-ward-arrival-time"), &error))?;
+    Ok(wire::time::timestamp(time))
 }
 
 /// Renders the button that undoes an admitted patient's arrival.
@@ -287,7 +320,8 @@ async fn write(
             )
         }
         BookingAction::Arrival => {
-            rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))
+            let arrive_time = arrival_time(context, booking)?;
+            rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name, arrive_time }))
         }
         BookingAction::NoShow => {
             rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name }))

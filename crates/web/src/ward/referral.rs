@@ -11,7 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use i18n::t;
-use maud::Markup;
+use maud::{Markup, html};
 use wire::convert::acknowledgement::awaited;
 use wire::names::last_segment;
 use wire::v1::{OfferAnswer, ReferralStage as Stage};
@@ -62,5 +62,11 @@ fn next_action(context: &RequestContext<'_>, view: &ReferralView) -> Option<Mark
         _ => return None,
     };
     let back = with("number", item.id).to_url("referral");
-    Some(record::main_button(context, last_segment(&item.commitment), action, &back))
+    let booking = last_segment(&item.commitment);
+    Some(html! {
+        (record::main_button(context, booking, action, &back))
+        @if action == BookingAction::Arrival {
+            (record::earlier_arrival_form(context, booking, &back))
+        }
+    })
 }

@@ -43,7 +43,7 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
             seconds: if hold.hold_seconds == 0 { HOLD_SECONDS_DEFAULT } else { hold.hold_seconds },
         }),
         Asked::Cancel(id) => Operation::Cancel(Cancel { commitment: commitment(id) }),
-        Asked::Arrive(id) => Operation::Arrive(Arrive { commitment: commitment(id) }),
+        Asked::Arrive(id) => Operation::Arrive(Arrive::now(commitment(id))),
         Asked::Discharge(id) => Operation::Discharge(Discharge { commitment: commitment(id) }),
         Asked::Fulfil(id) => Operation::Fulfil(Fulfil { commitment: commitment(id) }),
         Asked::NoShow(id) => Operation::NoShow(NoShow { commitment: commitment(id) }),

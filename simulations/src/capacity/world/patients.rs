@@ -224,7 +224,7 @@ impl World<'_> {
             self.execute(now, Role::Facility, Operation::NoShow(NoShow { commitment }));
             return;
         }
-        if !self.execute(now, Role::Facility, Operation::Arrive(Arrive { commitment })) {
+        if !self.execute(now, Role::Facility, Operation::Arrive(Arrive::now(commitment))) {
             return;
         }
         let progress = Progress::Admitted;

@@ -184,7 +184,7 @@ impl Desk {
                 (Operation::AttachEnvelope(attach), Some(CommitmentStage::Booked))
             }
             (CommitmentStage::Booked, 0) if is_bed => {
-                (Operation::Arrive(Arrive { commitment }), Some(CommitmentStage::Arrived))
+                (Operation::Arrive(Arrive::now(commitment)), Some(CommitmentStage::Arrived))
             }
             (CommitmentStage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
             (CommitmentStage::Arrived, _) => (Operation::Discharge(Discharge { commitment }), None),
@@ -218,7 +218,7 @@ impl Desk {
         let operation = match self.rng.random_range(0..5) {
             0 => Operation::Release(Release { commitment, fencing }),
             1 => Operation::Confirm(Confirm { commitment, fencing }),
-            2 => Operation::Arrive(Arrive { commitment }),
+            2 => Operation::Arrive(Arrive::now(commitment)),
             3 => Operation::Cancel(Cancel { commitment }),
             _ => Operation::Discharge(Discharge { commitment }),
         };

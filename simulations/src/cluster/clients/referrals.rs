@@ -178,7 +178,7 @@ fn next_operation(
             Operation::AdvanceReferral(AdvanceReferral { referral: id, progress })
         }
         Stage::Accepted | Stage::TransportArranged | Stage::Departed => {
-            Operation::Arrive(Arrive { commitment: referral.commitment? })
+            Operation::Arrive(Arrive::now(referral.commitment?))
         }
         Stage::Arrived => {
             let progress = Progress::Admitted;

@@ -120,17 +120,25 @@ impl Model {
             return Ok(Done::Empty);
         }
         self.check_not_too_early(booking.place)?;
+        let mut arrived = self.moment;
+        if let Some(time) = operation.time.0 {
+            let earliest = booking.granted_at.min(booking.extras.agreed.0.unwrap_or(Moment::MAX));
+            arrived = time.clamp(earliest, self.moment);
+            let is_possible = time.micros().abs_diff(arrived.micros()) <= 300_000_000;
+            if !is_possible || matches!(booking.place, Place::Slot(_)) {
+                return Err(Rejection::OutOfBounds { bound: Limit::ArrivalSeconds });
+            }
+        }
         let basis = self.basis_for_arrival(operation.commitment)?;
 
         self.set_basis(operation.commitment, basis);
         let records_arrival = self.level.0 >= 3;
-        let now = self.moment;
         self.change_commitment(operation.commitment, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             booking.deadline = Moment::MAX;
             if records_arrival && matches!(booking.place, Place::Bed(_)) {
-                booking.extras.arrived = AddedField(Some(now));
+                booking.extras.arrived = AddedField(Some(arrived));
             }
         });
         self.on_arrival(operation.commitment);

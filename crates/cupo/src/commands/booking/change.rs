@@ -9,6 +9,7 @@ use clap::{Subcommand, ValueEnum};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
+use ledger::model::Moment;
 use output::tables;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
@@ -43,7 +44,14 @@ pub enum BookingChange {
         with: u64,
     },
     #[command(about = localize(t!("help-booking-arrive")))]
-    Arrive(BookingArg),
+    Arrive {
+        /// The booking.
+        #[command(flatten)]
+        booking: BookingArg,
+        #[arg(long, value_parser = values::time::parse_moment, value_name = "TIME",
+            help = localize(t!("help-booking-arrive-at")))]
+        at: Option<Moment>,
+    },
     #[command(about = localize(t!("help-booking-discharge")))]
     Discharge(BookingArg),
     #[command(about = localize(t!("help-booking-fulfil")))]
@@ -159,8 +167,9 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
         BookingChange::Exchange { booking: args, with } => {
             exchange(context, name(args), *with).await
         }
-        BookingChange::Arrive(args) => {
-            change!(context, record_arrival, RecordArrivalRequest { name(args) })
+        BookingChange::Arrive { booking: args, at } => {
+            let time = at.and_then(wire::time::timestamp);
+            change!(context, record_arrival, RecordArrivalRequest { name(args), arrive_time: time })
         }
         BookingChange::Discharge(args) => {
             change!(context, record_discharge, RecordDischargeRequest { name(args) })

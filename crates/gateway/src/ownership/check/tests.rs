@@ -271,7 +271,7 @@ fn operations_are_checked_against_their_resources() {
     check(Operation::Cancel(Cancel { commitment }), "......p..");
     // Only the facility may record an arrival, so desk 17 is rejected even though it made the
     // booking.
-    check(Operation::Arrive(Arrive { commitment }), "f....pp..");
+    check(Operation::Arrive(Arrive::now(commitment)), "f....pp..");
     check(Operation::Report(bed_report(1)), "fffffpp..");
     let unknown = Operation::Cancel(Cancel { commitment: CommitmentId(99) });
     assert_eq!(

@@ -21,7 +21,8 @@ use crate::errors::ApiError;
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};
-use ledger::model::{CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
+use i18n::t;
+use ledger::model::{AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
 use ledger::operations::{
     Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, ShredEnvelope,
 };
@@ -30,7 +31,7 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
 use wire::convert::{booking, commitment, need, place};
-use wire::{names, time, v1};
+use wire::{FieldError, names, time, v1};
 
 /// The booking service.
 pub(crate) struct BookingHandler(pub Arc<GatewayState>);
@@ -69,6 +70,7 @@ impl BookingService for BookingHandler {
         attach_envelope(&AttachEnvelopeRequest) -> ChangeResponse = envelopes::attach;
         release_envelope(&ReleaseEnvelopeRequest) -> ReleaseEnvelopeResponse = envelopes::release;
         look_up_request(&LookUpRequestRequest) -> LookUpRequestResponse = requests::look_up;
+        record_arrival(&RecordArrivalRequest) -> ChangeResponse = record_arrival;
         resolve_request(&ResolveRequestRequest) -> LookUpRequestResponse = requests::resolve;
         search_places(SearchPlacesRequest) -> SearchPlacesResponse = search_places;
         confirm_hold(&ConfirmHoldRequest) -> ChangeResponse = confirm_hold;
@@ -94,17 +96,6 @@ impl BookingService for BookingHandler {
         let operation = |view: &View, input: &v1::CancelBookingRequest| {
             let commitment = names::commitment("name", &input.name)?;
             Ok(appointments::cancellation(view, commitment, input.visit_only))
-        };
-        self.0.handle_change(request, operation).await
-    }
-
-    async fn record_arrival(
-        &self,
-        request: Request<v1::RecordArrivalRequest>,
-    ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |_: &View, input: &v1::RecordArrivalRequest| {
-            let commitment = names::commitment("name", &input.name)?;
-            Ok(Operation::Arrive(Arrive { commitment }))
         };
         self.0.handle_change(request, operation).await
     }
@@ -203,6 +194,25 @@ async fn search_places(
         remedies.plan = treatment_plan(gateway, &view, id).await;
     }
     Ok(v1::SearchPlacesResponse { adult_assumed, ..response })
+}
+
+async fn record_arrival(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RecordArrivalRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let field = "arrive_time";
+    let commitment = names::commitment("name", &input.name)?;
+    let time = input.arrive_time.map(|it| time::moment(field, &it)).transpose()?;
+
+    let arrive = Arrive { commitment, time: AddedField(time) };
+    let operation = |_: &View, _: &_| Ok(Operation::Arrive(arrive.clone()));
+    match gateway.change_without_result(call, input, operation).await {
+        Err(error) if time.is_some() && error.reason() == v1::ErrorReason::OutOfBounds => {
+            Err(FieldError::inconsistent(field, t!("api-arrive-time-range")).into())
+        }
+        response => response,
+    }
 }
 
 async fn confirm_hold(

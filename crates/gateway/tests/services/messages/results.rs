@@ -44,7 +44,7 @@ async fn complete_study(clinic: &Clinic, person: PersonId) {
     clinic.apply(Operation::BookStudy(book)).await;
     let view = clinic.world.nodes[0].replica.view();
     let commitment = view.studies().get(StudyId(1)).expect("a study").booking;
-    clinic.apply(Operation::Arrive(Arrive { commitment })).await;
+    clinic.apply(Operation::Arrive(Arrive::now(commitment))).await;
     clinic.apply(Operation::Fulfil(Fulfil { commitment })).await;
 }
 

@@ -236,6 +236,8 @@ features! {
     /// A corrected age changes the need of an open referral, and alerts the sender of a bed that no
     /// longer suits.
     AgeCorrections = 11,
+    /// An arrival at a bed can be recorded afterwards, with its time.
+    ArrivalTimes = 11,
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
     IdentificationUndo = 11,

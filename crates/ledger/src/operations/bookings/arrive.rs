@@ -1,7 +1,9 @@
 //! Record a patient's arrival.
 
 use crate::events::EventKind;
-use crate::model::{AddedField, CommitmentId, Feature, Moment, Place, Status};
+use crate::limit_kind::Limit;
+use crate::limits::REQUEST_SKEW_SECONDS_MAX;
+use crate::model::{AddedField, Commitment, CommitmentId, Feature, Moment, Place, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -11,18 +13,29 @@ use crate::state::{ApplyContext, State};
 pub struct Arrive {
     /// The booking.
     pub commitment: CommitmentId,
+    /// When the patient arrived at a bed, if staff record it afterwards.
+    #[level(ArrivalTimes)]
+    pub time: AddedField<Moment>,
 }
 
 impl Arrive {
+    /// Creates the arrival of a patient who has just come.
+    #[must_use]
+    pub const fn now(commitment: CommitmentId) -> Self {
+        Self { commitment, time: AddedField(None) }
+    }
+
     /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::TooEarly`],
-    /// then a rejection for lack of a legal basis if the booking's basis has expired. Idempotent,
-    /// so a retry after a lost response succeeds.
+    /// [`Rejection::OutOfBounds`] for an impossible time, then a rejection for lack of a legal
+    /// basis if the booking's basis has expired. Idempotent, so a retry after a lost response
+    /// succeeds.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;
         if booking.status == Status::Arrived {
             return Ok(Done::Empty);
         }
         context.check_not_too_early(booking.place)?;
+        let time = self.checked_time(&booking, context.moment)?;
         let basis = context.basis_for_arrival(self.commitment)?;
 
         context.set_basis(self.commitment, basis);
@@ -31,7 +44,7 @@ impl Arrive {
             context.state.set_deadline(self.commitment, Moment::MAX);
         }
         let records_arrival_time = context.state.level.supports(Feature::BedCounts);
-        let moment = context.moment;
+        let moment = time.unwrap_or(context.moment);
         context.state.commitments.update(self.commitment.0, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
@@ -45,12 +58,28 @@ impl Arrive {
         let is_lacking = context.state.level.supports(Feature::ReportFacts)
             && context.state.lacks_capability_for(commitment);
         let lacks_capability = AddedField(is_lacking.then_some(true));
-        context.emit(Some(facility), EventKind::Arrived { commitment, crossing, lacks_capability });
+        let time = AddedField(time);
+        let arrived = EventKind::Arrived { commitment, crossing, lacks_capability, time };
+        context.emit(Some(facility), arrived);
         context.on_arrival(commitment);
         context.on_bed_occupied(commitment);
         context.record_referral_close_time(commitment);
         context.review_alerts_of_booking(commitment);
         Ok(Done::Empty)
+    }
+
+    /// Returns the stated time, which must be between the bed's booking or agreement and `now`. A
+    /// clerk's clock may be a little off.
+    fn checked_time(&self, booking: &Commitment, now: Moment) -> Result<Option<Moment>, Rejection> {
+        let Some(time) = self.time.0 else { return Ok(None) };
+        let earliest = booking.agreed().map_or(booking.granted, |it| it.min(booking.granted));
+        let is_possible = matches!(booking.place, Place::Bed(_))
+            && time.plus_seconds(REQUEST_SKEW_SECONDS_MAX) >= earliest
+            && time <= now.plus_seconds(REQUEST_SKEW_SECONDS_MAX);
+        if !is_possible {
+            return Err(Rejection::OutOfBounds { bound: Limit::ArrivalSeconds });
+        }
+        Ok(Some(time.max(earliest).min(now)))
     }
 }
 

@@ -210,7 +210,7 @@ impl Scenario {
             1 => Operation::Release(Release { commitment, fencing }),
             2 => Operation::Cancel(Cancel { commitment }),
             3 => Operation::NoShow(NoShow { commitment }),
-            4 => Operation::Arrive(Arrive { commitment }),
+            4 => Operation::Arrive(Arrive::now(commitment)),
             5 => Operation::Discharge(Discharge { commitment }),
             _ => Operation::Extend(Extend { commitment, fencing, seconds: 90 }),
         };

@@ -187,3 +187,19 @@ fn onset_can_be_corrected_until_the_arrival() {
     );
     booked(10, None, None).lines("2 d1 onset 0 1 => UpgradeUnfinished");
 }
+
+#[test]
+fn arrival_can_be_recorded_with_a_time_since_the_booking() {
+    let mut script = check(
+        "0 o1 level 11 => ok
+        1000 d1 book OCIMB000011/icu => granted 0 at 0
+        2000 f1 arrive 0 at=600 => OutOfBounds
+        2000 f1 arrive 0 at=2400 => OutOfBounds",
+    );
+    script.lines("2000 f1 arrive 0 at=1500 => ok");
+
+    let booking = script.ledger.commitment(CommitmentId(0)).unwrap();
+    assert!(booking.had_arrived_by(booking.granted.plus_seconds(500)));
+    assert!(!booking.had_arrived_by(booking.granted.plus_seconds(499)));
+    booked(10, None, None).lines("2 f1 arrive 0 at=1 => UpgradeUnfinished");
+}

@@ -283,7 +283,7 @@ impl Script {
             }),
             "cancel" => Operation::Cancel(Cancel { commitment: commitment() }),
             "cancel-visit" => Operation::CancelVisit(CancelVisit { commitment: commitment() }),
-            "arrive" => Operation::Arrive(Arrive { commitment: commitment() }),
+            "arrive" => Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) }),
             "discharge" => Operation::Discharge(Discharge { commitment: commitment() }),
             "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),
             "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),

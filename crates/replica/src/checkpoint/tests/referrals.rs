@@ -143,7 +143,7 @@ fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
         advance(country, number, Progress::Departed { expected });
     }
     if stage >= Stage::Arrived {
-        apply_ok(country, Operation::Arrive(Arrive { commitment }));
+        apply_ok(country, Operation::Arrive(Arrive::now(commitment)));
     }
     if stage >= Stage::Admitted {
         advance(country, number, Progress::Admitted);

@@ -73,7 +73,7 @@ fn divergence_weight_penalises_inconsistent_reports() {
     assert_weight_reverses_order(
         |world, near| {
             world.book(Place::Bed(near));
-            world.apply_ok(Operation::Arrive(Arrive { commitment: CommitmentId(0) }));
+            world.apply_ok(Operation::Arrive(Arrive::now(CommitmentId(0))));
             world.now = world.now.plus_seconds(1);
             world.report(near, 6);
         },

@@ -209,7 +209,7 @@ fn inpatient_without_an_origin_leaves_their_facility() {
         HoldOrBook::Book,
         person,
     )));
-    world.apply_ok(Operation::Arrive(Arrive { commitment: CommitmentId(0) }));
+    world.apply_ok(Operation::Arrive(Arrive::now(CommitmentId(0))));
     let id = world.request_emergency(None, person);
     assert_eq!(world.place_emergency(id), Some((other, false)));
     assert_eq!(world.refer_emergency(None), Some((own, false)));

@@ -201,7 +201,7 @@ fn queue_follows_withdrawals_delays_and_arrivals() {
     assert_eq!(best_wait(&world), 1_800);
     let last = world.ledger.referral(ReferralId(2)).expect("the referral");
     let commitment = last.commitment.expect("the booking");
-    world.apply_ok(Operation::Arrive(Arrive { commitment }));
+    world.apply_ok(Operation::Arrive(Arrive::now(commitment)));
     assert_eq!(world.rank(&emergency_query()).candidates[0].cost.total(), 1_800);
     world.now = world.now.plus_seconds(30 * MINUTE);
     assert_eq!(best_wait(&world), 0);
