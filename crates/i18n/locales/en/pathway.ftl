@@ -28,6 +28,7 @@ pathway-suggested-by-correction = The correction was saved. The new reason sugge
 pathway-keep-request = No, leave the request as it is
 pathway-needs = Needs { $capabilities } within { $duration }.
 pathway-unapproved = Example rule: a physician has yet to approve it.
+pathway-limit-missing = The policy gives this pathway no time limit. Search without the pathway, and tell the operations room.
 pathway-none-in-time = No hospital with a free bed is known to meet the limit. Confirm the destination with the physician.
 pathway-already-booked = The patient already has a bed for the preferred treatment. Booking another hospital releases it.
 pathway-chosen-is-worse = The hospital that you chose does not provide the treatment that is booked. Ask the physician before changing.

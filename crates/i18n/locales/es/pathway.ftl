@@ -28,6 +28,7 @@ pathway-suggested-by-correction = La corrección quedó guardada. El nuevo motiv
 pathway-keep-request = No, dejar la solicitud como está
 pathway-needs = Necesita { $capabilities } en { $duration } o menos.
 pathway-unapproved = Regla de ejemplo: falta que un médico la apruebe.
+pathway-limit-missing = La política no indica el límite de tiempo de este código. Busca sin el código y avisa a la sala de situación.
 pathway-none-in-time = No se sabe de ningún hospital con cama libre que cumpla el límite. Confirma el destino con el médico.
 pathway-already-booked = El paciente ya tiene cama para el tratamiento de elección. Si reservas en otro hospital, la pierde.
 pathway-chosen-is-worse = El hospital que elegiste no ofrece el tratamiento ya reservado. Consulta al médico antes de cambiar.

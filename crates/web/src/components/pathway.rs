@@ -1,6 +1,7 @@
 //! The labels of a patient's emergency pathway and treatment.
 
 use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, pathways};
@@ -59,4 +60,9 @@ pub fn treatment_label(context: &RequestContext<'_>, treatment: &v1::Treatment) 
 pub fn capability_names(context: &RequestContext<'_>, codes: &[String]) -> String {
     let names = codes.iter().map(|code| context.cell_text(diversion::capability(code)));
     names.collect::<Vec<_>>().join(" + ")
+}
+
+/// Returns the tier of the treatment that the clerk saw at the chosen ward, or 0 for none.
+pub fn expected_tier(context: &RequestContext<'_>) -> Result<i32, PageError> {
+    if context.fields.has("tier") { context.required_field("tier") } else { Ok(0) }
 }

@@ -12,11 +12,6 @@ use output::tables::{diversion, labels};
 use wire::names::last_segment;
 use wire::v1::{self, BedAlert, ReferralStage as Stage};
 
-/// Returns the tier of the treatment that the clerk saw at the chosen ward, or 0 for none.
-pub fn expected_tier(context: &RequestContext<'_>) -> i32 {
-    context.fields.parsed("tier").unwrap_or_default()
-}
-
 /// Books `ward` for a referral, in place of its current bed.
 pub async fn redirect(
     context: &RequestContext<'_>,
@@ -25,7 +20,7 @@ pub async fn redirect(
 ) -> Result<v1::ReferralChangeResponse, PageError> {
     let name = format!("referrals/{id}");
     let ward = ward.to_owned();
-    let expected_tier = expected_tier(context);
+    let expected_tier = pathway::expected_tier(context)?;
     rpc_write!(
         context,
         Referrals.redirect_referral(RedirectReferralRequest { name, ward, expected_tier })

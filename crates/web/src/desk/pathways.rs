@@ -81,7 +81,7 @@ pub fn render_rule(
     rule: &v1::PathwayRule,
     case_need: &CaseWithNeed,
     best: Option<&v1::Candidate>,
-) -> Markup {
+) -> Result<Markup, PageError> {
     let need = &case_need.need;
     let has_preferred_bed = case_need.referral.as_deref().is_some_and(|item| {
         referral::accepted_offer(item).is_some()
@@ -91,9 +91,10 @@ pub fn render_rule(
     let capabilities = capability_names(context, &rule.capabilities);
     let elapsed_seconds = onset::elapsed_seconds(context, need);
     let limit = need.onset_time.and(rule.within_onset).or(rule.within);
-    let seconds = u32::try_from(limit.unwrap_or_default().seconds).unwrap_or_default();
+    let seconds = limit.and_then(|limit| u32::try_from(limit.seconds).ok());
+    let seconds = seconds.ok_or_else(|| context.input_error(t!("pathway-limit-missing")))?;
     let duration = datetime::format_duration(seconds / 60);
-    html! {
+    Ok(html! {
         p {
             strong { (t!(context, "pathway-needs", capabilities, duration)) }
             @if !rule.approved { " " small { (t!(context, "pathway-unapproved")) } }
@@ -103,7 +104,7 @@ pub fn render_rule(
         } @else if best.and_then(|place| minutes_late(place, elapsed_seconds)) != Some(0) {
             (forms::alert(t!(context, "pathway-none-in-time")))
         }
-    }
+    })
 }
 
 /// Renders the two steps of a pathway whose time limit cannot be met.

@@ -86,7 +86,7 @@ pub async fn render(
                 @if !results.candidates.is_empty() { small.end { (order) } }
             }
             @if let Some(rule) = rule {
-                (pathways::render_rule(context, rule, case_need, results.candidates.first()))
+                (pathways::render_rule(context, rule, case_need, results.candidates.first())?)
                 (pathways::render_plan(context, remedies.plan.as_ref()))
                 (onset::form(context, rule, case_need, &rows.origin.time_zone))
             }

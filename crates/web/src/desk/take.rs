@@ -2,7 +2,7 @@
 
 use super::need::{self, CaseWithNeed};
 use super::{agreed, destination, outcome, referral, summary};
-use crate::components::{booking, error_page, forms, hours, layout};
+use crate::components::{booking, error_page, forms, hours, layout, pathway};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -169,7 +169,7 @@ async fn create_referral(
     case_need: &CaseWithNeed,
     ward: &str,
 ) -> PageResult {
-    let tier = destination::expected_tier(context);
+    let tier = pathway::expected_tier(context)?;
     let created = rpc_write!(
         context,
         Referrals.create_referral(CreateReferralRequest {

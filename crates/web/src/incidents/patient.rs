@@ -221,7 +221,7 @@ async fn apply(context: &RequestContext<'_>) -> Result<u64, PageError> {
     let fields = &context.fields;
     let changed = if fields.has("ward") {
         let ward = fields.text("ward").to_owned();
-        let expected_tier = fields.parsed("tier").unwrap_or_default();
+        let expected_tier = pathway::expected_tier(context)?;
         rpc_write!(
             context,
             Referrals.redirect_referral(RedirectReferralRequest { name, ward, expected_tier })

@@ -84,12 +84,10 @@ impl Case {
         };
         let nonce = rand::random::<[u8; NONCE_LEN]>();
         let mut bytes = text.as_bytes().to_vec();
-        let sealed = case.encryption_key().and_then(|key| {
-            let unique = Nonce::assume_unique_for_key(nonce);
-            key.seal_in_place_append_tag(unique, Aad::from(label), &mut bytes).ok()?;
-            Some(BASE64.encode([&nonce[..], &bytes].concat()))
-        });
-        case.with(name, &sealed.unwrap_or_default())
+        let key = case.encryption_key().expect("the case has a key");
+        key.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(label), &mut bytes)
+            .expect("a form's field is far below AES-GCM's size limit");
+        case.with(name, &BASE64.encode([&nonce[..], &bytes].concat()))
     }
 
     /// Decrypts the clerk's text from which `need` was parsed. Returns `None` if the URL lacks the
