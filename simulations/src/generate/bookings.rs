@@ -6,8 +6,8 @@ use ledger::Operation;
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
-use ledger::model::{Moment, 
-    AddedField, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
+use ledger::model::{
+    AddedField, CommitmentId, Ending, Feature, Moment, PersonId, Place, Revision, Status, Triage,
 };
 use ledger::operations::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, HoldItem,

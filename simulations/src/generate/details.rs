@@ -3,9 +3,9 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::DISCLOSURES_MAX;
-use ledger::model::{AgeGroup, 
-    AddedField, Author, Case, Detail, DetailField, Encrypted, Feature, InitialSummary, NoteKind,
-    PersonId, PhoneAttestation, Role, Sealed,
+use ledger::model::{
+    AddedField, AgeGroup, Author, Case, Detail, DetailField, Encrypted, Feature, InitialSummary,
+    NoteKind, PersonId, PhoneAttestation, Role, Sealed,
 };
 use ledger::operations::{
     AddReferralNote, Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutSummary,

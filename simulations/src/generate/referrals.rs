@@ -17,8 +17,8 @@ use ledger::model::{
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerOffer, Arrive, CloseReferral, CountBeds, Discharge,
     EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers, OfferMode, OfferReply,
-    Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake, SetOnset,
-    TriageReferral,
+    Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake,
+    SetOnset, TriageReferral,
 };
 use ledger::{Command, Operation};
 use std::sync::Arc;

@@ -132,8 +132,10 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
 
 /// Builds the commands for a patient's arrival and discharge.
 fn arrive_and_discharge(commitment: CommitmentId) -> [Command; 2] {
-    let operations =
-        [Operation::Arrive(Arrive::now(commitment)), Operation::Discharge(Discharge { commitment })];
+    let operations = [
+        Operation::Arrive(Arrive::now(commitment)),
+        Operation::Discharge(Discharge { commitment }),
+    ];
     operations.map(|operation| command_as(Role::Facility, operation))
 }
 

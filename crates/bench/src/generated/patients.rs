@@ -163,7 +163,13 @@ impl GeneratedCountry {
         };
         let set: Option<Vec<_>> = self.sample_details().into_iter().map(encrypt).collect();
         let set = set.ok_or_else(|| io::Error::other("a detail cannot be encrypted"))?;
-        let details = PutDetails { person, set, clear: Vec::new(), add_only: Vec::new(), age: AddedField(None) };
+        let details = PutDetails {
+            person,
+            set,
+            clear: Vec::new(),
+            add_only: Vec::new(),
+            age: AddedField(None),
+        };
         self.apply(Operation::PutDetails(details)).map(drop)
     }
 

@@ -1,7 +1,7 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
-use super::catalogue::service::AgeGroup;
 use super::added_field::AddedField;
+use super::catalogue::service::AgeGroup;
 use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
 use super::consent::basis::{Basis, BasisKind};

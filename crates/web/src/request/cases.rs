@@ -85,8 +85,12 @@ impl Case {
         let nonce = rand::random::<[u8; NONCE_LEN]>();
         let mut bytes = text.as_bytes().to_vec();
         let key = case.encryption_key().expect("the case has a key");
-        key.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(label), &mut bytes)
-            .expect("a form's field is far below AES-GCM's size limit");
+        key.seal_in_place_append_tag(
+            Nonce::assume_unique_for_key(nonce),
+            Aad::from(label),
+            &mut bytes,
+        )
+        .expect("a form's field is far below AES-GCM's size limit");
         case.with(name, &BASE64.encode([&nonce[..], &bytes].concat()))
     }
 

@@ -6,8 +6,8 @@ use crate::validate::{check_count, check_max_count, check_range, narrow, parse_e
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
-use ledger::model::{Feature, 
-    Acceptance, AddedField, DeclineReason, FacilityId, Intake, Moment, Need, Position,
+use ledger::model::{
+    Acceptance, AddedField, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Position,
     ReturnReason, Stage, Suggestion, Triage,
 };
 use ledger::operations::{

@@ -73,7 +73,8 @@ impl Model {
             return Err(Rejection::DetailProtected);
         }
         self.revoke_links_if(person, |field| after.get(field) != before.get(field));
-        let is_corrected = after.get(&DetailField::BirthDate) != before.get(&DetailField::BirthDate);
+        let is_corrected =
+            after.get(&DetailField::BirthDate) != before.get(&DetailField::BirthDate);
         self.store_fields(person, after);
         if let Some(age) = operation.age.0.filter(|_| is_corrected) {
             self.correct_cases_of(person, age);

@@ -22,7 +22,9 @@ use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};
 use i18n::t;
-use ledger::model::{AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
+use ledger::model::{
+    AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands,
+};
 use ledger::operations::{
     Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, ShredEnvelope,
 };

@@ -5,7 +5,10 @@ use super::encryption::{age_years, decrypt_field};
 use crate::admission::{Authentication, CallContext};
 use crate::state::GatewayState;
 use ledger::View;
-use ledger::model::{AddedField, AgeGroup, Case, Commitment, DetailField, Feature, NeedKind, PersonId, Place, Referral, Role};
+use ledger::model::{
+    AddedField, AgeGroup, Case, Commitment, DetailField, Feature, NeedKind, PersonId, Place,
+    Referral, Role,
+};
 use wire::convert::{details, need, request};
 use wire::limits::ADULT_YEARS;
 use wire::v1;

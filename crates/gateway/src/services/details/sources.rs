@@ -65,7 +65,13 @@ async fn store_missing(
 
     let set = values.encrypt(&*gateway.details_keys()?, &view, person, ContactSource::AddOnly);
     let add_only = DetailField::ALL.to_vec();
-    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only, age: AddedField(None) });
+    let put = Operation::PutDetails(PutDetails {
+        person,
+        set,
+        clear: Vec::new(),
+        add_only,
+        age: AddedField(None),
+    });
     for applied in gateway.apply_idempotent(call, viewer.author, [put]).await? {
         if let Outcome::Rejected(rejection) = applied.outcome {
             return Err(rejection.into());
@@ -112,7 +118,13 @@ pub(in crate::services) async fn store_from_account(
     }
     let set = values.encrypt(keys, &view, person, ContactSource::AddOnly);
     let add_only = CONTACT_FIELDS.to_vec();
-    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only, age: AddedField(None) });
+    let put = Operation::PutDetails(PutDetails {
+        person,
+        set,
+        clear: Vec::new(),
+        add_only,
+        age: AddedField(None),
+    });
     match gateway.apply_idempotent(call, author, [put]).await.as_deref() {
         Ok([applied]) if matches!(applied.outcome, Outcome::Done(_)) => {
             gateway.view_at_least(call, applied.revision).await;
@@ -163,7 +175,13 @@ pub(in crate::services) async fn store_from_feed(
         if !set.is_empty() {
             let clear = Vec::new();
             let add_only = Vec::new();
-            operations.push(Operation::PutDetails(PutDetails { person, set, clear, add_only, age: AddedField(None) }));
+            operations.push(Operation::PutDetails(PutDetails {
+                person,
+                set,
+                clear,
+                add_only,
+                age: AddedField(None),
+            }));
         }
     }
     for applied in gateway.apply_idempotent(call, author, operations).await? {

@@ -64,7 +64,9 @@ impl StreamClient {
                 self.check_service(view, "acknowledgement.service", acknowledge.service)?;
                 Operation::Acknowledge(acknowledge)
             }
-            Item::Arrived(id) => Operation::Arrive(Arrive::now(self.checked_commitment(view, "arrived", *id)?)),
+            Item::Arrived(id) => {
+                Operation::Arrive(Arrive::now(self.checked_commitment(view, "arrived", *id)?))
+            }
             Item::Discharged(id) => Operation::Discharge(Discharge {
                 commitment: self.checked_commitment(view, "discharged", *id)?,
             }),

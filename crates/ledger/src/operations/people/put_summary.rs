@@ -2,7 +2,9 @@
 
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
-use crate::model::{AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary};
+use crate::model::{
+    AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -85,7 +87,8 @@ impl ApplyContext<'_> {
         summary: &AddedField<Arc<InitialSummary>>,
     ) {
         if let Some(summary) = &summary.0 {
-            let put = PutSummary { case, value: Some(summary.value.clone()), age: AddedField(None) };
+            let put =
+                PutSummary { case, value: Some(summary.value.clone()), age: AddedField(None) };
             put.store(self, Some(summary.request)).ok();
         }
     }

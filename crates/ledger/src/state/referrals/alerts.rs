@@ -5,8 +5,8 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, ServiceId, Stage, Status, Ward,
+    BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind, Place,
+    Referral, ReferralId, ServiceId, Stage, Status, Ward,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;

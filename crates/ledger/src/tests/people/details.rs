@@ -31,7 +31,8 @@ fn script_with_stored_details() -> (Script, [PersonId; 2]) {
     for person in [first, second] {
         apply(&mut script, put_phone(person, 1)).unwrap();
     }
-    let summary = PutSummary { case: BOOKING, value: Some(encrypted_value(9)), age: AddedField(None) };
+    let summary =
+        PutSummary { case: BOOKING, value: Some(encrypted_value(9)), age: AddedField(None) };
     apply(&mut script, Operation::PutSummary(summary)).unwrap();
     (script, [first, second])
 }
@@ -42,7 +43,13 @@ pub(crate) fn encrypted_value(byte: u8) -> Encrypted {
 
 fn put_phone(person: PersonId, byte: u8) -> Operation {
     let set = vec![Detail { field: DetailField::Phone, value: encrypted_value(byte) }];
-    Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only: Vec::new(), age: AddedField(None) })
+    Operation::PutDetails(PutDetails {
+        person,
+        set,
+        clear: Vec::new(),
+        add_only: Vec::new(),
+        age: AddedField(None),
+    })
 }
 
 pub(crate) fn apply(script: &mut Script, operation: Operation) -> Result<(), Rejection> {

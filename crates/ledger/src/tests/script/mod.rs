@@ -283,7 +283,9 @@ impl Script {
             }),
             "cancel" => Operation::Cancel(Cancel { commitment: commitment() }),
             "cancel-visit" => Operation::CancelVisit(CancelVisit { commitment: commitment() }),
-            "arrive" => Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) }),
+            "arrive" => {
+                Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) })
+            }
             "discharge" => Operation::Discharge(Discharge { commitment: commitment() }),
             "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),
             "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),
@@ -381,7 +383,9 @@ fn service(text: &str) -> PutService {
     let area = if code == "icu" { BedArea::Intensive } else { BedArea::General };
     let kind = match kind {
         "beds" => ServiceKind::Bed(BedType { censable: code != "icu", ..BedType::standard(area) }),
-        "adult-beds" => ServiceKind::Bed(BedType { age: AgeGroup::Adult, ..BedType::standard(area) }),
+        "adult-beds" => {
+            ServiceKind::Bed(BedType { age: AgeGroup::Adult, ..BedType::standard(area) })
+        }
         "slots" => ServiceKind::Outpatient(Specialty(1)),
         "lab" => ServiceKind::Outpatient(Specialty(49)),
         "tele" => ServiceKind::Teleconsultation(Specialty(1)),

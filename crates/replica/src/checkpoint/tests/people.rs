@@ -146,7 +146,13 @@ fn details_are_restored_and_need_their_key() {
     for operation in [
         Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
         Operation::PutPolicy(PutPolicy { replaces, policy }),
-        Operation::PutDetails(PutDetails { person: person(1), set, clear, add_only, age: AddedField(None) }),
+        Operation::PutDetails(PutDetails {
+            person: person(1),
+            set,
+            clear,
+            add_only,
+            age: AddedField(None),
+        }),
         Operation::PutSummary(PutSummary { case, value: Some(value), age: AddedField(None) }),
     ] {
         let author = author(1, Role::Operator);
