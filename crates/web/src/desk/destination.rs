@@ -35,6 +35,7 @@ pub fn render(
     item: &v1::Referral,
     directory: &FacilityDirectory,
     preferred: &[String],
+    chosen_tier: i32,
 ) -> Markup {
     let button = |ward: &str, tier: i32, label: &str| {
         forms::button("referral", with("id", item.id).with("ward", ward).with("tier", tier), label)
@@ -86,10 +87,10 @@ pub fn render(
             @let facility = directory.get(&offer.service);
             (render_limitations(context, item, facility, &offer.service, preferred))
         }
-        @if offers_chosen && tier != 0 && expected_tier(context) > tier {
+        @if offers_chosen && tier != 0 && chosen_tier > tier {
             (forms::alert(t!(context, "pathway-chosen-is-worse")))
         }
-        @if offers_chosen { div.actions { (redirect_button(chosen, expected_tier(context))) } }
+        @if offers_chosen { div.actions { (redirect_button(chosen, chosen_tier)) } }
         @if !item.own_ward.is_empty() { div.card.row.screen {
             @if has_treatment { (forms::alert(t!(context, "pathway-transfer-gains-nothing"))) }
             @else { p { (t!(context, "web-desk-own-ward-has-bed")) } }

@@ -3,6 +3,7 @@
 use super::{destination, pathways, patient, referral, summary, ward_call, worklists};
 use crate::components::layout::{self, Layout};
 use crate::components::offers::best_per_facility;
+use crate::components::pathway::expected_tier;
 use crate::components::patients::PatientsByCase;
 use crate::components::{booking, datetime, forms, places, staff};
 use crate::referrals::closing;
@@ -40,6 +41,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let ward_call = Box::pin(ward_call::render(context, item, directory)).await;
     let preferred =
         Box::pin(pathways::preferred_capabilities(context, item)).await.unwrap_or_default();
+    let chosen_tier = expected_tier(context)?;
     let alerts = html! {
         @if context.fields.has("missed") {
             (forms::alert(t!(context, "web-desk-chosen-bed-taken")))
@@ -50,7 +52,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if context.fields.has("kept") { (forms::alert(t!(context, "web-desk-bed-kept"))) }
         (summary::send_failure_alert(context))
         (closing::render_undone(context))
-        (destination::render(context, item, directory, &preferred))
+        (destination::render(context, item, directory, &preferred, chosen_tier))
         (ward_call)
         (pathways::render_referral(context, item, directory))
         (render_warnings(context, item))

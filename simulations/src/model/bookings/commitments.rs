@@ -3,7 +3,7 @@
 use crate::model::{Commitment, Model, ModelMutant};
 use ledger::model::{AddedField, CommitmentId, Ending, Moment, Place, Revision, Role, Status};
 use ledger::operations::{Arrive, Cancel, CancelVisit, Discharge, Dispute, Fulfil, NoShow};
-use ledger::{Done, Rejection};
+use ledger::{Done, Limit, Rejection};
 
 impl Model {
     /// Returns a commitment if the caller may act on it.

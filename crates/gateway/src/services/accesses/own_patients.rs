@@ -136,7 +136,7 @@ mod tests {
         assert!(!explains(&stay, 9_000, 1), "another facility");
 
         let lacks_capability = AddedField(None);
-        let time = ledger::model::AddedField(None);
+        let time = AddedField(None);
         let arrived = EventKind::Arrived { commitment, crossing: None, lacks_capability, time };
         let own = [event(9_000, NURSE, granted), event(9_000, NURSE, arrived)];
         assert!(!explains(&own[..1], 9_000, 0), "the reader made the booking");
