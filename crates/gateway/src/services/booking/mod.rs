@@ -32,7 +32,7 @@ use ledger::{Done, Granted, Operation, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
-use wire::convert::{booking, commitment, need, place};
+use wire::convert::{booking, commitment, need, place, request};
 use wire::{FieldError, names, time, v1};
 
 /// The booking service.
@@ -183,8 +183,9 @@ async fn search_places(
     {
         let person = call.caller.patient(input.person.clone());
         let author = input.author.as_ref();
-        if let Some((age, sex)) = details::stored_age_and_sex(gateway, call, &view, author, &person)
-        {
+        let triage = request::parse_triage("triage", input.triage)?;
+        let stored = details::stored_age_and_sex(gateway, call, &view, author, &person, triage);
+        if let Some((age, sex)) = stored {
             need::complete(bed_need, age, sex);
         }
     }
@@ -259,8 +260,11 @@ async fn transfer_booking(
     call: &CallContext,
     input: &v1::TransferBookingRequest,
 ) -> Result<v1::GrantResponse, ApiError> {
-    let operation =
-        |view: &View, input: &_| booking::parse_transfer(view, input).map(Operation::Transfer);
+    let operation = |view: &View, input: &v1::TransferBookingRequest| {
+        let transfer = booking::parse_transfer(view, input)?;
+        ward_age::WardChoice { gateway, call, view, input }.check_transfer(&transfer)?;
+        Ok(Operation::Transfer(transfer))
+    };
     if !gateway.replica.with_latest_view(|view| view.level().supports(Feature::WholeVisits)) {
         let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
         let splits_visit = |rejection: &Rejection| *rejection == Rejection::AlreadyArrived;

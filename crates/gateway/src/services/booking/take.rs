@@ -1,7 +1,8 @@
 //! Holds and books places.
 
 use super::upgrade::check_newest_rules;
-use super::{created_commitments, grant_response, hold_expiry, ward_age};
+use super::ward_age::WardChoice;
+use super::{created_commitments, grant_response, hold_expiry};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AGREED_DAYS_MAX;
@@ -31,7 +32,7 @@ pub(super) async fn hold(
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::CreateHoldRequest| {
         let hold = booking::parse_hold(view, input)?;
-        ward_age::check(gateway, call, view, input, &hold, input.summary.as_ref())?;
+        WardChoice { gateway, call, view, input }.check_hold(&hold, input.summary.as_ref())?;
         Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
     };
     let changed = gateway.change(call, &input, operation).await?;
@@ -60,7 +61,7 @@ pub(super) async fn book(
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::BookRequest| {
         let hold = booking::parse_book_request(view, input)?;
-        ward_age::check(gateway, call, view, input, &hold, input.summary.as_ref())?;
+        WardChoice { gateway, call, view, input }.check_hold(&hold, input.summary.as_ref())?;
         Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
     };
     let changed = match gateway.change(call, &input, operation).await {

@@ -5,72 +5,100 @@ use crate::services::details::stored_age_and_sex;
 use crate::state::GatewayState;
 use i18n::t;
 use ledger::View;
-use ledger::model::{AgeGroup, Place, RequestId, Role, ServiceKind};
-use ledger::operations::Hold;
+use ledger::model::{AgeGroup, PersonId, Place, RequestId, Role, ServiceKind, Triage};
+use ledger::operations::{Hold, Transfer};
 use wire::convert::need::is_outside_age_group;
 use wire::convert::request;
 use wire::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
 use wire::{FieldError, MutatingRequest, v1};
 
-/// Rejects a hold or booking that lists a ward for another age. A ward may still take such a
-/// patient, by agreeing to the transfer or by booking its own bed.
-pub(super) fn check(
-    gateway: &GatewayState,
-    call: &CallContext,
-    view: &View,
-    input: &dyn MutatingRequest,
-    hold: &Hold,
-    summary: Option<&v1::CaseSummary>,
-) -> Result<(), FieldError> {
-    let mut wards = restricted_wards(call, view, input, hold).peekable();
-    if hold.agreed.0.is_some() || wards.peek().is_none() {
-        return Ok(());
-    }
-
-    let age_years = summary.and_then(|it| it.age_years).or_else(|| {
-        let person = request::person_bytes(hold.person);
-        stored_age_and_sex(gateway, call, view, input.author(), &person)?.0
-    });
-    let Some((field, _)) = wards.find(|(_, group)| is_outside_age_group(*group, age_years)) else {
-        return Ok(());
-    };
-
-    // A retry gets its first outcome, even if the age has been corrected since.
-    let id = RequestId::Unique(request::parse_uuid("request_id", input.request_id())?);
-    if view.cached_outcome(&id).is_some() {
-        return Ok(());
-    }
-
-    let (leg, candidate) = field;
-    let texts = t!("api-ward-excludes-age", min = ADOLESCENT_YEARS, adult = ADULT_YEARS);
-    Err(FieldError::inconsistent(&format!("legs[{leg}].candidates[{candidate}]"), texts))
+/// A request that names wards. A ward may take a patient of any age into its own beds.
+pub(super) struct WardChoice<'a> {
+    pub gateway: &'a GatewayState,
+    pub call: &'a CallContext,
+    pub view: &'a View,
+    pub input: &'a dyn MutatingRequest,
 }
 
-/// Returns the position and age group of each listed ward that admits only adults or only children,
-/// except the caller's own.
-fn restricted_wards(
-    call: &CallContext,
-    view: &View,
-    input: &dyn MutatingRequest,
-    hold: &Hold,
-) -> impl Iterator<Item = ((usize, usize), v1::AgeGroup)> {
-    let author = call.caller.resolve_author(input.author()).ok().flatten();
-    let is_facility = author.is_some_and(|author| author.role == Role::Facility);
-    let age_group = move |place: Place| {
-        let Place::Bed(id) = place else { return None };
-        let ward = view.service(id)?;
-        let ServiceKind::Bed(bed) = ward.profile.kind else { return None };
-        let is_own = is_facility && call.caller.works_at(view, ward.facility);
-        match bed.age {
-            _ if is_own || !bed.area.admits_by_age() => None,
-            AgeGroup::Any => None,
-            AgeGroup::Adult => Some(v1::AgeGroup::Adult),
-            AgeGroup::Paediatric => Some(v1::AgeGroup::Paediatric),
+impl WardChoice<'_> {
+    /// Rejects a hold or booking that lists a ward for another age, unless the ward has agreed.
+    pub fn check_hold(
+        &self,
+        hold: &Hold,
+        summary: Option<&v1::CaseSummary>,
+    ) -> Result<(), FieldError> {
+        if hold.agreed.0.is_some() {
+            return Ok(());
         }
-    };
 
-    hold.items.iter().enumerate().flat_map(move |(leg, item)| {
-        let places = item.candidates.iter().enumerate();
-        places.filter_map(move |(index, place)| Some(((leg, index), age_group(*place)?)))
-    })
+        let stated_age = summary.and_then(|it| it.age_years);
+        let age_years = || stated_age.or_else(|| self.stored_age(hold.person, hold.triage));
+        for (leg, item) in hold.items.iter().enumerate() {
+            if let Some(index) = self.first_excluded(&item.candidates, age_years) {
+                return self.reject(&format!("legs[{leg}].candidates[{index}]"));
+            }
+        }
+        Ok(())
+    }
+
+    /// Rejects a transfer that lists a ward for another age. A referral's bed gets an alert.
+    pub fn check_transfer(&self, transfer: &Transfer) -> Result<(), FieldError> {
+        let booking = self.view.commitment(transfer.commitment);
+        let Some(booking) = booking.filter(|it| it.referral().is_none()) else { return Ok(()) };
+
+        let age_years = || self.stored_age(booking.person, None);
+        match self.first_excluded(&transfer.candidates, age_years) {
+            Some(index) => self.reject(&format!("candidates[{index}]")),
+            None => Ok(()),
+        }
+    }
+
+    /// Reads the age only if a ward restricts it, because that needs decryption.
+    fn first_excluded(
+        &self,
+        places: &[Place],
+        age_years: impl FnOnce() -> Option<u32>,
+    ) -> Option<usize> {
+        places.iter().find_map(|place| self.age_group(*place))?;
+        let age_years = age_years();
+        places.iter().position(|place| {
+            self.age_group(*place).is_some_and(|group| is_outside_age_group(group, age_years))
+        })
+    }
+
+    fn stored_age(&self, person: Option<PersonId>, triage: Option<Triage>) -> Option<u32> {
+        let person = request::person_bytes(person);
+        let author = self.input.author();
+        stored_age_and_sex(self.gateway, self.call, self.view, author, &person, triage)?.0
+    }
+
+    /// Returns the age group of a ward that admits only adults or only children, unless it is the
+    /// caller's own.
+    fn age_group(&self, place: Place) -> Option<v1::AgeGroup> {
+        let Place::Bed(id) = place else { return None };
+        let ward = self.view.service(id)?;
+        let ServiceKind::Bed(bed) = ward.profile.kind else { return None };
+        let group = match bed.age {
+            AgeGroup::Any => return None,
+            AgeGroup::Adult => v1::AgeGroup::Adult,
+            AgeGroup::Paediatric => v1::AgeGroup::Paediatric,
+        };
+
+        let caller = &self.call.caller;
+        let author = caller.resolve_author(self.input.author()).ok().flatten();
+        let is_own = author.is_some_and(|author| author.role == Role::Facility)
+            && caller.works_at(self.view, ward.facility);
+        (bed.area.admits_by_age() && !is_own).then_some(group)
+    }
+
+    /// Fails, except for a retry, which gets its first outcome even if the age was corrected since.
+    fn reject(&self, field: &str) -> Result<(), FieldError> {
+        let id = RequestId::Unique(request::parse_uuid("request_id", self.input.request_id())?);
+        if self.view.cached_outcome(&id).is_some() {
+            return Ok(());
+        }
+
+        let texts = t!("api-ward-excludes-age", min = ADOLESCENT_YEARS, adult = ADULT_YEARS);
+        Err(FieldError::inconsistent(field, texts))
+    }
 }

@@ -7,21 +7,22 @@ use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{
     AddedField, AgeGroup, Case, Commitment, DetailField, Feature, NeedKind, PersonId, Place,
-    Referral, Role,
+    Referral, Role, Triage,
 };
 use wire::convert::{details, need, request};
 use wire::limits::ADULT_YEARS;
 use wire::v1;
 
 /// Returns a patient's age and sex if the caller may read their details. The choice of a ward
-/// reveals them, so other staff get only a minor's age, without which a child would be sent to an
-/// adult bed. The search or referral that uses them is what is audited.
+/// reveals them, so other staff get only a minor's age, and only in an emergency. The search or
+/// referral that uses them is what is audited.
 pub(in crate::services) fn stored_age_and_sex(
     gateway: &GatewayState,
     call: &CallContext,
     view: &View,
     author: Option<&v1::Author>,
     person: &[u8],
+    triage: Option<Triage>,
 ) -> Option<(Option<u32>, v1::Sex)> {
     let person = request::parse_person_id("person", person).ok()??;
     let (person, _) = view.person(person).ok()?;
@@ -35,8 +36,10 @@ pub(in crate::services) fn stored_age_and_sex(
         may_read = Viewer::new(call, author, view, now).ok()?.read_basis(person).is_ok();
         let gets_age = match caller.author.role {
             Role::Citizen => may_read && caller.verified,
-            Role::Desk | Role::Facility | Role::Operator => true,
-            Role::Auditor => false,
+            Role::Desk | Role::Facility | Role::Operator => {
+                may_read || triage.is_some_and(|triage| view.is_emergency(triage))
+            }
+            Role::Auditor => may_read,
         };
         if !gets_age {
             return None;

@@ -66,7 +66,9 @@ impl ReferralHandler {
             self.0.replica.view()
         };
         let author = input.author.as_ref();
-        let stored = details::stored_age_and_sex(&self.0, call, &view, author, &input.person);
+        let triage = request::parse_triage("triage", input.triage)?;
+        let person = &input.person;
+        let stored = details::stored_age_and_sex(&self.0, call, &view, author, person, triage);
         Ok(stored.unwrap_or(UNKNOWN))
     }
 }

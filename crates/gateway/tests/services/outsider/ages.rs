@@ -65,16 +65,28 @@ async fn refer(
 }
 
 #[tokio::test]
-async fn referral_uses_a_childs_stored_age_for_any_staff() {
+async fn referral_uses_the_stored_age_only_for_its_readers() {
     let (scenario, desk) = child_scenario().await;
     let outsider = scenario.outsider();
     for (caller, group, expected) in [
         (&desk, AgeGroup::Unspecified, model::AgeGroup::Paediatric),
         (&desk, AgeGroup::Adult, model::AgeGroup::Adult),
-        (&outsider, AgeGroup::Unspecified, model::AgeGroup::Paediatric),
+        (&outsider, AgeGroup::Unspecified, model::AgeGroup::Any),
     ] {
         assert_eq!(refer(&scenario, caller, referral(&scenario, group)).await.1, expected);
     }
+}
+
+fn emergency(scenario: &Scenario) -> v1::CreateReferralRequest {
+    let triage = v1::Triage::Red.into();
+    v1::CreateReferralRequest { triage, ..referral(scenario, AgeGroup::Unspecified) }
+}
+
+#[tokio::test]
+async fn emergency_uses_a_childs_stored_age_for_any_staff() {
+    let (scenario, _) = child_scenario().await;
+    let (_, age) = refer(&scenario, &scenario.outsider(), emergency(&scenario)).await;
+    assert_eq!(age, model::AgeGroup::Paediatric);
 }
 
 #[tokio::test]
@@ -84,7 +96,7 @@ async fn outsider_learns_nothing_of_an_adults_details() {
     let details = v1::PersonDetails { sex: v1::Sex::Female.into(), ..Default::default() };
     assert_eq!(put_details(&desk, details).await, "");
 
-    let request = referral(&scenario, AgeGroup::Unspecified);
+    let request = emergency(&scenario);
     let created = Referrals::new(scenario.outsider()).create_referral(request).await;
     let created = created.expect("create a referral").into_inner();
     let view = scenario.node.world.nodes[0].replica.view();
@@ -110,7 +122,7 @@ async fn retry_returns_the_referral_after_the_age_changes() {
         let request = referral(&scenario, AgeGroup::Unspecified);
         let first = refer(&scenario, &desk, request.clone()).await;
         set_age(&desk, corrected).await;
-        assert_eq!(refer(&scenario, &desk, request.clone()).await, first);
+        assert_eq!(refer(&scenario, &desk, request.clone()).await.0, first.0);
         let changed = v1::CreateReferralRequest { triage: v1::Triage::Green.into(), ..request };
         let response = Referrals::new(desk.clone()).create_referral(changed).await;
         assert_eq!(outcome(response), "REQUEST_REUSED");
@@ -144,7 +156,7 @@ async fn named_ward_must_admit_the_age_unless_it_agreed() {
 
     for (caller, request) in [
         (&desk, request(ADULTS)),
-        (&outsider, request(ADULTS)),
+        (&outsider, v1::BookRequest { triage: v1::Triage::Red.into(), ..request(ADULTS) }),
         (&desk, v1::BookRequest { summary, ..request(CHILDREN) }),
     ] {
         let response = Bookings::new(caller.clone()).book(request).await;
@@ -162,6 +174,23 @@ async fn named_ward_must_admit_the_age_unless_it_agreed() {
 
     set_age(&desk, 40).await;
     assert_eq!(outcome(Bookings::new(desk).book(first).await), "", "a retry keeps its outcome");
+}
+
+#[tokio::test]
+async fn transfer_to_a_ward_for_another_age_is_rejected() {
+    let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
+    add_ward(&scenario, ADULTS, AgeGroup::Adult).await;
+    let mut bookings = Bookings::new(desk);
+    let booked = bookings.book(booking(&scenario, CHILDREN)).await.expect("book a child's bed");
+
+    let request = v1::TransferBookingRequest {
+        name: format!("bookings/{}", booked.into_inner().grants[0].id),
+        candidates: booking(&scenario, ADULTS).legs.remove(0).candidates,
+        request_id: request_id(),
+        ..Default::default()
+    };
+    assert_eq!(field(bookings.transfer_booking(request).await), "candidates[0]");
 }
 
 #[tokio::test]
