@@ -80,7 +80,8 @@ pub fn referral_is_offered_answered_and_withdrawn(world: &World) {
     assert_eq!(desk.get(&url_of(&referral)).ok()["performer"][0], task["owner"]);
     assert_eq!(desk.put_status(&referral, "revoked").ok()["status"], "revoked");
 
-    desk.post("ServiceRequest", &burns_referral(51)).ok();
+    desk.post("ServiceRequest?allow-conflict=yes", &burns_referral(51)).assert_error(400, "true");
+    desk.post("ServiceRequest?allow-conflict=true", &burns_referral(51)).ok();
     let mut task = wait_for_offer(&ward, BURNS_HOSPITAL);
     ward.put_status(&task, "rejected").assert_error(400, "no-staff");
     task["statusReason"] = concept("offer-refusal", "no-staff");

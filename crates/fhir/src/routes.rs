@@ -91,11 +91,11 @@ macro_rules! handler {
 }
 
 macro_rules! route {
-    ($resource_type:literal, Create, $create:path, $find:path) => {
+    ($resource_type:literal, Create, $create:path, $find:path $(, $parameters:expr)?) => {
         Route {
             resource_type: $resource_type,
             interaction: Create,
-            parameters: &[],
+            parameters: [$($parameters as &[Parameter],)? &[] as &[Parameter]][0],
             handler: Handler::Create(
                 |context| Box::pin($create(context)),
                 |context, number| Box::pin($find(context, number)),
@@ -170,7 +170,13 @@ pub static ROUTES: &[Route] = &[
     route!("Appointment", BOOK, booking::book, booking::BOOK_PARAMETERS),
     route!("ServiceRequest", Read, service_request::read),
     route!("ServiceRequest", Search, service_request::search, service_request::SEARCH),
-    route!("ServiceRequest", Create, service_request::create, service_request::find_created),
+    route!(
+        "ServiceRequest",
+        Create,
+        service_request::create,
+        service_request::find_created,
+        service_request::CREATE
+    ),
     route!("ServiceRequest", Update, service_request::update),
     route!("Task", Read, task::read),
     route!("Task", Search, task::search, task::SEARCH),

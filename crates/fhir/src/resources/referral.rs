@@ -129,6 +129,7 @@ pub async fn create(context: &Context) -> Result<Value> {
     let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
     check_priority(body, level, policy.as_ref())?;
     check_supporting_info(context)?;
+    let another = context.parameters.flag("allow-conflict")?;
     let registered = patient::named_subject(context)?.registration(context).await?;
     let person = registered.number.clone();
     if context.conditional_id.is_some() && !is_emergency(policy.as_ref(), triage) {
@@ -144,6 +145,7 @@ pub async fn create(context: &Context) -> Result<Value> {
             person,
             need,
             triage,
+            another,
             request_id
         })
     )?;

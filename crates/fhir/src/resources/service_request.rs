@@ -17,6 +17,9 @@ pub const SEARCH: &[Parameter] = &[
     patient::BY_CURP,
 ];
 
+/// The parameters of a create. They apply only to a referral.
+pub const CREATE: &[Parameter] = &[Parameter::new("allow-conflict", "token")];
+
 /// Reads a study or a referral.
 pub async fn read(context: &Context) -> Result<Value> {
     match study::requested_name(context) {
@@ -54,7 +57,10 @@ pub fn ordered_study(resource: &Value) -> Result<Option<i32>> {
 pub async fn create(context: &Context) -> Result<Value> {
     context.require_values(&[("status", "active"), ("intent", "order")])?;
     match ordered_study(&context.body)? {
-        Some(specialty) => study::create(context, specialty).await,
+        Some(specialty) => {
+            context.parameters.exclude("ServiceRequest.code", &["allow-conflict"])?;
+            study::create(context, specialty).await
+        }
         None => referral::create(context).await,
     }
 }
