@@ -276,7 +276,10 @@ async fn cancel(
     let result = if is_hold {
         rpc!(context, Bookings.release_hold(ReleaseHoldRequest { name, fencing, request_id }))
     } else {
-        rpc!(context, Bookings.cancel_booking(CancelBookingRequest { name, request_id }))
+        rpc!(
+            context,
+            Bookings.cancel_booking(CancelBookingRequest { name, visit_only: true, request_id })
+        )
     };
     let done = [ErrorReason::AlreadyReleased, ErrorReason::Expired, ErrorReason::AlreadyCancelled];
     finish(context, id, facility, result, &done).await
