@@ -3,9 +3,9 @@
 use crate::model::Model;
 use ledger::Done;
 use ledger::model::{
-    Action, AgeGroup, AttachmentParent, BasisKind, CalendarOwner, Case, DetailField, Disposition,
-    FacilityId, Identification, Moment, NeedKind, PersonId, PersonStatus, ReferralId, Role, Stage,
-    Status,
+    Action, AgeGroup, AttachmentParent, BasisKind, CalendarOwner, Case, CloseReason, DetailField,
+    Disposition, FacilityId, Identification, Moment, NeedKind, PersonId, PersonStatus, ReferralId,
+    Role, Stage, Status,
 };
 use ledger::operations::EndRepresentation;
 use std::sync::Arc;
@@ -74,7 +74,12 @@ impl Model {
             let parties = self.attachment_parties(AttachmentParent::ToReferral { referral });
             let was_received = self.referrals[&referral].stage >= Stage::Arrived
                 && parties.is_ok_and(|(_, [_, receiver])| receiver == Some(at));
-            if casualty == person || was_received {
+            let record = &self.referrals[&referral];
+            let was_discharged = record.stage == Stage::Closed(CloseReason::Discharged)
+                && record.acceptance().is_some_and(|offer| {
+                    self.surviving_facility(self.services[&offer.service].facility) == at
+                });
+            if casualty == person || was_received || was_discharged {
                 casualties.push(casualty);
             }
         }

@@ -3,7 +3,7 @@
 
 use crate::events::EventKind;
 use crate::model::{
-    AgeGroup, Author, FacilityId, Feature, Identification, NeedKind, Person, PersonId,
+    AgeGroup, Author, CloseReason, FacilityId, Feature, Identification, NeedKind, Person, PersonId,
     PersonStatus, ReferralId, Role, Stage, Status,
 };
 use crate::state::{ApplyContext, State};
@@ -58,7 +58,13 @@ impl State {
     pub fn casualty_treated_at(&self, person: PersonId, facility: FacilityId) -> Option<PersonId> {
         let was_received = |id: ReferralId| {
             self.referrals.records.get(id.0).is_some_and(|referral| {
-                let destination = self.booked_facility_of(referral);
+                let destination = match referral.stage {
+                    Stage::Closed(CloseReason::Discharged) => referral
+                        .acceptance()
+                        .and_then(|offer| self.services.get(offer.service.0.into()))
+                        .map(|ward| ward.facility),
+                    _ => self.booked_facility_of(referral),
+                };
                 referral.stage >= Stage::Arrived
                     && destination.map(|id| self.surviving_facility(id)) == Some(facility)
             })
