@@ -5,17 +5,19 @@ use super::get::BookingArg;
 use crate::commands::place::take;
 use crate::commands::place::take::FencedHold;
 use crate::commands::{CommandError, Context};
+use calendar::Zone;
 use clap::{Subcommand, ValueEnum};
-use errors::Exit;
+use errors::{Exit, LocalError};
 use i18n::{localize, t};
 use input::values;
-use ledger::model::Moment;
+use input::values::time::TimeInput;
 use output::tables;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
     CancelBookingRequest, CancelSeriesRequest, CommitmentStatus, ConfirmHoldRequest,
-    CorrectBookingRequest, DisputeBookingRequest, ExchangeBookingsRequest, RecordArrivalRequest,
-    RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest, ReleaseHoldRequest,
+    CorrectBookingRequest, DisputeBookingRequest, ExchangeBookingsRequest, GetBookingRequest,
+    RecordArrivalRequest, RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest,
+    ReleaseHoldRequest,
 };
 
 /// Subcommands that change a booking and print only an acknowledgement.
@@ -48,9 +50,9 @@ pub enum BookingChange {
         /// The booking.
         #[command(flatten)]
         booking: BookingArg,
-        #[arg(long, value_parser = values::time::parse_moment, value_name = "TIME",
+        #[arg(long, value_parser = values::time::parse_past_time, value_name = "TIME",
             help = localize(t!("help-booking-arrive-at")))]
-        at: Option<Moment>,
+        at: Option<TimeInput>,
     },
     #[command(about = localize(t!("help-booking-discharge")))]
     Discharge(BookingArg),
@@ -168,7 +170,7 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
             exchange(context, name(args), *with).await
         }
         BookingChange::Arrive { booking: args, at } => {
-            let time = at.and_then(wire::time::timestamp);
+            let time = arrival_time(context, name(args), *at).await?;
             change!(context, record_arrival, RecordArrivalRequest { name(args), arrive_time: time })
         }
         BookingChange::Discharge(args) => {
@@ -190,6 +192,21 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
             })
         }
     }
+}
+
+/// Resolves a typed time in the zone of the booking's hospital.
+async fn arrival_time(
+    context: &Context,
+    name: String,
+    typed: Option<TimeInput>,
+) -> Result<Option<prost_types::Timestamp>, CommandError> {
+    let Some(typed) = typed else { return Ok(None) };
+    let request = GetBookingRequest { name, consistency: client::LATEST };
+    let found = request!(context, read, BookingServiceClient::get_booking, request)?;
+    let zone = found.commitment.and_then(|booking| Zone::parse(&booking.time_zone).ok());
+
+    let time = zone.map_or_else(|| typed.resolve_near(None), |zone| typed.resolve_in(zone));
+    Ok(wire::time::timestamp(time.map_err(|error| LocalError::impossible(error.texts()))?))
 }
 
 async fn correct(
