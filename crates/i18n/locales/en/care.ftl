@@ -272,6 +272,7 @@ care-sync-misnamed = { $file } was not sent as a result; name a result or its co
 care-sync-other-files = files or folders not named study-N.EXT: { $count } (newest: { $names }); only published documents are sent under other names, so rename any result
 care-sync-not-owed = { $file } was not sent, because this facility owes no result for that study; check the study's number, and that it is recorded as done
 care-sync-unfinished = { $name }: { $file } was not sent, because it is incomplete or still being written; the next round tries again. If it is complete, send it with cupo document send
+care-sync-not-sent = { $name }: { $file } could not be sent; the error follows
 care-sync-several-files = { $other } is for the same study; keep only the right file
 care-sync-not-recorded = { $name }: the folder's .sent cannot be written ({ $error }), so a correction is noticed only by its file's time
 care-result-corrected = Corrected result (correction { $number }). Do not use the earlier versions.

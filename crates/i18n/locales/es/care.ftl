@@ -272,6 +272,7 @@ care-sync-misnamed = { $file } no se envió como resultado; un resultado o su co
 care-sync-other-files = archivos o carpetas que no se llaman study-N.EXT: { $count } (los más recientes: { $names }); con otro nombre solo se envían documentos publicados, así que cambia el nombre de los que sean resultados
 care-sync-not-owed = { $file } no se envió porque la unidad no tiene pendiente el resultado de ese estudio; revisa el número del estudio y que esté registrado como realizado
 care-sync-unfinished = { $name }: { $file } no se envió porque está incompleto o aún se está guardando; se intentará en la siguiente sincronización. Si está completo, envíalo con cupo document send
+care-sync-not-sent = { $name }: no se pudo enviar { $file }; a continuación aparece el error
 care-sync-several-files = { $other } es del mismo estudio; deja solo el archivo correcto
 care-sync-not-recorded = { $name }: no se puede escribir en la subcarpeta .sent ({ $error }), así que una corrección solo se detectará por la hora del archivo
 care-result-corrected = Resultado corregido (corrección { $number }). No uses las versiones anteriores.

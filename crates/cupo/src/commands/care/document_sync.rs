@@ -168,6 +168,8 @@ async fn sync(
         failures.extend(answer(context, args, &outbox, request, warnings).await.err());
     }
     if args.receive || key.is_some() {
+        // An answer that was just sent may be for this facility too.
+        let requests = all_requests(context, &own).await?;
         let incoming: Vec<_> = requests.iter().filter(|it| is_own(&it.reader)).collect();
         let inbox = Inbox::open(&args.folder, args.facility, &incoming);
         for request in incoming {
@@ -202,7 +204,10 @@ async fn answer(
         }
         Step::Send => {
             let sent = send_answer(context, request, &document, Uuid::now_v7().to_string());
-            let sent = sent.await?.unwrap_or_default();
+            let sent = sent.await.inspect_err(|_| {
+                warnings.push(t!("care-sync-not-sent", name, file = file.display()));
+            });
+            let sent = sent?.unwrap_or_default();
             context.print_notice(match sent.correction {
                 0 => t!("care-sync-sent", name),
                 number => t!("care-sync-sent-correction", name, number),
