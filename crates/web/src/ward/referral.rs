@@ -12,6 +12,7 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use i18n::t;
 use maud::{Markup, html};
+use output::tables::labels;
 use wire::convert::acknowledgement::awaited;
 use wire::names::last_segment;
 use wire::v1::{OfferAnswer, ReferralStage as Stage};
@@ -24,6 +25,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let view = Box::pin(ReferralView::fetch(context, item)).await?;
     let parts = PortalParts {
         header: view.render_patient(context),
+        alerts: html! { @if view.item.alert != 0 {
+            (forms::alert(&context.cell_title(labels::bed_alert(view.item.alert))))
+        } },
         next_action: next_action(context, &view),
         ..PortalParts::default()
     };
