@@ -144,7 +144,12 @@ fn delivery_status(
         status: status.into(),
         update_time: time::timestamp(updated),
     };
-    Some((delivery, is_unreached && is_expected && !has_confirmed))
+    // One call covers all slots of a long visit.
+    let slots = view.visit_bookings_in_service(id).into_iter();
+    let mut alike =
+        slots.filter(|it| view.commitment(*it).is_some_and(|it| it.status == booking.status));
+    let is_first_slot = alike.next() == Some(id);
+    Some((delivery, is_unreached && is_expected && is_first_slot && !has_confirmed))
 }
 
 /// If no receipt is expected, an accepted message counts as delivered.
