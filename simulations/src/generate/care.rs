@@ -329,6 +329,7 @@ impl CommandDraft<'_> {
                 attachment: self.pick_id(&model.care.attachments, |it| it.released),
                 withdrawn: self.rng.once_in(2),
                 delivered: self.rng.once_in(2),
+                awaits_receipt: self.now.seconds().is_multiple_of(2),
                 audience: Audience { revoked: None, media: 2 },
             }),
             _ if self.rng.once_in(2) => Operation::RecordResultCall(RecordResultCall {

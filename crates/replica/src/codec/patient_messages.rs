@@ -24,9 +24,13 @@ messages! {
     Receipts { 1 one accepted, 2 one undelivered, 3 one delivered, 10 added faulty }
     RecordReceipt { 1 one commitment, 2 one sequence, 3 one provider, 4 one status }
     PutOptOut { 1 many remove, 2 maybe add, 10 added reply }
-    ResultNotice { 1 one queued, 2 one status, 3 maybe audience, 4 maybe called }
+    ResultNotice {
+        1 one queued, 2 one status, 3 maybe audience, 4 maybe called, 5 one awaits_receipt
+    }
     RecordResultCall { 1 one attachment, 2 one withdrawn, 3 one reached }
-    RecordResultNotice { 1 one attachment, 2 one withdrawn, 3 one delivered, 4 one audience }
+    RecordResultNotice {
+        1 one attachment, 2 one withdrawn, 3 one delivered, 4 one audience, 5 one awaits_receipt
+    }
     QueueMessage { 1 one commitment, 2 one message }
     RecordDelivery { 1 one commitment, 2 one sequence, 3 one medium, 4 one accepted }
     RecordCall { 1 one commitment, 2 one reached }

@@ -83,7 +83,9 @@ impl Care {
         if it.file.is_some() != sent.withdrawn {
             let status = if sent.delivered { Notice::Delivered } else { Notice::Failed };
             let audience = Some(sent.audience);
-            it.notice.0 = it.notice.0.map(|old| ResultNotice { status, audience, ..old });
+            let awaits_receipt = sent.awaits_receipt;
+            it.notice.0 =
+                it.notice.0.map(|old| ResultNotice { status, audience, awaits_receipt, ..old });
         }
         self.attachments.insert(sent.attachment, it);
         Ok(())
@@ -119,6 +121,7 @@ impl Care {
 impl Model {
     pub(super) fn result_notice(&self) -> AddedField<ResultNotice> {
         let notice = ResultNotice {
+            awaits_receipt: false,
             queued: self.moment,
             status: Notice::Pending,
             audience: None,

@@ -1,7 +1,7 @@
 //! The HTTP endpoint at which providers report deliveries and pass on patients' texts. Any node
 //! serves it. A provider has no login: its channel authenticates each request.
 
-use super::notices::{Source, resend};
+use super::notices::{Source, confirm, resend};
 use super::opt_outs;
 use super::pickups::Pickups;
 use super::replies::Replies;
@@ -119,7 +119,9 @@ impl Callbacks {
             };
             Some(Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status }))
         } else if status == ReceiptStatus::Delivered {
-            None
+            let result = id.strip_prefix(Results::ID_PREFIX).and_then(parse_id);
+            let Some(message) = result else { return };
+            confirm::<Results>(gateway, message).await
         } else if let Some(message) = id.strip_prefix(Pickups::ID_PREFIX).and_then(parse_id) {
             resend::<Pickups>(gateway, messenger, message, provider, status).await
         } else if let Some(message) = id.strip_prefix(Results::ID_PREFIX).and_then(parse_id) {

@@ -9,6 +9,7 @@ use crate::message_sweeps::IdleCount;
 use crate::state::GatewayState;
 use ledger::model::{
     AddedField, Audience, FacilityId, Medium, Moment, Notice, PersonId, Provider, ReceiptStatus,
+    Receipts,
 };
 use ledger::{Operation, View};
 use notifications::backoff::Backoff;
@@ -46,7 +47,8 @@ pub(super) trait Source {
     fn write(gateway: &GatewayState, view: &View, id: u64, writer: Writer<'_>) -> Option<Wording>;
 
     /// Returns the operation that records an attempt's result.
-    fn record(view: &View, notice: LatestNotice, delivered: bool, audience: Audience) -> Operation;
+    fn record(view: &View, notice: LatestNotice, attempt: Attempt, audience: Audience)
+    -> Operation;
 }
 
 /// The latest message about a record.
@@ -93,14 +95,23 @@ type Retries = BTreeMap<RetryKey, Backoff>;
 
 /// How an attempt to send a message ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Attempt {
+pub(super) enum Attempt {
+    /// A provider accepted it, and will send a receipt.
     Accepted,
+    /// It reached the phone, or a channel without receipts accepted it.
+    Delivered,
     /// It was rejected for good, or has no recipient.
     Rejected,
     /// It only has to wait for a rate limit.
     Throttled,
     /// It may succeed after a backoff.
     Failed,
+}
+
+impl Attempt {
+    pub const fn is_sent(self) -> bool {
+        matches!(self, Self::Accepted | Self::Delivered)
+    }
 }
 
 /// Sends the pending messages whenever this node is the leader, forever.
@@ -201,9 +212,9 @@ async fn send_all<S: Source>(
 
     let mut operations = Vec::new();
     for (notice, audience, attempt) in futures::future::join_all(attempts).await {
-        let delivered = attempt == Attempt::Accepted;
+        let delivered = attempt.is_sent();
         if delivered || attempt == Attempt::Rejected {
-            let record = |view: &View| S::record(view, notice, delivered, audience);
+            let record = |view: &View| S::record(view, notice, attempt, audience);
             operations.push(gateway.replica.with_latest_view(record));
         }
 
@@ -262,11 +273,11 @@ async fn send(
     messages: Vec<(Medium, OutgoingMessage)>,
     excluded: u8,
 ) -> Attempt {
-    let mut delivered = false;
+    let mut receipts = Receipts::default();
     let mut attempt = Attempt::Rejected;
     for (medium, message) in messages {
         match send_notification(gateway, messenger, medium, message, excluded).await {
-            Ok(_) => delivered = true,
+            Ok(provider) => receipts.accepted |= provider as u8,
             Err(DeliveryError::Rejected { .. } | DeliveryError::OptedOut { .. }) => {}
             Err(DeliveryError::Unavailable {
                 misconfigured: false,
@@ -279,19 +290,22 @@ async fn send(
             }
         }
     }
-    if delivered { Attempt::Accepted } else { attempt }
+
+    if receipts.accepted == 0 {
+        attempt
+    } else if messenger.providers.is_receipt_overdue(receipts, u64::MAX) {
+        Attempt::Accepted
+    } else {
+        Attempt::Delivered
+    }
 }
 
-/// Sends a record's message number `number` through the providers after the one that gave up on it.
-/// Returns the failure to commit if none accepts it and the patient has no e-mail address.
-pub(super) async fn resend<S: Source>(
+/// Returns a record's message number `number` once its sending is recorded, unless it was replaced.
+async fn sent_notice<S: Source>(
     gateway: &GatewayState,
-    messenger: &Arc<Messenger>,
     (id, number): (u64, u32),
-    failed: Provider,
-    status: ReceiptStatus,
-) -> Option<Operation> {
-    // A receipt can overtake the acceptance, whose commit would then hide the failure.
+) -> Option<(Arc<View>, LatestNotice)> {
+    // A receipt can overtake the acceptance, whose commit would then hide it.
     let deadline = Instant::now() + ACCEPTANCE_WAIT;
     let is_in_flight = |view: &View| {
         let notice = S::latest(view, id, gateway.now(view));
@@ -303,9 +317,28 @@ pub(super) async fn resend<S: Source>(
 
     let view = read(gateway).await?;
     let notice = S::latest(&view, id, gateway.now(&view))?;
-    if u32::from(notice.number) != number || notice.status == Notice::None {
-        return None;
-    }
+    (u32::from(notice.number) == number && notice.status != Notice::None).then_some((view, notice))
+}
+
+/// Returns the operation that records that a record's message reached the phone.
+pub(super) async fn confirm<S: Source>(
+    gateway: &GatewayState,
+    message: (u64, u32),
+) -> Option<Operation> {
+    let (view, notice) = sent_notice::<S>(gateway, message).await?;
+    Some(S::record(&view, notice, Attempt::Delivered, notice.audience?))
+}
+
+/// Sends a record's message through the providers after the one that gave up on it. Returns the
+/// failure to commit if none accepts it and the patient has no e-mail address.
+pub(super) async fn resend<S: Source>(
+    gateway: &GatewayState,
+    messenger: &Arc<Messenger>,
+    message: (u64, u32),
+    failed: Provider,
+    status: ReceiptStatus,
+) -> Option<Operation> {
+    let (view, notice) = sent_notice::<S>(gateway, message).await?;
 
     let providers = messenger.providers.of(Medium::Phone).map(|route| route.provider());
     let later: u8 = providers.skip_while(|it| *it != failed).skip(1).map(|it| it as u8).sum();
@@ -314,12 +347,12 @@ pub(super) async fn resend<S: Source>(
     let attempt = send(gateway, messenger, messages, !later).await;
 
     let mut audience = notice.current_audience(gateway, &view);
-    if attempt == Attempt::Accepted || audience.media & Medium::Mail as u8 != 0 {
+    if attempt.is_sent() || audience.media & Medium::Mail as u8 != 0 {
         return None;
     }
     if status == ReceiptStatus::ProviderFault || attempt != Attempt::Rejected {
         // The number is not to blame. Recording it as untried makes the leader repeat the message.
         audience.media = 0;
     }
-    Some(S::record(&view, notice, false, audience))
+    Some(S::record(&view, notice, Attempt::Rejected, audience))
 }

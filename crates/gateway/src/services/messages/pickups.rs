@@ -1,7 +1,7 @@
 //! Tells patients that their medicine is reserved, or no longer is. The message does not name the
 //! medicine, because that can reveal an illness.
 
-use super::notices::{LatestNotice, Source};
+use super::notices::{Attempt, LatestNotice, Source};
 use crate::state::GatewayState;
 use ledger::model::{AddedField, Audience, Feature, LineId, Moment, Notice};
 use ledger::operations::RecordLineNotice;
@@ -70,12 +70,17 @@ impl Source for Pickups {
         Some(writer.pickup(id.0, pickup))
     }
 
-    fn record(view: &View, notice: LatestNotice, delivered: bool, audience: Audience) -> Operation {
+    fn record(
+        view: &View,
+        notice: LatestNotice,
+        attempt: Attempt,
+        audience: Audience,
+    ) -> Operation {
         let is_recorded = view.level().supports(Feature::LinkRevocation);
         Operation::RecordLineNotice(RecordLineNotice {
             line: LineId(notice.id),
             number: notice.number,
-            delivered,
+            delivered: attempt.is_sent(),
             audience: AddedField(is_recorded.then_some(audience)),
         })
     }

@@ -1,11 +1,11 @@
 //! Tells patients that a study's result was released to them, corrected or retracted, and lists
 //! those whom staff must telephone instead.
 
-use super::notices::{LatestNotice, Source};
+use super::notices::{Attempt, LatestNotice, Source};
 use super::recipient::Recipient;
 use crate::limits::{RESULT_CALL_SECONDS, RESULT_NOTICE_SECONDS};
 use crate::state::GatewayState;
-use ledger::model::{Attachment, AttachmentId, Audience, Moment, Notice, ResultNotice};
+use ledger::model::{Attachment, AttachmentId, Audience, Moment, Notice, Receipts, ResultNotice};
 use ledger::operations::{RecordResultCall, RecordResultNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
@@ -60,11 +60,12 @@ impl Source for Results {
         Some(writer.result(news, &messenger.page_link("citizen/documents", writer.language)))
     }
 
-    fn record(_: &View, notice: LatestNotice, delivered: bool, audience: Audience) -> Operation {
+    fn record(_: &View, notice: LatestNotice, attempt: Attempt, audience: Audience) -> Operation {
         Operation::RecordResultNotice(RecordResultNotice {
             attachment: AttachmentId(notice.id),
             withdrawn: notice.number == WITHDRAWAL,
-            delivered,
+            delivered: attempt.is_sent(),
+            awaits_receipt: attempt == Attempt::Accepted,
             audience,
         })
     }
@@ -110,6 +111,11 @@ pub(super) fn delivery_status(
         (DeliveryStatus::NoContact, true)
     } else if notice.status == Notice::Pending {
         (DeliveryStatus::Pending, age >= PHONE_FALLBACK_SECONDS)
+    } else if notice.awaits_receipt {
+        let messenger = gateway.settings.messenger.borrow();
+        let providers = messenger.as_ref().map(|it| &it.providers);
+        let is_overdue = providers.is_none_or(|it| it.is_receipt_overdue(Receipts::default(), age));
+        (DeliveryStatus::Accepted, is_overdue)
     } else {
         (DeliveryStatus::Failed, true)
     };

@@ -2,6 +2,7 @@
 
 use super::clinic::{CLINIC, Clinic, FAILING_PHONE, NEW_PHONE, PHONE, messenger};
 use super::clinic_with_patient;
+use super::results::{complete_study, upload};
 use crate::world::clock;
 use axum::http::{HeaderMap, StatusCode};
 use ledger::model::{CommitmentId, Ending, Status};
@@ -73,13 +74,18 @@ fn reply_path(from: &str, text: &str) -> String {
 }
 
 async fn wait_for_list(clinic: &Clinic, unreached_only: bool, expected: &[DeliveryStatus]) {
+    let request = v1::ListDeliveriesRequest { unreached_only, ..Default::default() };
+    wait_for_statuses(clinic, request, expected).await;
+}
+
+async fn wait_for_statuses(
+    clinic: &Clinic,
+    filter: v1::ListDeliveriesRequest,
+    expected: &[DeliveryStatus],
+) {
     let mut actual = Vec::new();
     for _ in 0..600 {
-        let request = v1::ListDeliveriesRequest {
-            parent: CLINIC.into(),
-            unreached_only,
-            ..Default::default()
-        };
+        let request = v1::ListDeliveriesRequest { parent: CLINIC.into(), ..filter.clone() };
         let page = clinic.messages().await.list_deliveries(request).await.expect("list");
         actual = page.get_ref().deliveries.iter().map(v1::Delivery::status).collect();
         if actual == expected {
@@ -105,6 +111,31 @@ async fn overdue_receipt_lists_the_patient_until_it_arrives() {
     get(&clinic, &receipt, 200).await;
     wait_for_list(&clinic, false, &[DeliveryStatus::Delivered]).await;
     wait_for_list(&clinic, true, &[]).await;
+}
+
+#[tokio::test]
+async fn overdue_receipt_of_a_result_lists_the_patient() {
+    let (clinic, patient) = clinic_with_patient().await;
+    complete_study(&clinic, patient).await;
+    clinic.wait_until_all_sent().await;
+    let mut kannel = MockKannel::start(&clinic, false, 1).await;
+    let filter =
+        v1::ListDeliveriesRequest { unreached_only: true, results: true, ..Default::default() };
+
+    clinic.apply(upload(1, true)).await;
+    let receipt = kannel.receive("A result is ready").await.replace("%d", "1");
+    wait_for_statuses(&clinic, filter.clone(), &[DeliveryStatus::Accepted]).await;
+
+    get(&clinic, &receipt, 200).await;
+    wait_for_statuses(&clinic, filter, &[]).await;
+}
+
+#[tokio::test]
+async fn long_visit_needs_one_call() {
+    let (clinic, patient) = clinic_with_patient().await;
+    let _kannel = MockKannel::start(&clinic, false, 1).await;
+    clinic.book(patient, &[1, 2]).await;
+    wait_for_list(&clinic, true, &[DeliveryStatus::Accepted]).await;
 }
 
 #[tokio::test]

@@ -21,7 +21,7 @@ use wire::v1::details_service_client::DetailsServiceClient;
 use wire::v1::{self, DeliveryStatus, MessageKind};
 
 /// Adds a laboratory to the clinic, and completes a study there.
-async fn complete_study(clinic: &Clinic, person: PersonId) {
+pub(super) async fn complete_study(clinic: &Clinic, person: PersonId) {
     let laboratory = vec![PutService::new("lab", ServiceKind::Outpatient(Specialty(49)))];
     let mut record = hospital("OCIMB000010", 1);
     record
@@ -48,7 +48,7 @@ async fn complete_study(clinic: &Clinic, person: PersonId) {
     clinic.apply(Operation::Fulfil(Fulfil { commitment })).await;
 }
 
-fn upload(version: u8, release: bool) -> Operation {
+pub(super) fn upload(version: u8, release: bool) -> Operation {
     let parent = AttachmentParent::ToRequest { request: DocumentRequestId(1) };
     let target = AttachmentTarget { parent, custodian: FACILITY, release };
     let file = StoredFile {
@@ -151,9 +151,9 @@ async fn each_undelivered_result_message_needs_its_own_call() {
 #[tokio::test]
 async fn only_the_listing_facility_gets_the_phone_of_a_results_patient() {
     let (clinic, patient) = clinic_with_patient().await;
-    clinic.add_facility("OCIMB000022").await;
     clinic.set_phone(patient, FAILING_PHONE).await;
     complete_study(&clinic, patient).await;
+    clinic.add_facility("OCIMB000022").await;
     clinic.apply(upload(1, true)).await;
     let mut details = DetailsServiceClient::new(clinic.world.channel(0).await);
 

@@ -88,6 +88,8 @@ pub struct ResultNotice {
     pub status: Notice,
     /// Its recipient, once it has been sent.
     pub audience: Option<Audience>,
+    /// Whether the provider that accepted it has yet to report that it reached the phone.
+    pub awaits_receipt: bool,
     /// When staff told the patient by telephone instead.
     pub called: Option<Moment>,
 }

@@ -13,6 +13,8 @@ pub struct RecordResultNotice {
     pub withdrawn: bool,
     /// Whether a channel accepted the message.
     pub delivered: bool,
+    /// Whether that channel has yet to report that it reached the phone.
+    pub awaits_receipt: bool,
     /// The recipient.
     pub audience: Audience,
 }
@@ -27,6 +29,7 @@ impl RecordResultNotice {
             && attachment.file.is_none() == self.withdrawn
         {
             notice.status = if self.delivered { Notice::Delivered } else { Notice::Failed };
+            notice.awaits_receipt = self.awaits_receipt;
             notice.audience = Some(self.audience);
             context.state.care_mut().attachments.put(self.attachment, Some(attachment));
         }

@@ -24,7 +24,8 @@ impl Row for Attachment {
 
     fn facilities(&self) -> impl Iterator<Item = FacilityId> {
         // The custodian telephones a patient whom no message has reached.
-        let undelivered = self.notice.0.filter(|notice| notice.status != Notice::Delivered);
+        let undelivered =
+            self.notice.0.filter(|it| it.status != Notice::Delivered || it.awaits_receipt);
         undelivered.map(|_| self.custodian).into_iter()
     }
 
@@ -125,6 +126,7 @@ impl ApplyContext<'_> {
             queued: self.moment,
             status: Notice::Pending,
             audience: None,
+            awaits_receipt: false,
             called: None,
         };
         AddedField(self.state.level.supports(Feature::ResultMessages).then_some(notice))
