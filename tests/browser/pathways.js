@@ -107,7 +107,8 @@ export const pathwayTasks = {
     await desk.page.fill("[name=reason]", "infarto y EVC");
     await desk.submit();
     await desk.expectText("El nuevo motivo sugiere Código Cerebro");
-    await desk.activate("No, dejar la solicitud");
+    await desk.activate("Sí, activar Código Cerebro");
+    assert.equal((await getReferral(demo, desk.id())).need.pathway, "PATHWAY_STROKE");
     await closeReferral(desk);
     await desk.open("/web/desk/");
     await justifyAll(desk);

@@ -231,7 +231,7 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::PutSummary(_)
         | Operation::RecordDisclosures(_)
         | Operation::RedirectReferral(_)
-        | Operation::SetOnset(_)
+        | Operation::SetPathway(_)
         | Operation::TriageReferral(_)
         | Operation::MakeOffers(_)
         | Operation::ReviewBooking(_)

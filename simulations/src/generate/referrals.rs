@@ -10,15 +10,15 @@ use ledger::limits::{
 };
 use ledger::model::{
     Acceptance, AddedField, AgeGroup, Author, BedCount, Decision, DeclineReason, FacilityId,
-    Feature, Intake, Level, Moment, Need, NeedKind, Place, Position, RankedCandidate, Referral,
-    ReferralId, ReturnReason, Revision, Role, ServiceId, ServiceKind, Sex, Stage, Suggestion,
-    Triage,
+    Feature, Intake, Level, Moment, Need, NeedKind, Pathway, Place, Position, RankedCandidate,
+    Referral, ReferralId, ReturnReason, Revision, Role, ServiceId, ServiceKind, Sex, Stage,
+    Suggestion, Triage,
 };
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerOffer, Arrive, CloseReferral, CountBeds, Discharge,
     EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers, OfferMode, OfferReply,
     Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake,
-    SetOnset, TriageReferral,
+    SetPathway, TriageReferral,
 };
 use ledger::{Command, Operation};
 use std::sync::Arc;
@@ -127,16 +127,19 @@ impl CommandDraft<'_> {
         })
     }
 
-    fn set_onset(&mut self) -> Operation {
-        let referral = self.pick_referral(|referral| referral.need.pathway.0.is_some());
+    fn set_pathway(&mut self) -> Operation {
+        let referral = self.pick_referral(Referral::awaits_bed);
         let ago = self.rng.one_of([60, 3_000, 20_000]);
         let onset = Moment::from_seconds(self.now.seconds().saturating_sub(ago));
-        Operation::SetOnset(SetOnset { referral, onset })
+        let pathway =
+            self.rng.once_in(2).then(|| self.rng.one_of([Pathway::HeartAttack, Pathway::Stroke]));
+        let onset = (!self.rng.once_in(4)).then_some(onset);
+        Operation::SetPathway(SetPathway { referral, pathway, onset })
     }
 
     pub fn triage_referral(&mut self) -> Operation {
-        if self.model.level.0 >= 11 && self.rng.once_in(4) {
-            return self.set_onset();
+        if self.model.level.0 >= 11 && self.rng.once_in(2) {
+            return self.set_pathway();
         }
 
         let early = |r: &Referral| matches!(r.stage, Stage::Requested | Stage::Searching);

@@ -291,7 +291,7 @@ impl Model {
             RequestReferral request_referral, TriageReferral triage_referral,
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
             CloseReferral close_referral_operation, ReturnReferral return_referral,
-            RedirectReferral redirect_referral, SetOnset set_onset,
+            RedirectReferral redirect_referral, SetPathway set_pathway,
             AcknowledgeReferral acknowledge_referral, AddReferralNote add_referral_note,
             AddIncidentPatients add_incident_patients, IdentifyPatient identify_patient,
             UndoIdentification undo_identification, UndoReferralDeath undo_referral_death,
@@ -385,7 +385,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
-        Operation::SetOnset(_) => 11,
+        Operation::SetPathway(_) => 11,
         Operation::Arrive(it) if it.time.0.is_some() => 11,
         Operation::PutPolicy(it)
             if it.policy.pathways.0.as_deref().is_some_and(has_onset_limit) =>

@@ -263,7 +263,7 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (PUBLIC, &["SuggestTriage"]),
         (PATIENT_ACTIONS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
         (STAFF_ACTIONS, &["TriageReferral", "RedirectReferral", "ReturnReferral"]),
-        (STAFF_ACTIONS, &["AcknowledgeReferral", "SetReferralOnset", "UndoReferralDeath"]),
+        (STAFF_ACTIONS, &["AcknowledgeReferral", "SetReferralPathway", "UndoReferralDeath"]),
         (FACILITY_REPORTS, &["AnswerOffer", "SetIntake"]),
         (READ_RECORDS, &["GetReferral", "ListReferrals"]),
         (READ_HISTORY, &["ListReferralHistory"]),

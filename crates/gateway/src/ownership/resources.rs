@@ -70,7 +70,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
-        referral referral: TriageReferral AdvanceReferral RedirectReferral ReturnReferral SetOnset;
+        referral referral: TriageReferral AdvanceReferral RedirectReferral ReturnReferral;
+        referral referral: SetPathway;
         consent consent: RevokeConsent CountersignConsent;
         consent_request request: AnswerConsentRequest;
         pending_justification justification: Justify;

@@ -110,8 +110,9 @@ async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
     let mut stroke = heart_attack();
     stroke.need.as_mut().expect("the need").set_pathway(v1::Pathway::Stroke);
     let stroke = client.create_referral(stroke).await.expect("refer").into_inner();
-    let plain = client.create_referral(create()).await.expect("refer").into_inner();
-    let correction = |name: &str, onset_time| v1::SetReferralOnsetRequest {
+    let plain = v1::CreateReferralRequest { person: Default::default(), ..create() };
+    let plain = client.create_referral(plain).await.expect("refer").into_inner();
+    let correction = |name: &str, onset_time| v1::SetReferralPathwayRequest {
         name: name.to_owned(),
         onset_time,
         author: create().author,
@@ -123,14 +124,36 @@ async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
     for (name, onset) in
         [(&plain.name, onset), (&stroke.name, None), (&stroke.name, Some(from_now(3_600)))]
     {
-        assert_eq!(field(client.set_referral_onset(correction(name, onset)).await), "onset_time");
+        assert_eq!(field(client.set_referral_pathway(correction(name, onset)).await), "onset_time");
     }
 
-    let corrected = client.set_referral_onset(correction(&stroke.name, onset)).await;
+    let corrected = client.set_referral_pathway(correction(&stroke.name, onset)).await;
     let corrected = corrected.expect("correct the onset").into_inner();
     assert_eq!(corrected.commitment, stroke.commitment);
     assert_eq!(corrected.treatment.expect("a treatment").limit_seconds, 270 * 60);
     assert_eq!(get(&mut client, &stroke.name).await.need.expect("the need").onset_time, onset);
+}
+
+#[tokio::test]
+async fn corrected_pathway_alerts_a_bed_that_cannot_treat_it() {
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
+    put_table(&world, example_pathways()).await.expect("put the policy");
+    let booked = client.create_referral(heart_attack()).await.expect("refer").into_inner();
+
+    let request = v1::SetReferralPathwayRequest {
+        name: booked.name.clone(),
+        pathway: v1::Pathway::Stroke.into(),
+        author: create().author,
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let corrected = client.set_referral_pathway(request).await.expect("correct it").into_inner();
+
+    assert_eq!(corrected.commitment, booked.commitment);
+    assert_eq!(corrected.alert(), v1::BedAlert::LacksCapability);
+    let need = get(&mut client, &booked.name).await.need.expect("the need");
+    assert_eq!(need.pathway(), v1::Pathway::Stroke);
 }
 
 #[tokio::test]

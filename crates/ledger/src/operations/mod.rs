@@ -118,7 +118,7 @@ pub use referrals::offering::{InitialOffering, OfferMode, Offering};
 pub use referrals::redirect_referral::RedirectReferral;
 pub use referrals::request_referral::RequestReferral;
 pub use referrals::return_referral::{Return, ReturnReferral};
-pub use referrals::set_onset::SetOnset;
+pub use referrals::set_pathway::SetPathway;
 pub use referrals::triage_referral::TriageReferral;
 pub use referrals::undo_identification::UndoIdentification;
 pub use referrals::undo_referral_death::UndoReferralDeath;

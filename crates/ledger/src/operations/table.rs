@@ -196,8 +196,8 @@ macro_rules! each_operation {
     106 ReturnReferral: STAFF, Base;
     /// Book a ward that staff chose for a referral, in place of its current one.
     400 RedirectReferral: STAFF, DestinationAlerts;
-    /// Correct the time from which a referral's pathway limit runs.
-    401 SetOnset: STAFF, PathwayOnset;
+    /// Correct a referral's pathway, or the time from which its limit runs.
+    401 SetPathway: STAFF, PathwayOnset;
     /// Record that a ward knows of an emergency patient.
     430 AcknowledgeReferral: STAFF, WardAcknowledgements;
     /// Add a clinical note to a referral.

@@ -31,7 +31,7 @@ impl Ledger {
             Operation::AnswerOffer(answer) => referred(answer.referral),
             Operation::AdvanceReferral(advance) => referred(advance.referral),
             Operation::RedirectReferral(redirect) => referred(redirect.referral),
-            Operation::SetOnset(onset) => referred(onset.referral),
+            Operation::SetPathway(set) => referred(set.referral),
             _ => false,
         }
     }

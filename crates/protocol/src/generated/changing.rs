@@ -115,7 +115,7 @@ changing! {
     AcknowledgeReferralRequest,
     AnswerOfferRequest,
     AdvanceReferralRequest,
-    SetReferralOnsetRequest,
+    SetReferralPathwayRequest,
     RedirectReferralRequest,
     CloseReferralRequest,
     UndoReferralDeathRequest,

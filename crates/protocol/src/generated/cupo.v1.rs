@@ -28121,6 +28121,8 @@ pub struct GetLinkedTimesResponse {
     pub next_date: ::prost::alloc::string::String,
     #[prost(uint64, tag = "3")]
     pub revision: u64,
+    #[prost(message, repeated, tag = "4")]
+    pub other_start_times: ::prost::alloc::vec::Vec<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct MoveLinkedBookingRequest {
@@ -31140,11 +31142,13 @@ pub struct AdvanceReferralRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct SetReferralOnsetRequest {
+pub struct SetReferralPathwayRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "2")]
     pub onset_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "Pathway", tag = "3")]
+    pub pathway: i32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -31641,9 +31645,9 @@ pub mod referral_service_client {
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "RedirectReferral"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn set_referral_onset(
+        pub async fn set_referral_pathway(
             &mut self,
-            request: impl tonic::IntoRequest<super::SetReferralOnsetRequest>,
+            request: impl tonic::IntoRequest<super::SetReferralPathwayRequest>,
         ) -> std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
@@ -31658,11 +31662,13 @@ pub mod referral_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.ReferralService/SetReferralOnset",
+                "/cupo.v1.ReferralService/SetReferralPathway",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.ReferralService", "SetReferralOnset"));
+                .insert(
+                    GrpcMethod::new("cupo.v1.ReferralService", "SetReferralPathway"),
+                );
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn close_referral(
@@ -31932,9 +31938,9 @@ pub mod referral_service_server {
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
         >> + Send;
-        fn set_referral_onset(
+        fn set_referral_pathway(
             &self,
-            request: tonic::Request<super::SetReferralOnsetRequest>,
+            request: tonic::Request<super::SetReferralPathwayRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
@@ -32527,13 +32533,13 @@ pub mod referral_service_server {
                     };
                     Box::pin(fut)
                 }
-                "/cupo.v1.ReferralService/SetReferralOnset" => {
+                "/cupo.v1.ReferralService/SetReferralPathway" => {
                     #[allow(non_camel_case_types)]
-                    struct SetReferralOnsetSvc<T: ReferralService>(pub Arc<T>);
+                    struct SetReferralPathwaySvc<T: ReferralService>(pub Arc<T>);
                     impl<
                         T: ReferralService,
-                    > tonic::server::UnaryService<super::SetReferralOnsetRequest>
-                    for SetReferralOnsetSvc<T> {
+                    > tonic::server::UnaryService<super::SetReferralPathwayRequest>
+                    for SetReferralPathwaySvc<T> {
                         type Response = super::ReferralChangeResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
@@ -32541,11 +32547,14 @@ pub mod referral_service_server {
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::SetReferralOnsetRequest>,
+                            request: tonic::Request<super::SetReferralPathwayRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
-                                <T as ReferralService>::set_referral_onset(&inner, request)
+                                <T as ReferralService>::set_referral_pathway(
+                                        &inner,
+                                        request,
+                                    )
                                     .await
                             };
                             Box::pin(fut)
@@ -32557,7 +32566,7 @@ pub mod referral_service_server {
                     let max_encoding_message_size = self.max_encoding_message_size;
                     let inner = self.inner.clone();
                     let fut = async move {
-                        let method = SetReferralOnsetSvc(inner);
+                        let method = SetReferralPathwaySvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

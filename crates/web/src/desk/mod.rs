@@ -82,6 +82,7 @@ routes! {
     POST "phone" => details::confirm_phone;
     POST "code" => codes::send;
     POST "summary" => summary::save;
+    POST "pathway" => summary::set_pathway;
     GET "live" => stream;
 }
 

@@ -70,7 +70,7 @@ async fn correct_referral(
     let onset_time = wire::time::timestamp(onset);
     let saved = rpc_write!(
         context,
-        Referrals.set_referral_onset(SetReferralOnsetRequest { name, onset_time })
+        Referrals.set_referral_pathway(SetReferralPathwayRequest { name, onset_time })
     );
     match saved.as_ref().map_err(PageError::reason) {
         // The transfer is over, so the time is for the next search.

@@ -111,8 +111,20 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
-/// Asks about each pathway that a corrected reason newly suggests. A yes opens the patient's search
-/// with that pathway, because the booked hospital may not provide its treatment.
+/// Sets the pathway of the referral `id`. Its page then shows whether the hospital can treat it.
+pub async fn set_pathway(context: &RequestContext<'_>) -> PageResult {
+    let id: u64 = context.required_field("id")?;
+    let name = format!("referrals/{id}");
+    let pathway = context.required_field("pathway")?;
+
+    let changed = rpc_write!(
+        context,
+        Referrals.set_referral_pathway(SetReferralPathwayRequest { name, pathway })
+    )?;
+    layout::redirect(&with("id", id).with("at", changed.revision).to_url("referral"))
+}
+
+/// Asks about each pathway that a corrected reason newly suggests.
 async fn pathway_question(
     context: &RequestContext<'_>,
     item: &str,
@@ -138,7 +150,7 @@ async fn pathway_question(
         @for pathway in &suggested {
             @let name = context.cell_text(tables::pathways::pathway((*pathway).into()));
             (forms::alert(&t!(context, "pathway-suggested-by-correction", name)))
-            (bed.search_button(context, *pathway, &t!(context, "pathway-accept", name)))
+            (bed.accept_button(context, *pathway, &t!(context, "pathway-accept", name)))
         }
         p { a.button href=(back) { (t!(context, "pathway-keep-request")) } }
     };
@@ -176,19 +188,19 @@ impl AwaitedBed {
         Ok(is_awaited.then_some(Self { person: item.person, need, referral: Some(id) }))
     }
 
-    fn search_button(
+    /// Renders the yes. A bed without a referral has no pathway, so it opens the patient's search.
+    fn accept_button(
         &self,
         context: &RequestContext<'_>,
         pathway: v1::Pathway,
         label: &str,
     ) -> Markup {
+        if let Some(id) = self.referral {
+            return forms::button("pathway", with("id", id).with("pathway", pathway as i32), label);
+        }
+
         let mut need = self.need.clone();
         pathways::toggle(&mut need, pathway);
-
-        let mut fields = with("need", need.to_text(context.language));
-        if let Some(id) = self.referral {
-            fields = fields.with("referral", id);
-        }
-        patient::open_case_button(&self.person, fields, label)
+        patient::open_case_button(&self.person, with("need", need.to_text(context.language)), label)
     }
 }

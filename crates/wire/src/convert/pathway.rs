@@ -22,7 +22,15 @@ pub(crate) fn parse_chosen(need: &v1::Need) -> Result<AddedField<Pathway>, Field
     if !matches!(need.kind, Some(v1::need::Kind::Bed(_))) {
         return Err(FieldError::inconsistent("pathway", t!("pathway-beds-only")));
     }
-    Ok(AddedField(Some(parse_enum("pathway", need.pathway, Pathway::from_number)?)))
+    parse_optional(need.pathway).map(AddedField)
+}
+
+/// Parses the field `pathway`, which may be unspecified.
+///
+/// # Errors
+/// Fails if the number is unknown.
+pub fn parse_optional(number: i32) -> Result<Option<Pathway>, FieldError> {
+    (number != 0).then(|| parse_enum("pathway", number, Pathway::from_number)).transpose()
 }
 
 pub(crate) fn parse_onset(need: &v1::Need, now: Moment) -> Result<AddedField<Moment>, FieldError> {

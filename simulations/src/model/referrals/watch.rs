@@ -4,10 +4,11 @@ use super::STAFF_ROLES;
 use crate::model::Model;
 use ledger::limits::ADMISSION_TIMEOUT_SECONDS;
 use ledger::model::{
-    BedAlert, Capability, CapabilitySet, DestinationWatch, FacilityCapabilities, Moment, Place,
-    Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget, TreatmentTier,
+    BedAlert, Capability, CapabilitySet, DestinationWatch, FacilityCapabilities, Moment, NeedKind,
+    Place, Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget,
+    TreatmentTier,
 };
-use ledger::operations::SetOnset;
+use ledger::operations::SetPathway;
 use ledger::{Done, Limit, Rejection};
 use std::sync::Arc;
 
@@ -112,25 +113,39 @@ impl Model {
         self.update_escalation(id);
     }
 
-    pub(crate) fn set_onset(&mut self, operation: &SetOnset) -> Result<Done, Rejection> {
+    pub(crate) fn set_pathway(&mut self, operation: &SetPathway) -> Result<Done, Rejection> {
         let id = operation.referral;
         self.require_role(&STAFF_ROLES)?;
         let mut referral = self.require_open_referral(id)?;
         self.check_referral_access(&referral)?;
-        if referral.need.pathway.0.is_none() {
+        if referral.need.pathway.0.is_none() && operation.pathway.is_none() {
             return Err(Rejection::OutOfBounds { bound: Limit::Need });
         }
-        if !referral.awaits_bed() {
+        if !referral.awaits_bed() || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
             return Err(Rejection::WrongStage { stage: referral.stage });
         }
 
-        referral.need.onset.0 = Some(operation.onset);
+        let is_new = operation.pathway.is_some_and(|it| Some(it) != referral.need.pathway.0);
+        if is_new {
+            referral.need.pathway.0 = operation.pathway;
+        }
+        if is_new || operation.onset.is_some() {
+            referral.need.onset.0 = operation.onset;
+        }
         referral.round += 1;
-        if let Some(current) = self.primary_treatment(&referral.need)
-            && let Some(decision) = &mut referral.decision
-            && let Some(recorded) = &mut Arc::make_mut(decision).treatment.0
-        {
-            recorded.limit_seconds = current.limit_seconds;
+
+        let current = self.primary_treatment(&referral.need);
+        if let Some(decision) = &mut referral.decision {
+            let recorded = &mut Arc::make_mut(decision).treatment.0;
+            if is_new {
+                *recorded = current;
+            } else if let Some((recorded, current)) = recorded.as_mut().zip(current) {
+                recorded.limit_seconds = current.limit_seconds;
+            }
+        }
+        let declared = referral.need.for_treatment(referral.treatment()).required();
+        if let Some(watch) = referral.watch.0.as_mut().filter(|_| is_new) {
+            *watch = DestinationWatch { declared, was_in_time: current.is_some(), ..*watch };
         }
         self.change_referral(id, |stored| *stored = referral);
         self.extend_watch(id);

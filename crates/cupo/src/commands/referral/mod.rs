@@ -2,7 +2,7 @@
 
 mod acknowledge;
 mod notes;
-mod onset;
+mod pathway;
 mod redirect;
 pub(crate) mod sheet;
 
@@ -98,8 +98,8 @@ pub enum ReferralCommand {
     },
     #[command(about = localize(t!("help-referral-redirect")))]
     Redirect(redirect::RedirectArgs),
-    #[command(about = localize(t!("help-referral-set-onset")))]
-    SetOnset(onset::SetOnsetArgs),
+    #[command(about = localize(t!("help-referral-set-pathway")))]
+    SetPathway(pathway::SetPathwayArgs),
     #[command(about = localize(t!("help-referral-close")))]
     Close {
         #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
@@ -294,7 +294,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
         }
         ReferralCommand::Acknowledge(args) => acknowledge::send(context, args, request_id).await?,
         ReferralCommand::Redirect(args) => redirect::send(context, args, request_id).await?,
-        ReferralCommand::SetOnset(args) => onset::send(context, args, request_id).await?,
+        ReferralCommand::SetPathway(args) => pathway::send(context, args, request_id).await?,
         ReferralCommand::Close { id, reason, death } => {
             let name = referral_name(*id);
             let reason = *reason;

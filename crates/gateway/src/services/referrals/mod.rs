@@ -5,8 +5,8 @@ mod emergency_queue;
 mod ending;
 pub(crate) mod history;
 pub(crate) mod list;
-mod onset;
 pub(super) mod patient;
+mod set_pathway;
 
 use super::{deaths, details};
 use crate::admission::CallContext;
@@ -41,7 +41,8 @@ impl ReferralService for ReferralHandler {
         list_offers(ListOffersRequest) -> ListOffersResponse = list::list_offers;
         list_returns(ListReturnsRequest) -> ListReturnsResponse = list::due_counter_referrals;
         redirect_referral(&RedirectReferralRequest) -> ReferralChangeResponse = redirect;
-        set_referral_onset(&SetReferralOnsetRequest) -> ReferralChangeResponse = onset::set;
+        set_referral_pathway(&SetReferralPathwayRequest) -> ReferralChangeResponse =
+            set_pathway::apply;
         close_referral(&CloseReferralRequest) -> ReferralChangeResponse = ending::close;
         return_referral(&ReturnReferralRequest) -> ReferralChangeResponse = ending::refer_back;
         undo_referral_death(&UndoReferralDeathRequest) -> UndoResponse = deaths::undo;

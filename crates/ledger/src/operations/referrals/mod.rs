@@ -14,7 +14,7 @@ pub(crate) mod referral_holds;
 pub(crate) mod request_referral;
 mod rerank;
 pub(crate) mod return_referral;
-pub(crate) mod set_onset;
+pub(crate) mod set_pathway;
 pub(crate) mod triage_referral;
 pub(crate) mod undo_identification;
 pub(crate) mod undo_referral_death;

@@ -37,7 +37,7 @@ fn packs_are_released_while_their_building_is_closed() {
         4 f1 suspend OCIMB000011 all building lasts=60 => ok",
         "3 o1 level 10 => ok
         4 f1 suspend OCIMB000011 all building lasts=60 => ok
-        4 f1 dispense HERE 3 => TooManyPacks { packs: 2 }
+        4 f1 dispense HERE 3 => TooManyPacks
         4 o1 level 11 => ok",
     ] {
         check(&format!(

@@ -193,8 +193,8 @@ fn arrival_can_be_recorded_with_a_time_since_the_booking() {
     let mut script = check(
         "0 o1 level 11 => ok
         1000 d1 book OCIMB000011/icu => granted 0 at 0
-        2000 f1 arrive 0 at=600 => OutOfBounds
-        2000 f1 arrive 0 at=2400 => OutOfBounds",
+        2000 f1 arrive 0 at=600 => OutOfBounds ArrivalSeconds
+        2000 f1 arrive 0 at=2400 => OutOfBounds ArrivalSeconds",
     );
     script.lines("2000 f1 arrive 0 at=1500 => ok");
 

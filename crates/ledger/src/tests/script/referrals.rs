@@ -70,7 +70,11 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
                 _ => Progress::Admitted,
             },
         }),
-        "onset" => Operation::SetOnset(SetOnset { referral: id(), onset: moment(words[2]) }),
+        "onset" => Operation::SetPathway(SetPathway {
+            referral: id(),
+            pathway: None,
+            onset: Some(moment(words[2])),
+        }),
         "note" => note(script, words),
         "incident" => incident(script, words, options),
         "identify" => Operation::IdentifyPatient(IdentifyPatient {

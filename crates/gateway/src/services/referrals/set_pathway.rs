@@ -1,4 +1,4 @@
-//! Corrects the time from which a pathway's limit runs.
+//! Corrects a referral's pathway, or the time from which its limit runs.
 
 use super::{alerts, state_response, treatment_plan};
 use crate::admission::CallContext;
@@ -6,7 +6,7 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use i18n::t;
 use ledger::model::{Referral, Revision};
-use ledger::operations::SetOnset;
+use ledger::operations::SetPathway;
 use ledger::{Operation, View};
 use wire::convert::pathway;
 use wire::v1::{self, ErrorReason};
@@ -14,18 +14,23 @@ use wire::{FieldError, Problem, names, time};
 
 const FIELD: &str = "onset_time";
 
-pub(super) async fn set(
+pub(super) async fn apply(
     gateway: &GatewayState,
     call: &CallContext,
-    input: &v1::SetReferralOnsetRequest,
+    input: &v1::SetReferralPathwayRequest,
 ) -> Result<v1::ReferralChangeResponse, ApiError> {
     let referral = names::referral("name", &input.name)?;
-    let onset = input.onset_time.ok_or_else(|| FieldError::new(FIELD, Problem::Missing))?;
-    let onset = time::moment(FIELD, &onset)?;
-    pathway::check_onset(onset, gateway.clock.now())
-        .map_err(|texts| FieldError::inconsistent(FIELD, texts))?;
+    let pathway = pathway::parse_optional(input.pathway)?;
+    let onset = input.onset_time.map(|onset| time::moment(FIELD, &onset)).transpose()?;
+    if let Some(onset) = onset {
+        pathway::check_onset(onset, gateway.clock.now())
+            .map_err(|texts| FieldError::inconsistent(FIELD, texts))?;
+    } else if pathway.is_none() {
+        return Err(FieldError::new(FIELD, Problem::Missing).into());
+    }
 
-    let operation = |_: &View, _: &_| Ok(Operation::SetOnset(SetOnset { referral, onset }));
+    let operation =
+        |_: &View, _: &_| Ok(Operation::SetPathway(SetPathway { referral, pathway, onset }));
     let mut response = match gateway.change(call, input, operation).await {
         Err(error) if error.reason() == ErrorReason::OutOfBounds => {
             return Err(FieldError::inconsistent(FIELD, t!("pathway-onset-needs-pathway")).into());

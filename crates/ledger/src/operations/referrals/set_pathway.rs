@@ -1,26 +1,30 @@
-//! Correct the time from which a referral's pathway limit runs.
+//! Correct a referral's pathway, or the time from which its limit runs.
 
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
-use crate::model::{AddedField, Moment, Need, Referral, ReferralId, Treatment};
+use crate::model::{AddedField, Moment, Need, NeedKind, Pathway, Referral, ReferralId, Treatment};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
 
-/// Sets a referral's onset. It keeps its bed, which gets an alert if it is no longer in time.
+/// Sets a referral's pathway or onset. It keeps its bed, which gets an alert if the hospital is
+/// not known to provide the new treatment, or is no longer in time.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
-pub struct SetOnset {
+pub struct SetPathway {
     /// The referral.
     pub referral: ReferralId,
-    /// The first symptom or the diagnosis.
-    pub onset: Moment,
+    /// The pathway; `None` keeps the current one.
+    pub pathway: Option<Pathway>,
+    /// The first symptom or the diagnosis; `None` keeps the current one, if the pathway is kept.
+    pub onset: Option<Moment>,
 }
 
-impl SetOnset {
+impl SetPathway {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownReferral`],
     /// [`Rejection::Forgotten`], [`Rejection::ReferralClosed`], [`Rejection::NotYours`],
-    /// [`Rejection::OutOfBounds`] without a pathway, [`Rejection::WrongStage`] after the arrival.
+    /// [`Rejection::OutOfBounds`] without a pathway, [`Rejection::WrongStage`] unless it awaits a
+    /// bed.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let id = self.referral;
         let author = context.author.ok_or(Rejection::RoleMissing)?;
@@ -28,20 +32,27 @@ impl SetOnset {
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }
-        if referral.need.pathway.0.is_none() {
+        let pathway = AddedField(self.pathway.or(referral.need.pathway.0));
+        if pathway.0.is_none() {
             return Err(Rejection::OutOfBounds { bound: Limit::Need });
         }
-        if !referral.awaits_bed() {
+        if !referral.awaits_bed() || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
             return Err(Rejection::WrongStage { stage: referral.stage });
         }
 
         let origin = referral.origin;
-        let need = Need { onset: AddedField(Some(self.onset)), ..referral.need };
+        let is_new = pathway != referral.need.pathway;
+        let need = Need { pathway, onset: AddedField(self.onset), ..referral.need };
+        let need = need.with_onset_of(&referral.need);
         let primary = context.state.primary_treatment(&need);
         context.state.update_referral(id, |referral| {
             referral.need = need;
             referral.round += 1;
-            referral.use_limit_of(primary);
+            if is_new {
+                referral.expect_treatment(primary);
+            } else {
+                referral.use_limit_of(primary);
+            }
         });
         context.emit_referral_event(id, None, ReferralEvent::Requested { origin, need });
         context.on_need_changed(id);
@@ -50,6 +61,19 @@ impl SetOnset {
 }
 
 impl Referral {
+    /// Makes the destination answer for another pathway's preferred treatment.
+    fn expect_treatment(&mut self, primary: Option<Treatment>) {
+        if let Some(decision) = &mut self.decision {
+            Arc::make_mut(decision).treatment = AddedField(primary);
+        }
+
+        let required = self.expected_capabilities();
+        if let Some(watch) = &mut self.watch.0 {
+            watch.declared = required;
+            watch.was_in_time = primary.is_some();
+        }
+    }
+
     /// Replaces the limit that the decision recorded, since one from the first symptom is longer.
     pub(super) fn use_limit_of(&mut self, primary: Option<Treatment>) {
         if let Some(primary) = primary
