@@ -27,6 +27,7 @@ web-message-closed = The clinic closed this slot. Do not go: choose another, or 
 web-message-move = Change the day or time
 web-message-move-title = Move this appointment?
 web-message-move-to = New time: { $when }
+web-message-move-other-visit = Your appointment on { $when } was booked with this one, so it will move by the same days and hours. To change only one, call your clinic.
 web-message-move-yes = Yes, move it
 web-message-move-done = The appointment was moved. It has a new number.
 web-message-move-none = These days have no free times. You can look for another clinic in My appointments.

@@ -27,6 +27,7 @@ web-message-closed = La unidad cerró este horario. No acudas: elige otro, o lla
 web-message-move = Cambiar el día o la hora
 web-message-move-title = ¿Cambiar esta cita?
 web-message-move-to = Nuevo horario: { $when }
+web-message-move-other-visit = Tu cita del { $when } se agendó junto con esta, así que se recorrerá los mismos días y horas. Para cambiar solo una, llama a tu unidad.
 web-message-move-yes = Sí, cambiar
 web-message-move-done = Listo, la cita cambió. Tiene un folio nuevo.
 web-message-move-none = No hay horarios libres en estos días. En Mis citas puedes buscar en otra unidad.

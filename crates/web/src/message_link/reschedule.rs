@@ -24,6 +24,15 @@ pub async fn step(
     zone: &str,
 ) -> Result<(Message, Markup), PageError> {
     let url = page_url(token);
+    let token = token.to_owned();
+    let first_date = context.fields.text("date").to_owned();
+    let free =
+        rpc!(context, Messages.get_linked_times(GetLinkedTimesRequest { token, first_date }))?;
+    let others = html! { @for start in &free.other_start_times {
+        @let when = context.date_time(Some(*start), zone);
+        (forms::alert(&t!(context, "web-message-move-other-visit", when)))
+    } };
+
     if let Some(start) = chosen_time(context)
         && !context.is_post()
     {
@@ -31,16 +40,15 @@ pub async fn step(
         let fields = with("move", 1).with("start", start.seconds);
         let question = html! {
             p { strong { (t!(context, "web-message-move-to", when)) } }
+            (others)
             (forms::main_button(&url, fields, t!(context, "web-message-move-yes")))
             a.button href=(with("move", 1).to_url(&url)) { (t!(context, "web-message-go-back")) }
         };
         return Ok((t!("web-message-move-title"), question));
     }
-    let token = token.to_owned();
-    let first_date = context.fields.text("date").to_owned();
-    let free =
-        rpc!(context, Messages.get_linked_times(GetLinkedTimesRequest { token, first_date }))?;
+
     let list = html! {
+        (others)
         (times_by_day(context, &url, &free.start_times, zone))
         @if free.start_times.is_empty() {
             p { (t!(context, "web-message-move-none")) }

@@ -13,6 +13,7 @@ use ledger::model::{Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Stat
 use ledger::operations::Transfer;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
+use std::collections::BTreeSet;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 use workers::messages::visit::Visit;
@@ -84,6 +85,20 @@ impl<'a> Alternatives<'a> {
         slots
     }
 
+    /// Returns the starts of the group's other visits, which move with this one.
+    fn other_starts(&self) -> BTreeSet<Moment> {
+        let view = self.view;
+        let own = view.visit_bookings(self.commitment);
+        let booking = view.commitment(self.commitment);
+        let group = booking.into_iter().flat_map(|it| it.group_ids(self.commitment));
+        let others = group.filter(|id| {
+            !own.contains(id) && view.commitment(*id).is_some_and(|it| it.status.is_live())
+        });
+
+        let firsts = others.filter_map(|id| view.commitment(*view.visit_bookings(id).first()?));
+        firsts.map(|first| view.slot_start_of(first.place)).collect()
+    }
+
     /// Returns the move to `start`, which prefers the same practitioner.
     fn transfer_to(&self, start: Moment) -> Result<Transfer, Rejection> {
         let slots =
@@ -124,6 +139,11 @@ pub(super) async fn list(
     starts.dedup();
     Ok(v1::GetLinkedTimesResponse {
         start_times: starts.into_iter().filter_map(time::timestamp).collect(),
+        other_start_times: alternatives
+            .other_starts()
+            .into_iter()
+            .filter_map(time::timestamp)
+            .collect(),
         next_date: next.map(|start| zone.to_local(start).date.to_string()).unwrap_or_default(),
         revision: view.revision().0,
     })

@@ -6,6 +6,17 @@ use crate::world::{reason, request_id};
 use wire::v1;
 
 #[tokio::test]
+async fn link_lists_the_other_visits_that_would_move() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.book(patient, &[1, 2, 5, 6]).await;
+    let token = clinic.take_sms(PHONE, "new appointment").await.link_token().expect("a link");
+
+    let request = v1::GetLinkedTimesRequest { token, first_date: String::new() };
+    let free = clinic.messages().await.get_linked_times(request).await.expect("list the times");
+    assert_eq!(free.into_inner().other_start_times.len(), 1);
+}
+
+#[tokio::test]
 async fn link_moves_its_visit_once_and_only_to_a_free_time() {
     let (clinic, patient) = clinic_with_patient().await;
     clinic.book(patient, &[1]).await;
