@@ -12,7 +12,8 @@ use crate::referrals::search::{build_decision, current_query, search_with, to_ra
 use ledger::View;
 use ledger::limits::{DECISION_CANDIDATES_MAX, OFFER_CANDIDATES_MAX};
 use ledger::model::{
-    AddedField, Author, Moment, Place, RankedCandidate, Referral, ServiceId, Stage, TreatmentTier,
+    AddedField, Author, BedAlert, Moment, Place, RankedCandidate, Referral, ServiceId, Stage,
+    TreatmentTier,
 };
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral};
 use std::sync::Arc;
@@ -87,7 +88,8 @@ pub fn plan_redirect(
     }))
 }
 
-/// Returns the best other ward for a referral whose booked bed has an alert.
+/// Returns the best other ward for a referral whose booked bed has an alert. If the only problem
+/// is time, the other ward must treat the patient sooner.
 #[must_use]
 pub fn find_new_destination(
     index: &ServiceIndex,
@@ -95,16 +97,23 @@ pub fn find_new_destination(
     referral: &Referral,
     now: Moment,
 ) -> Option<RankedCandidate> {
-    view.bed_alert(referral.pending_booking()?)?;
+    let alert = view.bed_alert(referral.pending_booking()?)?;
     let offering = search_elsewhere(index, view, referral, now)?;
-    let current = view.destination(referral);
-    offering.decision.rows.iter().find(|row| Some(row.service) != current).copied()
+    let current = view.destination(referral)?;
+    let mut others = offering.decision.rows.iter().filter(|row| row.service != current);
+    if alert != BedAlert::PastTimeLimit {
+        return others.next().copied();
+    }
+
+    let travel = travel_seconds(index, view, &referral.need, current, now).unwrap_or(u32::MAX);
+    let booked_seconds = travel.saturating_add(recorded_wait_seconds(referral, current));
+    others.find(|row| row.travel_seconds.saturating_add(row.wait_seconds) < booked_seconds).copied()
 }
 
 /// Returns a ward of the referring facility that has a suitable free bed, unless the patient is
-/// already booked there, or has departed for a bed that still awaits them. The ward is never
-/// farther than the destination. If a pathway's patient has a bed, the ward is known to start the
-/// same or a better treatment at least as soon.
+/// already booked in a suitable ward there, or has departed for a bed that still awaits them. The
+/// ward is never farther than the destination. If a pathway's patient has a bed, the ward is known
+/// to start the same or a better treatment at least as soon.
 #[must_use]
 pub fn find_own_ward(
     index: &ServiceIndex,
@@ -112,14 +121,15 @@ pub fn find_own_ward(
     referral: &Referral,
     now: Moment,
 ) -> Option<ServiceId> {
-    let has_bed = referral.pending_booking().is_some_and(|bed| view.bed_alert(bed).is_none());
+    let alert = referral.pending_booking().and_then(|bed| view.bed_alert(bed));
+    let has_bed = referral.pending_booking().is_some() && alert.is_none();
     if !referral.awaits_bed() || has_bed && referral.stage == Stage::Departed {
         return None;
     }
     let facility = view.facility(view.surviving_facility(referral.origin?))?;
     let mut wards = facility.services.iter().map(|(_, service)| *service);
     let destination = view.destination(referral);
-    if wards.clone().any(|ward| Some(ward) == destination) {
+    if alert != Some(BedAlert::Unsuitable) && wards.clone().any(|ward| Some(ward) == destination) {
         return None;
     }
     let query = staff_query(view, referral, now)?;

@@ -4,8 +4,9 @@ use super::diversion::{drop_avoidable_caveats, suspend, upgraded_world};
 use super::oracle::exhaustive_scan;
 use super::world::{World, bed_query};
 use crate::{
-    Candidate, Query, ServiceIndex, find_overrides, find_own_ward, find_stabilising_ward, plan,
-    plan_initial_offers, plan_preferred_ward, plan_redirect, plan_referral_treatment,
+    Candidate, Query, ServiceIndex, find_new_destination, find_overrides, find_own_ward,
+    find_stabilising_ward, plan, plan_initial_offers, plan_preferred_ward, plan_redirect,
+    plan_referral_treatment,
 };
 use ledger::Operation;
 use ledger::model::SuspensionReason::{Equipment, Saturation};
@@ -16,7 +17,7 @@ use ledger::model::{
     ReferralId, Role, Routing, ServiceId, SuspensionTarget, TreatmentTier, Triage,
 };
 use ledger::operations::{
-    InitialOffering, PutFacility, PutPolicy, RedirectReferral, RequestReferral,
+    InitialOffering, PutFacility, PutPolicy, RedirectReferral, RequestReferral, SetPathway,
 };
 use proptest::prelude::*;
 use std::sync::Arc;
@@ -370,6 +371,37 @@ fn own_ward_is_suggested_only_if_the_transfer_gains_nothing() {
         let index = ServiceIndex::build(&world.ledger);
         let referral = world.ledger.referral(FIRST).unwrap();
         assert_eq!(find_own_ward(&index, &world.ledger, referral, world.now), expected, "{own:?}");
+    }
+}
+
+#[test]
+fn late_patient_is_suggested_only_a_hospital_that_treats_sooner() {
+    for (chosen, expected) in [(0, None), (1, Some(ServiceId(0)))] {
+        let mut world = world_with(&[(20, BOTH), (40, BOTH)]);
+        let index = ServiceIndex::build(&world.ledger);
+        let author = Author { principal: 1, role: Role::Operator };
+        let ward = ServiceId(chosen);
+        let initial_offering = plan_preferred_ward(
+            &index,
+            &world.ledger,
+            &request(),
+            author,
+            ward,
+            Primary,
+            world.now,
+        );
+        world.apply_ok(Operation::RequestReferral(RequestReferral {
+            initial_offering,
+            ..request()
+        }));
+
+        let onset = Some(Moment::from_seconds(world.now.seconds() - 7_000));
+        world.apply_ok(Operation::SetPathway(SetPathway { referral: FIRST, pathway: None, onset }));
+
+        assert_eq!(world.ledger.referral_alert(FIRST), Some(BedAlert::PastTimeLimit));
+        let referral = world.ledger.referral(FIRST).unwrap();
+        let suggested = find_new_destination(&index, &world.ledger, referral, world.now);
+        assert_eq!(suggested.map(|row| row.service), expected);
     }
 }
 
