@@ -21,12 +21,14 @@ fn same_seed_gives_the_same_trace() {
     let first = simulate(1, 3, 20, None);
     let second = simulate(1, 3, 20, None);
     println!("trace {}", first.hash);
+    assert_no_violations(&first, "seed 1");
     assert_eq!(first.hash, second.hash);
     assert_ne!(first.hash, simulate(2, 3, 20, None).hash);
     assert!(first.revisions > 100, "too few commands were committed: {first:?}");
 }
 
 #[test]
+#[ignore = "suite: simulations"]
 fn regression_seeds_are_documented_and_pass() {
     let seeds = include_str!("../seeds.txt");
     let seeds: Vec<&str> = seeds.lines().filter(|line| !line.starts_with('#')).collect();

@@ -8,9 +8,9 @@ use simulations::generate::{FIRST_CARE_SEED, FIRST_CASUALTY_SEED, STRESS_KIND_CO
 use simulations::model::ModelMutant;
 use simulations::model_test::{Coverage, Failure, non_tick_command_count, replay, run, shrink};
 
-/// Number of seeds: enough to run each kind of stress sequence four times. `simulations model
+/// Number of seeds: enough to run each kind of stress sequence five times. `simulations model
 /// --seeds 240` reaches all outcomes.
-const SEED_COUNT: u64 = 4 * STRESS_KIND_COUNT;
+const SEED_COUNT: u64 = 5 * STRESS_KIND_COUNT;
 /// The minimum percentage of the required (operation, outcome) pairs that all seeds' scenarios
 /// must reach together.
 const COVERAGE_PERCENT_MIN: usize = 97;
@@ -59,7 +59,7 @@ fn every_model_mutant_is_detected() {
 }
 
 /// The outcomes that the scenarios about studies, medicines and documents must reach.
-const CARE_OUTCOMES: [(&str, &str); 25] = [
+const CARE_OUTCOMES: [(&str, &str); 26] = [
     ("BookStudy", "Recorded NotAStudy StudyTooLate UnknownStudy NeedsPermission Taken OtherPerson"),
     ("CancelStudy", "Empty UnknownStudy StudyCompleted"),
     ("PutMedicines", "Empty RoleMissing"),
@@ -137,6 +137,7 @@ fn same_seed_gives_the_same_scenario() {
 }
 
 #[test]
+#[ignore = "suite: mistakes"]
 fn shrunk_scenario_is_shorter_and_still_fails() {
     let mutant = Some(ModelMutant::FencingStays);
     let failure = first_failure(ModelMutant::FencingStays);

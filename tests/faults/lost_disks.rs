@@ -271,6 +271,7 @@ impl SingleNode {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
     let mut single = SingleNode::with_backup().await;
     single.0.stop(1);
@@ -321,6 +322,7 @@ async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn second_restore_of_a_backup_reuses_no_id() {
     let mut single = SingleNode::with_backup().await;
     let mut greatest = 0;

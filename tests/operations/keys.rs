@@ -106,6 +106,7 @@ async fn register_at_all_nodes(client: &Client, number: usize) -> Bytes {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn curp_resolves_to_same_person_during_key_rotation() {
     let cluster = start_cluster_with_key_files().await;
     let client = cluster.client();

@@ -22,6 +22,7 @@ async fn wait_for_line(node: &Node, offset: usize, text: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "suite: stress"]
 async fn quorum_loss_logs_few_lines_and_debug_bundle_still_works() {
     let mut cluster = Cluster::start_without_policy().await;
     // A leader that is replaced at once may never log its election.

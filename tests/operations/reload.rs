@@ -20,6 +20,7 @@ async fn wait_for_log(node: &Node, text: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn reload_under_load_applies_everything_or_nothing() {
     let mut cluster = Cluster::start_without_policy().await;
     let (desk, load) = start_load(&cluster).await;

@@ -26,6 +26,7 @@ use tonic::codegen::http;
 use tower::ServiceExt;
 use wire::v1;
 
+const QUICK_SEED_COUNT: u64 = 3;
 const SEED_COUNT: u64 = 10;
 const CALLS_PER_SEED: usize = 400;
 
@@ -201,15 +202,29 @@ async fn make_random_calls(seed: u64, role: Role) -> BTreeSet<String> {
     succeeded
 }
 
-#[tokio::test]
-async fn random_calls_never_widen_an_outsiders_access() {
+/// Runs the seeds, and `CUPO_SEED` if it is set. Returns the methods that succeeded.
+async fn run_seeds(count: u64) -> BTreeSet<String> {
     let mut succeeded = BTreeSet::new();
     let extra = std::env::var("CUPO_SEED").ok().map(|seed| seed.parse().expect("a number"));
-    for seed in (0..SEED_COUNT).chain(extra) {
+    for seed in (0..count).chain(extra) {
         for role in [Role::Desk, Role::Facility] {
             succeeded.extend(make_random_calls(seed, role).await);
         }
     }
+    succeeded
+}
+
+#[tokio::test]
+async fn random_calls_never_widen_an_outsiders_access() {
+    let succeeded = run_seeds(QUICK_SEED_COUNT).await;
+    assert!(succeeded.contains("Book"), "no booking succeeded: {succeeded:?}");
+}
+
+#[tokio::test]
+#[ignore = "suite: stress"]
+async fn outsiders_access_holds_over_seeds_that_reach_every_method() {
+    let succeeded = run_seeds(SEED_COUNT).await;
+
     // Check that each of these methods succeeded at least once. If all random calls failed
     // validation, the test would prove nothing.
     for method in [

@@ -12,6 +12,7 @@ use std::sync::Arc;
 /// at this size, and half a minute at full size.
 const FACILITY_COUNT: u32 = 10_000;
 
+const QUICK_NEED_COUNT: u32 = 1_000;
 const RANDOM_NEED_COUNT: u32 = 5_000;
 
 impl Country {
@@ -95,22 +96,37 @@ impl Country {
 
 #[test]
 fn ranking_matches_exhaustive_scan_with_estimated_times() {
-    let country = Country::new(FACILITY_COUNT);
-    let index = ServiceIndex::build(&country.world.ledger);
-    assert_matches_exhaustive_scan(country, &index);
+    check_with_estimated_times(QUICK_NEED_COUNT);
 }
 
 #[test]
 fn ranking_matches_exhaustive_scan_with_measured_times() {
+    check_with_measured_times(QUICK_NEED_COUNT);
+}
+
+#[test]
+#[ignore = "suite: capacity"]
+fn ranking_matches_exhaustive_scan_for_many_needs() {
+    check_with_estimated_times(RANDOM_NEED_COUNT);
+    check_with_measured_times(RANDOM_NEED_COUNT);
+}
+
+fn check_with_estimated_times(need_count: u32) {
+    let country = Country::new(FACILITY_COUNT);
+    let index = ServiceIndex::build(&country.world.ledger);
+    assert_matches_exhaustive_scan(country, &index, need_count);
+}
+
+fn check_with_measured_times(need_count: u32) {
     let mut country = Country::new(FACILITY_COUNT);
     let travel_times = Arc::new(country.travel_times());
     let index = ServiceIndex::build(&country.world.ledger).with_travel_times(travel_times);
-    assert_matches_exhaustive_scan(country, &index);
+    assert_matches_exhaustive_scan(country, &index, need_count);
 }
 
-fn assert_matches_exhaustive_scan(mut country: Country, index: &ServiceIndex) {
+fn assert_matches_exhaustive_scan(mut country: Country, index: &ServiceIndex, need_count: u32) {
     let mut met = 0;
-    for number in 0..RANDOM_NEED_COUNT {
+    for number in 0..need_count {
         let mut query = country.query();
         let world = &country.world;
         let search = |query: &Query| rank(index, &world.ledger, query, world.now).candidates;
@@ -124,8 +140,5 @@ fn assert_matches_exhaustive_scan(mut country: Country, index: &ServiceIndex) {
         assert_eq!(found, exhaustive_scan(world, index, &query), "need {number}: {query:?}");
         met += u32::from(!found.is_empty());
     }
-    assert!(
-        met > RANDOM_NEED_COUNT / 2,
-        "only {met} needs had candidates: too few to test the order"
-    );
+    assert!(met > need_count / 2, "only {met} needs had candidates: too few to test the order");
 }
