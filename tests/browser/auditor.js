@@ -63,7 +63,7 @@ export const auditorTasks = {
     await auditor.expectText(/Otorgado/, "auditor-booking");
     assert.match(await auditor.download("↓"), /cupo-receipt-1:/);
     await auditor.activate("Hospital");
-    await auditor.expectText("Lo más reciente primero", "auditor-facility");
+    await auditor.reloadUntil("Lo más reciente primero", "auditor-facility");
     await auditor.open("/web/auditor/");
     await auditor.submit("facility:2");
     await auditor.expectText("Personal del hospital, cuenta 2");
@@ -94,9 +94,9 @@ export const auditorTasks = {
     await waitForIndex(demo);
 
     await auditor.open("/web/auditor/");
-    await auditor.expectText("Muchas más personas que sus pares", "auditor-overview");
+    await auditor.reloadUntil("Muchas más personas que sus pares", "auditor-overview");
     await auditor.activate("Resumen", "header");
-    await auditor.expectText(
+    await auditor.reloadUntil(
       `=Olga <b>Ejemplo Operador del servicio, cuenta ${author.principal}`,
       "auditor-summary",
     );
@@ -107,12 +107,13 @@ export const auditorTasks = {
     await auditor.activate("Quitar filtros");
     await auditor.page.selectOption("#role", { label: "Operador del servicio" });
     await auditor.activate("Filtrar");
+    await waitForIndex(demo);
     const summary = await auditor.download("Descargar CSV");
     assert.ok(summary.includes(`${login},'=Olga <b>Ejemplo,`), summary);
     assert.doesNotMatch(summary, /desk:|auditor:/);
 
     await auditor.activate("Accesos inusuales", "header");
-    await auditor.expectText(
+    await auditor.reloadUntil(
       /Consultó los datos de \d+ personas.*El umbral es 50/,
       "auditor-findings",
     );
@@ -127,11 +128,12 @@ export const auditorTasks = {
     await auditor.activate("Reabrir");
     await auditor.expectText(/vuelve a estar por revisar.*Reabrió/);
     await auditor.activate("Ver estos accesos");
-    await auditor.expectText("Lo más reciente primero", "auditor-accesses");
+    await auditor.reloadUntil("Lo más reciente primero", "auditor-accesses");
+    await waitForIndex(demo);
     assert.ok((await auditor.download("Descargar CSV")).split("\n").length > 10);
 
     await auditor.open("/web/auditor/accesses?role=5");
-    await auditor.expectText("Informe exportado");
+    await auditor.reloadUntil("Informe exportado");
     await rename(former ?? "");
   },
 };

@@ -75,9 +75,12 @@ function group(title, tasks, start, options) {
   if (!selected.length) return;
   test(title, async (context) => {
     const demo = await start();
-    context.after(demo.stop);
     const run = createRunner(browser, demo, options);
-    for (const [name, task] of selected) await context.test(name, () => run(task));
+    try {
+      for (const [name, task] of selected) await context.test(name, () => run(task));
+    } finally {
+      await demo.stop();
+    }
   });
 }
 
