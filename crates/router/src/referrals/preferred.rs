@@ -106,8 +106,10 @@ pub fn find_new_destination(
     }
 
     let travel = travel_seconds(index, view, &referral.need, current, now).unwrap_or(u32::MAX);
-    let booked_seconds = travel.saturating_add(recorded_wait_seconds(referral, current));
-    others.find(|row| row.travel_seconds.saturating_add(row.wait_seconds) < booked_seconds).copied()
+    let until_arrival = referral.announced_arrival.seconds_since(now).max(travel.into());
+    let booked_seconds = until_arrival + u64::from(recorded_wait_seconds(referral, current));
+    let seconds = |row: &RankedCandidate| row.travel_seconds.saturating_add(row.wait_seconds);
+    others.find(|row| u64::from(seconds(row)) < booked_seconds).copied()
 }
 
 /// Returns a ward of the referring facility that has a suitable free bed, unless the patient is
