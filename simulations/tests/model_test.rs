@@ -70,6 +70,7 @@ const CARE_OUTCOMES: [(&str, &str); 26] = [
     ("CancelLine", "Empty LineClosed UnknownLine"),
     ("Dispense", "Empty NotReserved TooManyPacks NotRepresented NeedsPermission"),
     ("UndoDispense", "Empty NothingToUndo"),
+    ("RecordLineCall", "Empty UnknownLine"),
     ("RecordLineNotice", "Empty UnknownLine"),
     ("PublishDocument", "Recorded NeedsPermission"),
     ("RemoveDocument", "Empty UnknownDocument"),

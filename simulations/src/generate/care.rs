@@ -14,9 +14,10 @@ use ledger::operations::{
     AddAttachment, AddService, AttachmentTarget, BookStudy, CancelLine, CancelStudy,
     CloseDocumentRequest, Correct, DeclineDocument, Dispense, EnterLine, FetchDocument, Fulfil,
     GrantConsent, OpenAttachment, PublishAgenda, PublishDocument, PutMedicines, PutPolicy,
-    PutService, RaiseLevel, ReadDocuments, RecordLineNotice, RecordResultCall, RecordResultNotice,
-    ReleaseAttachment, ReleaseLine, RemoveAttachment, RemoveDocument, ReportStock, RequestDocument,
-    ReserveLine, RewrapAttachment, SendDocument, StockCountCutoff, StockRow, UndoDispense,
+    PutService, RaiseLevel, ReadDocuments, RecordLineCall, RecordLineNotice, RecordResultCall,
+    RecordResultNotice, ReleaseAttachment, ReleaseLine, RemoveAttachment, RemoveDocument,
+    ReportStock, RequestDocument, ReserveLine, RewrapAttachment, SendDocument, StockCountCutoff,
+    StockRow, UndoDispense,
 };
 use ledger::{Command, Operation};
 use std::collections::BTreeMap;
@@ -168,18 +169,28 @@ impl CommandDraft<'_> {
                 let (pharmacy, number) = last.map_or((other, 1), |it| (it.pharmacy, it.number));
                 Operation::UndoDispense(UndoDispense { line, pharmacy, number })
             }
-            _ => {
-                let number = record.map_or(0, |it| it.notices) + u16::from(self.rng.once_in(4));
-                let revoked = self.rng.once_in(2).then_some(self.model.moment);
-                let audience = self.rng.once_in(2).then_some(Audience { revoked, media: 2 });
-                Operation::RecordLineNotice(RecordLineNotice {
-                    line,
-                    number,
-                    delivered: self.rng.once_in(2),
-                    audience: AddedField(audience),
-                })
-            }
+            _ => self.line_notice(line, record.map_or(0, |it| it.notices)),
         }
+    }
+
+    /// Returns the result of a message or a call, usually about the line's `latest` message.
+    fn line_notice(&mut self, line: LineId, latest: u16) -> Operation {
+        let number = latest + u16::from(self.rng.once_in(4));
+        let delivered = self.rng.once_in(2);
+        if self.rng.once_in(2) {
+            let number = self.rng.once_in(2).then_some(number);
+            return Operation::RecordLineCall(RecordLineCall { line, number, reached: delivered });
+        }
+
+        let revoked = self.rng.once_in(2).then_some(self.model.moment);
+        let audience = self.rng.once_in(2).then_some(Audience { revoked, media: 2 });
+        Operation::RecordLineNotice(RecordLineNotice {
+            line,
+            number,
+            delivered,
+            audience: AddedField(audience),
+            awaits_receipt: AddedField(self.rng.one_of([None, Some(false), Some(true)])),
+        })
     }
 
     fn stock_report(&mut self, pharmacy: FacilityId) -> ReportStock {

@@ -171,6 +171,7 @@ macro_rules! care_operation {
             | Operation::Dispense(_)
             | Operation::UndoDispense(_)
             | Operation::RecordLineNotice(_)
+            | Operation::RecordLineCall(_)
             | Operation::PublishDocument(_)
             | Operation::RemoveDocument(_)
             | Operation::ReadDocuments(_)
@@ -386,6 +387,8 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetPathway(_) => 11,
+        Operation::RecordLineCall(_) => 11,
+        Operation::RecordLineNotice(it) if it.awaits_receipt.0.is_some() => 11,
         Operation::Arrive(it) if it.time.0.is_some() => 11,
         Operation::PutPolicy(it)
             if it.policy.pathways.0.as_deref().is_some_and(has_onset_limit) =>

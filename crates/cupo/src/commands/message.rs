@@ -7,7 +7,7 @@ use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
-use ledger::model::{AttachmentId, Clues};
+use ledger::model::{AttachmentId, Clues, LineId};
 use output::tables::{self, labels};
 use output::{Cell, sheet};
 use wire::names::Numbered;
@@ -28,6 +28,8 @@ pub enum MessageCommand {
         unreached: bool,
         #[arg(long, help = localize(t!("message-help-results")))]
         results: bool,
+        #[arg(long, conflicts_with = "results", help = localize(t!("message-help-medicines")))]
+        medicines: bool,
         /// The page to list.
         #[command(flatten)]
         page: PageArgs,
@@ -87,7 +89,7 @@ impl LinkArg {
 }
 
 sheet! {
-    /// A table row for the latest message to a patient about a booking or a result.
+    /// A table row for the latest message to a patient about a booking, result or medicine.
     DELIVERY delivery(delivery: &v1::Delivery, zone: &str) {
         "name" t!("message-column-booking") => Cell::text(&delivery.name);
         "kind" t!("message-column-kind") => labels::message_kind(delivery.kind);
@@ -134,8 +136,14 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
     let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
     match command {
-        MessageCommand::List { clues, unreached, results, page } => {
-            list(context, *clues, *unreached, *results, page).await
+        MessageCommand::List { clues, unreached, results, medicines, page } => {
+            let filter = v1::ListDeliveriesRequest {
+                unreached_only: *unreached,
+                results: *results,
+                medicines: *medicines,
+                ..Default::default()
+            };
+            list(context, *clues, filter, page).await
         }
         MessageCommand::Test { to, provider } => {
             let provider = provider.clone().unwrap_or_default();
@@ -205,10 +213,13 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
     }
 }
 
-/// Parses a booking's number or a result's name into a resource name.
+/// Parses a booking's number, or a result's or line's name, into a resource name.
 fn parse_call_subject(text: &str) -> Result<String, values::ValueError> {
     if text.starts_with(AttachmentId::prefix()) {
         return values::parse_numbered::<AttachmentId>(text);
+    }
+    if text.starts_with(LineId::prefix()) {
+        return values::parse_numbered::<LineId>(text);
     }
     Ok(format!("bookings/{}", values::parse_commitment_id(text)?))
 }
@@ -216,8 +227,7 @@ fn parse_call_subject(text: &str) -> Result<String, values::ValueError> {
 async fn list(
     context: &Context,
     clues: Clues,
-    unreached_only: bool,
-    results: bool,
+    filter: v1::ListDeliveriesRequest,
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
     let facility = context.get_facility(clues).await?;
@@ -225,9 +235,7 @@ async fn list(
         parent: facility.name,
         page_size: page.page_size,
         page_token: page.page_token.clone(),
-        consistency: None,
-        unreached_only,
-        results,
+        ..filter
     };
     let page = request!(context, read, Client::list_deliveries, request)?;
     let rows = page.deliveries.iter().map(|it| delivery(it, &facility.time_zone));

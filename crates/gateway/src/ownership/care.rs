@@ -58,6 +58,7 @@ pub(super) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::AddAttachment(op) => op.target.custodian,
         Operation::ReleaseAttachment(op) => attachment(op.attachment)?.custodian,
         Operation::RemoveAttachment(op) => attachment(op.attachment)?.custodian,
+        Operation::RecordLineCall(op) => line(op.line)?.issuer,
         Operation::RecordResultCall(op) => attachment(op.attachment)?.custodian,
         Operation::OpenAttachment(op) => match op.reader {
             Some(reader) => reader,

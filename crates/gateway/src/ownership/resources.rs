@@ -53,6 +53,7 @@ macro_rules! care_operation {
         | Operation::CloseDocumentRequest(_) | Operation::AddAttachment(_)
         | Operation::OpenAttachment(_) | Operation::ReleaseAttachment(_)
         | Operation::RemoveAttachment(_) | Operation::RecordResultCall(_)
+        | Operation::RecordLineCall(_)
     };
 }
 

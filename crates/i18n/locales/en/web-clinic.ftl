@@ -110,12 +110,15 @@ web-clinic-calls-reminder = Remind them of their appointment.
 web-clinic-calls-offer = Offer them the slot that became free.
 web-clinic-calls-change = Tell them that their appointment changed.
 web-clinic-calls-cancellation = Tell them that their appointment was cancelled.
-web-clinic-calls-results-pending = Results to announce
-web-clinic-calls-results-made = Results announced by phone
+web-clinic-calls-results-pending = Results and medicines to announce
+web-clinic-calls-results-made = Results and medicines announced by phone
 web-clinic-calls-result = Result { $number }
 web-clinic-calls-result-released = Tell them that their result is ready.
 web-clinic-calls-result-corrected = Tell them that their result was corrected, and not to use the earlier one.
 web-clinic-calls-result-withdrawn = Tell them that their result is no longer valid.
+web-clinic-calls-pickup = { $name }, until { $until }
+web-clinic-calls-medicine-reserved = Tell them where and until when their medicine waits, and to bring their CURP or credential.
+web-clinic-calls-medicine-released = Tell them not to go for their medicine: it is no longer set aside.
 web-clinic-not-told = Not notified yet
 
 web-clinic-services-hint = Choose a service to change its shifts, close days or open an extra session.

@@ -104,12 +104,15 @@ web-clinic-calls-reminder = Recuérdale su cita.
 web-clinic-calls-offer = Ofrécele el lugar que se liberó.
 web-clinic-calls-change = Avísale que su cita cambió.
 web-clinic-calls-cancellation = Avísale que su cita se canceló.
-web-clinic-calls-results-pending = Resultados por avisar
-web-clinic-calls-results-made = Resultados ya avisados por teléfono
+web-clinic-calls-results-pending = Resultados y medicamentos por avisar
+web-clinic-calls-results-made = Resultados y medicamentos ya avisados por teléfono
 web-clinic-calls-result = Resultado { $number }
 web-clinic-calls-result-released = Avísale que su resultado ya está listo.
 web-clinic-calls-result-corrected = Avísale que su resultado se corrigió y que no use el anterior.
 web-clinic-calls-result-withdrawn = Avísale que su resultado ya no es válido.
+web-clinic-calls-pickup = { $name }, hasta el { $until }
+web-clinic-calls-medicine-reserved = Avísale dónde y hasta cuándo puede recoger su medicamento, y que lleve su CURP o su credencial.
+web-clinic-calls-medicine-released = Avísale que no vaya por su medicamento: ya no está apartado.
 web-clinic-not-told = Aún sin aviso
 
 web-clinic-services-hint = Elige un servicio para cambiar sus turnos, cerrar días o abrir una sesión extra.

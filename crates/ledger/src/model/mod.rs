@@ -36,7 +36,9 @@ pub use care::document::{
     ResultHistory,
 };
 pub(crate) use care::folio::is_same_folio;
-pub use care::line::{LineStatus, Notice, PackHandover, PrescriptionLine, Reservation};
+pub use care::line::{
+    LineStatus, Notice, NoticeFollowUp, PackHandover, PrescriptionLine, Reservation,
+};
 pub use care::medicine::{Clave, Dispensing, Medicine, Pharmacy};
 pub use care::study::{ResultWindow, Study, StudyStatus};
 pub use catalogue::capability::{

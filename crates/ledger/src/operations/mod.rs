@@ -82,6 +82,7 @@ pub use messages::codes::{EnterCode, IssueCode};
 pub use messages::deliveries::{QueueMessage, RecordDelivery};
 pub use messages::put_opt_out::PutOptOut;
 pub use messages::record_call::RecordCall;
+pub use messages::record_line_call::RecordLineCall;
 pub use messages::record_receipt::RecordReceipt;
 pub use messages::record_result_call::RecordResultCall;
 pub use messages::record_result_notice::RecordResultNotice;

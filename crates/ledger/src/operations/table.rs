@@ -228,6 +228,7 @@ macro_rules! each_operation {
     562 RecordResultNotice: ANY, ResultMessages;
     /// Record a telephone call about a study's result.
     564 RecordResultCall: STAFF, ResultMessages;
+    573 RecordLineCall: STAFF, MedicineCalls;
     /// Record a telephone call to a patient.
     152 RecordCall: STAFF, Messages;
     /// Apply the answer that a patient gave through the link in a message.

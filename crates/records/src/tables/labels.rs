@@ -325,6 +325,8 @@ enum_labels! {
         ResultReleased: "result_released", t!("message-kind-result-released");
         ResultCorrected: "result_corrected", t!("message-kind-result-corrected");
         ResultWithdrawn: "result_withdrawn", t!("message-kind-result-withdrawn");
+        MedicineReserved: "medicine_reserved", t!("message-kind-medicine-reserved");
+        MedicineReleased: "medicine_released", t!("message-kind-medicine-released");
     }
 
     /// Returns the label of a patient message's delivery status.

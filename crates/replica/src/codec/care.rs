@@ -5,12 +5,13 @@ use super::value::enum_values;
 use ledger::model::{
     Attachment, AttachmentParent, CareRecord, Dispensing, Document, DocumentKind, DocumentReader,
     DocumentRequest, DocumentSource, FileFormat, FormerReader, LineStatus, Medicine, Notice,
-    PackHandover, Pharmacy, PrescriptionLine, Reservation, ResultHistory, StoredFile, Study,
+    NoticeFollowUp, PackHandover, Pharmacy, PrescriptionLine, Reservation, ResultHistory,
+    StoredFile, Study,
 };
 use ledger::operations::{
     AddAttachment, AttachmentTarget, BookStudy, CancelLine, CancelStudy, CloseDocumentRequest,
     DeclineDocument, Dispense, EnterLine, FetchDocument, OpenAttachment, PublishDocument,
-    PutMedicines, ReadDocuments, RecordLineNotice, ReleaseAttachment, ReleaseLine,
+    PutMedicines, ReadDocuments, RecordLineCall, RecordLineNotice, ReleaseAttachment, ReleaseLine,
     RemoveAttachment, RemoveDocument, ReportStock, RequestDocument, ReserveLine, RewrapAttachment,
     SendDocument, StockCountCutoff, StockRow, UndoDispense,
 };
@@ -31,7 +32,10 @@ messages! {
     CancelLine { 1 one line }
     Dispense { 1 one line, 2 one pharmacy, 3 one packs, 4 maybe collector }
     UndoDispense { 1 one line, 2 one pharmacy, 3 one number }
-    RecordLineNotice { 1 one line, 2 one number, 3 one delivered, 10 added audience }
+    RecordLineNotice {
+        1 one line, 2 one number, 3 one delivered, 10 added audience, 11 added awaits_receipt
+    }
+    RecordLineCall { 1 one line, 2 maybe number, 3 one reached }
     PublishDocument { 1 one person, 2 one custodian, 3 one kind, 4 one date, 5 one hash }
     RemoveDocument { 1 one document }
     ReadDocuments { 1 one person, 2 one reader }
@@ -64,8 +68,10 @@ messages! {
     PrescriptionLine {
         1 one person, 2 one medicine, 3 one packs, 4 one folio, 5 one issuer, 6 one near,
         7 one state, 8 one entered, 9 one expires, 10 one status, 11 maybe reservation,
-        12 many supplies, 13 one paused_until, 14 one notice, 15 one notices, 30 added audience
+        12 many supplies, 13 one paused_until, 14 one notice, 15 one notices, 30 added audience,
+        31 added follow_up
     }
+    NoticeFollowUp { 1 one queued, 2 one awaits_receipt, 3 maybe called }
     Reservation { 1 one pharmacy, 2 one packs, 3 one deadline, 4 maybe basis }
     PackHandover { 1 one pharmacy, 2 one number, 3 one packs, 4 one at }
     Document {

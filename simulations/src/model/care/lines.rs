@@ -8,10 +8,10 @@ use ledger::limits::{
 };
 use ledger::model::{
     Action, AddedField, Audience, Day, Dispensing, EndedLine, FacilityId, LineId, LineStatus,
-    Moment, Notice, PackHandover, PersonId, PrescriptionLine, Purpose, Reservation,
+    Moment, Notice, NoticeFollowUp, PackHandover, PersonId, PrescriptionLine, Purpose, Reservation,
 };
 use ledger::operations::{
-    Dispense, EnterLine, RecordLineNotice, ReleaseLine, ReserveLine, UndoDispense,
+    Dispense, EnterLine, RecordLineCall, RecordLineNotice, ReleaseLine, ReserveLine, UndoDispense,
 };
 use ledger::{Done, Limit, Rejection};
 use std::cmp::Reverse;
@@ -107,6 +107,7 @@ impl Model {
             notice: Notice::None,
             notices,
             audience: AddedField(revoked.map(|at| Audience { revoked: Some(at), media: 0 })),
+            follow_up: AddedField(None),
         };
         self.care.lines.insert(id, line);
         self.touch_details(Some(person));
@@ -150,10 +151,12 @@ impl Model {
     }
 
     fn set_reservation(&mut self, id: LineId, reservation: Option<Reservation>) {
+        let follow_up = (self.level.0 >= 11).then(|| NoticeFollowUp::new(self.moment));
         let line = self.line_mut(id);
         line.reservation = reservation.map(Arc::new);
         line.notice = Notice::Pending;
         line.notices += 1;
+        line.follow_up.0 = follow_up;
     }
 
     pub(super) fn reserve_line(&mut self, operation: &ReserveLine) -> Result<Done, Rejection> {
@@ -329,6 +332,20 @@ impl Model {
         {
             line.audience = audience;
             line.notice = if result.delivered { Notice::Delivered } else { Notice::Failed };
+        }
+        if let Some(awaits_receipt) = result.awaits_receipt.0
+            && line.notices == result.number
+        {
+            line.follow_up.0 = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
+        }
+        Ok(())
+    }
+
+    pub(super) fn record_line_call(&mut self, call: &RecordLineCall) -> Result<(), Rejection> {
+        let line = self.care.lines.get_mut(&call.line).ok_or(Rejection::UnknownLine)?;
+        if [None, Some(line.notices)].contains(&call.number) {
+            let called = call.reached.then_some(self.moment);
+            line.follow_up.0 = Some(NoticeFollowUp { called, ..line.follow_up() });
         }
         Ok(())
     }

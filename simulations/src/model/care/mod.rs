@@ -126,6 +126,7 @@ impl Model {
             Operation::CancelLine(it) => self.cancel_line(it.line)?,
             Operation::Dispense(it) => self.dispense(it)?,
             Operation::UndoDispense(it) => self.undo_dispense(it)?,
+            Operation::RecordLineCall(it) => self.record_line_call(it)?,
             Operation::RecordLineNotice(it) => self.record_line_notice(it)?,
             Operation::RemoveDocument(it) => self.remove_document(it.document)?,
             Operation::ReadDocuments(it) => self.read_documents(it)?,

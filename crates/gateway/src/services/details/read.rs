@@ -203,7 +203,13 @@ impl Record {
         let person = access.person?;
         let full_name = stored_details(gateway, view, person)?.full_name;
         let mut details = v1::PersonDetails { full_name, ..Default::default() };
-        if matches!(self, Self::Attachment(_)) {
+        let is_on_call_list = match self {
+            Self::Line(id) => view.lines().get(id).is_some_and(|line| {
+                line.has_undelivered_message() && viewer.caller.works_at(view, line.issuer)
+            }),
+            other => matches!(other, Self::Attachment(_)),
+        };
+        if is_on_call_list {
             details.phone = details_for_viewer(gateway, viewer, person)?.phone;
         }
         Some((access, v1::Patient { details: Some(details), summary: None }))

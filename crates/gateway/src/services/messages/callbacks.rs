@@ -119,9 +119,13 @@ impl Callbacks {
             };
             Some(Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status }))
         } else if status == ReceiptStatus::Delivered {
-            let result = id.strip_prefix(Results::ID_PREFIX).and_then(parse_id);
-            let Some(message) = result else { return };
-            confirm::<Results>(gateway, message).await
+            if let Some(message) = id.strip_prefix(Pickups::ID_PREFIX).and_then(parse_id) {
+                confirm::<Pickups>(gateway, message).await
+            } else if let Some(message) = id.strip_prefix(Results::ID_PREFIX).and_then(parse_id) {
+                confirm::<Results>(gateway, message).await
+            } else {
+                None
+            }
         } else if let Some(message) = id.strip_prefix(Pickups::ID_PREFIX).and_then(parse_id) {
             resend::<Pickups>(gateway, messenger, message, provider, status).await
         } else if let Some(message) = id.strip_prefix(Results::ID_PREFIX).and_then(parse_id) {

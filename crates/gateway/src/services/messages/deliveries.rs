@@ -2,8 +2,8 @@
 //! staff should telephone, and the record of those calls.
 
 use super::recipient::Recipient;
-use super::results;
 use super::transport::kind_and_name;
+use super::{pickups, results};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
@@ -12,24 +12,29 @@ use crate::ownership::check::Resource;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
-use ledger::model::{AttachmentId, CommitmentId, Delivery, Moment, Status, Topic};
+use ledger::model::{AttachmentId, CommitmentId, Delivery, LineId, Moment, Status, Topic};
 use ledger::operations::RecordCall;
 use ledger::{Operation, View};
 use notifications::channels::Providers;
 use wire::names::Numbered;
 use wire::v1::{DeliveryStatus, MessageKind};
-use wire::{names, time, v1};
+use wire::{FieldError, Problem, names, time, v1};
 use workers::limits::PHONE_FALLBACK_SECONDS;
 use workers::messages::visit::{Visit, is_stranded};
 use workers::messages::{plan, series};
 
 /// Lists the message delivery status of a facility's appointments and offered slots, or of its
-/// results, by ID.
+/// results or prescription lines, by ID.
 pub(super) async fn list(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::ListDeliveriesRequest,
 ) -> Result<v1::ListDeliveriesResponse, ApiError> {
+    if input.results && input.medicines {
+        let problem = Problem::MutuallyExclusive { other: "results" };
+        return Err(FieldError::new("medicines", problem).into());
+    }
+
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let parent = input.parent.clone();
     let unreached_only = input.unreached_only;
@@ -37,6 +42,7 @@ pub(super) async fn list(
         parent,
         unreached_only,
         results: input.results,
+        medicines: input.medicines,
         ..Default::default()
     };
     let filter = pagination::filter_fingerprint(&filter);
@@ -49,6 +55,10 @@ pub(super) async fn list(
     let all: Box<dyn Iterator<Item = _>> = if input.results {
         let rows = view.rows_at(view.attachments(), facility, from);
         Box::new(rows.map(|(id, row)| (id.0, results::delivery_status(gateway, &view, id, row))))
+    } else if input.medicines {
+        let rows = view.rows_at(view.lines(), facility, from);
+        let rows = rows.filter(|(_, line)| view.surviving_facility(line.issuer) == facility);
+        Box::new(rows.map(|(id, row)| (id.0, pickups::delivery_status(gateway, &view, id, row))))
     } else {
         let mut ids = live_commitments(&view, facility);
         ids.extend(view.cancelled_visits(facility));
@@ -143,6 +153,7 @@ fn delivery_status(
         kind: topic.map_or(MessageKind::Unspecified, |topic| kind_and_name(topic).0).into(),
         status: status.into(),
         update_time: time::timestamp(updated),
+        ..Default::default()
     };
     // One call covers all slots of a long visit.
     let slots = view.visit_bookings_in_service(id).into_iter();
@@ -170,6 +181,10 @@ pub(super) async fn record_call(
     call: &CallContext,
     input: &v1::RecordCallRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
+    if input.name.starts_with(LineId::prefix()) {
+        let operation = |_: &View, input: &_| Ok(pickups::record_call(input)?);
+        return gateway.change_without_result(call, input, operation).await;
+    }
     if input.name.starts_with(AttachmentId::prefix()) {
         let operation = |view: &View, input: &_| Ok(results::record_call(view, input)?);
         return gateway.change_without_result(call, input, operation).await;

@@ -8,8 +8,8 @@ use crate::limits::{ACCEPTANCE_WAIT, NOTICE_SWEEP_BATCH};
 use crate::message_sweeps::IdleCount;
 use crate::state::GatewayState;
 use ledger::model::{
-    AddedField, Audience, FacilityId, Medium, Moment, Notice, PersonId, Provider, ReceiptStatus,
-    Receipts,
+    AddedField, Audience, FacilityId, Medium, Moment, Notice, NoticeFollowUp, PersonId, Provider,
+    ReceiptStatus, Receipts,
 };
 use ledger::{Operation, View};
 use notifications::backoff::Backoff;
@@ -20,9 +20,11 @@ use notifications::{Messenger, OutgoingMessage};
 use replica::{Consistency, Instant};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use wire::time;
+use wire::v1::{self, DeliveryStatus};
 use workers::limits::{
     MESSAGE_POLL_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGE_SWEEP_PAUSE, MESSAGES_IN_FLIGHT_MAX,
-    THROTTLING_MAX,
+    PHONE_FALLBACK_SECONDS, THROTTLING_MAX,
 };
 use workers::messages::plan::must_repeat;
 use workers::messages::report_failure;
@@ -112,6 +114,35 @@ impl Attempt {
     pub const fn is_sent(self) -> bool {
         matches!(self, Self::Accepted | Self::Delivered)
     }
+}
+
+/// Returns the status of an undelivered message, and whether staff should telephone its patient.
+pub(super) fn undelivered(
+    gateway: &GatewayState,
+    view: &View,
+    person: PersonId,
+    notice: Notice,
+    follow_up: NoticeFollowUp,
+) -> (v1::Delivery, bool) {
+    let now = gateway.now(view);
+    let age = now.seconds_since(follow_up.queued);
+    let (status, needs_call) = if follow_up.called.is_some() {
+        (DeliveryStatus::Called, false)
+    } else if Recipient::for_patient(gateway, view, person, now).is_none() {
+        (DeliveryStatus::NoContact, true)
+    } else if notice == Notice::Pending {
+        (DeliveryStatus::Pending, age >= PHONE_FALLBACK_SECONDS)
+    } else if follow_up.awaits_receipt {
+        let messenger = gateway.settings.messenger.borrow();
+        let providers = messenger.as_ref().map(|it| &it.providers);
+        let is_overdue = providers.is_none_or(|it| it.is_receipt_overdue(Receipts::default(), age));
+        (DeliveryStatus::Accepted, is_overdue)
+    } else {
+        (DeliveryStatus::Failed, true)
+    };
+
+    let update_time = time::timestamp(follow_up.called.unwrap_or(follow_up.queued));
+    (v1::Delivery { status: status.into(), update_time, ..Default::default() }, needs_call)
 }
 
 /// Sends the pending messages whenever this node is the leader, forever.

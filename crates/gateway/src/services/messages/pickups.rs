@@ -1,14 +1,18 @@
 //! Tells patients that their medicine is reserved, or no longer is. The message does not name the
 //! medicine, because that can reveal an illness.
 
-use super::notices::{Attempt, LatestNotice, Source};
+use super::notices::{Attempt, LatestNotice, Source, undelivered};
 use crate::state::GatewayState;
-use ledger::model::{AddedField, Audience, Feature, LineId, Moment, Notice};
-use ledger::operations::RecordLineNotice;
+use ledger::limits::RESERVATION_SECONDS;
+use ledger::model::{AddedField, Audience, Feature, LineId, Moment, Notice, PrescriptionLine};
+use ledger::operations::{RecordLineCall, RecordLineNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
 use notifications::timing::parse_zone_or_default;
 use notifications::wording::{Pickup, Reservation, Wording, Writer};
+use wire::convert::care::facility_summary;
+use wire::v1::MessageKind;
+use wire::{FieldError, Problem, names, time, v1};
 
 /// The messages about prescription lines.
 pub(super) struct Pickups;
@@ -77,11 +81,60 @@ impl Source for Pickups {
         audience: Audience,
     ) -> Operation {
         let is_recorded = view.level().supports(Feature::LinkRevocation);
+        let has_calls = view.level().supports(Feature::MedicineCalls);
         Operation::RecordLineNotice(RecordLineNotice {
             line: LineId(notice.id),
             number: notice.number,
             delivered: attempt.is_sent(),
             audience: AddedField(is_recorded.then_some(audience)),
+            awaits_receipt: AddedField(has_calls.then_some(attempt == Attempt::Accepted)),
         })
     }
+}
+
+/// Returns the status of a line's undelivered message, and whether staff should telephone its
+/// patient. Returns `None` if the patient has died, or can no longer expect any packs.
+pub(super) fn delivery_status(
+    gateway: &GatewayState,
+    view: &View,
+    id: LineId,
+    line: &PrescriptionLine,
+) -> Option<(v1::Delivery, bool)> {
+    let follow_up = line.follow_up();
+    let reservation = line.reservation.as_deref();
+    let is_recent = gateway.now(view).seconds_since(follow_up.queued) < RESERVATION_SECONDS;
+    let is_listed = view.level().supports(Feature::MedicineCalls)
+        && line.has_undelivered_message()
+        && (reservation.is_some() || is_recent);
+    if !is_listed || view.person(line.person).ok()?.1.has_died() {
+        return None;
+    }
+
+    let kind = match reservation {
+        Some(_) => MessageKind::MedicineReserved,
+        None => MessageKind::MedicineReleased,
+    };
+    let (delivery, needs_call) = undelivered(gateway, view, line.person, line.notice, follow_up);
+    let delivery = v1::Delivery {
+        name: names::numbered_name(id),
+        kind: kind.into(),
+        sequence: Some(line.notices.into()),
+        pharmacy: reservation.and_then(|it| facility_summary(view, it.pharmacy)),
+        expire_time: reservation.and_then(|it| time::timestamp(it.deadline)),
+        ..delivery
+    };
+    Some((delivery, needs_call))
+}
+
+/// Returns the operation that records a call about a line.
+pub(super) fn record_call(input: &v1::RecordCallRequest) -> Result<Operation, FieldError> {
+    let parse = |sequence: u32| {
+        let problem = Problem::OutOfRange { actual: sequence.into(), min: 0, max: u16::MAX.into() };
+        u16::try_from(sequence).map_err(|_| FieldError::new("sequence", problem))
+    };
+    Ok(Operation::RecordLineCall(RecordLineCall {
+        line: names::numbered("name", &input.name)?,
+        number: input.sequence.map(parse).transpose()?,
+        reached: input.reached,
+    }))
 }

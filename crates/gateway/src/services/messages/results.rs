@@ -1,18 +1,18 @@
 //! Tells patients that a study's result was released to them, corrected or retracted, and lists
 //! those whom staff must telephone instead.
 
-use super::notices::{Attempt, LatestNotice, Source};
-use super::recipient::Recipient;
+use super::notices::{Attempt, LatestNotice, Source, undelivered};
 use crate::limits::{RESULT_CALL_SECONDS, RESULT_NOTICE_SECONDS};
 use crate::state::GatewayState;
-use ledger::model::{Attachment, AttachmentId, Audience, Moment, Notice, Receipts, ResultNotice};
+use ledger::model::{
+    Attachment, AttachmentId, Audience, Moment, Notice, NoticeFollowUp, ResultNotice,
+};
 use ledger::operations::{RecordResultCall, RecordResultNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
 use notifications::wording::{ResultNews, Wording, Writer};
-use wire::v1::{DeliveryStatus, MessageKind};
-use wire::{FieldError, names, time, v1};
-use workers::limits::PHONE_FALLBACK_SECONDS;
+use wire::v1::MessageKind;
+use wire::{FieldError, names, v1};
 
 /// The number of a result's first message.
 const RELEASE: u16 = 1;
@@ -105,27 +105,11 @@ pub(super) fn delivery_status(
         ResultNews::Corrected => MessageKind::ResultCorrected,
         ResultNews::Withdrawn => MessageKind::ResultWithdrawn,
     };
-    let (status, needs_call) = if notice.called.is_some() {
-        (DeliveryStatus::Called, false)
-    } else if Recipient::for_patient(gateway, view, result.person, now).is_none() {
-        (DeliveryStatus::NoContact, true)
-    } else if notice.status == Notice::Pending {
-        (DeliveryStatus::Pending, age >= PHONE_FALLBACK_SECONDS)
-    } else if notice.awaits_receipt {
-        let messenger = gateway.settings.messenger.borrow();
-        let providers = messenger.as_ref().map(|it| &it.providers);
-        let is_overdue = providers.is_none_or(|it| it.is_receipt_overdue(Receipts::default(), age));
-        (DeliveryStatus::Accepted, is_overdue)
-    } else {
-        (DeliveryStatus::Failed, true)
-    };
+    let ResultNotice { status, queued, awaits_receipt, called, .. } = notice;
+    let follow_up = NoticeFollowUp { queued, awaits_receipt, called };
+    let (delivery, needs_call) = undelivered(gateway, view, result.person, status, follow_up);
 
-    let delivery = v1::Delivery {
-        name: names::numbered_name(id),
-        kind: kind.into(),
-        status: status.into(),
-        update_time: time::timestamp(notice.called.unwrap_or(notice.queued)),
-    };
+    let delivery = v1::Delivery { name: names::numbered_name(id), kind: kind.into(), ..delivery };
     Some((delivery, needs_call))
 }
 

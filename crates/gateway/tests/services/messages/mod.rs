@@ -4,6 +4,7 @@
 mod change;
 pub mod clinic;
 mod dependents;
+mod medicines;
 mod providers;
 mod reschedule;
 mod results;

@@ -131,6 +131,21 @@ async fn overdue_receipt_of_a_result_lists_the_patient() {
 }
 
 #[tokio::test]
+async fn overdue_receipt_of_a_medicine_lists_the_patient() {
+    let (clinic, patient) = clinic_with_patient().await;
+    let mut kannel = MockKannel::start(&clinic, false, 1).await;
+    let filter =
+        v1::ListDeliveriesRequest { unreached_only: true, medicines: true, ..Default::default() };
+
+    clinic.reserve_medicine(patient).await;
+    let receipt = kannel.receive("this code").await.replace("%d", "1");
+    wait_for_statuses(&clinic, filter.clone(), &[DeliveryStatus::Accepted]).await;
+
+    get(&clinic, &receipt, 200).await;
+    wait_for_statuses(&clinic, filter, &[]).await;
+}
+
+#[tokio::test]
 async fn long_visit_needs_one_call() {
     let (clinic, patient) = clinic_with_patient().await;
     let _kannel = MockKannel::start(&clinic, false, 1).await;

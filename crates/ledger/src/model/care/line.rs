@@ -48,6 +48,8 @@ pub struct PrescriptionLine {
     pub notices: u16,
     /// The recipient of the latest message.
     pub audience: AddedField<Audience>,
+    /// What the call list needs to know about the latest message.
+    pub follow_up: AddedField<NoticeFollowUp>,
 }
 
 impl PrescriptionLine {
@@ -73,6 +75,23 @@ impl PrescriptionLine {
     #[must_use]
     pub fn is_waiting(&self) -> bool {
         self.status == LineStatus::Open && self.reservation.is_none()
+    }
+
+    /// Whether its latest message is not known to have reached the patient.
+    #[must_use]
+    pub fn has_undelivered_message(&self) -> bool {
+        match self.notice {
+            Notice::None => false,
+            Notice::Pending | Notice::Failed => true,
+            Notice::Delivered => self.follow_up().awaits_receipt,
+        }
+    }
+
+    /// Returns the follow-up of its latest message. One from before feature level 11 counts as
+    /// queued when the line was entered.
+    #[must_use]
+    pub fn follow_up(&self) -> NoticeFollowUp {
+        self.follow_up.0.unwrap_or_else(|| NoticeFollowUp::new(self.entered))
     }
 
     /// Returns the time at which its reservation lapses, it expires or it is evicted.
@@ -143,3 +162,22 @@ pub enum Notice {
 }
 
 numbered!(Notice: None, Pending, Delivered, Failed);
+
+/// The facts that decide whether staff must telephone a line's patient.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct NoticeFollowUp {
+    /// When the message was queued.
+    pub queued: Moment,
+    /// Whether the channel that accepted it has yet to report that it reached the phone.
+    pub awaits_receipt: bool,
+    /// When staff told the patient by telephone.
+    pub called: Option<Moment>,
+}
+
+impl NoticeFollowUp {
+    /// Creates the follow-up of an unsent message.
+    #[must_use]
+    pub const fn new(queued: Moment) -> Self {
+        Self { queued, awaits_receipt: false, called: None }
+    }
+}

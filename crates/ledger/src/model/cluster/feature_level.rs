@@ -245,6 +245,8 @@ features! {
     ProviderFaults = 11,
     /// The cluster notifies a patient when a result is released, corrected or retracted.
     ResultMessages = 11,
+    /// A patient whom no message about their medicine has reached is on the call list.
+    MedicineCalls = 11,
     /// A patient's reply acts once, and not after a later decision.
     OrderedReplies = 11,
     /// One visit of a group can be cancelled alone, as a link, a reply and a study's cancellation

@@ -5,7 +5,7 @@ use crate::limits::{
 };
 use crate::model::{
     Action, AddedField, Audience, Basis, Day, FacilityId, LineId, LineStatus, MedicineId, Moment,
-    Notice, PersonId, PrescriptionLine, Text,
+    Notice, NoticeFollowUp, PersonId, PrescriptionLine, Text,
 };
 use crate::state::ApplyContext;
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
@@ -94,6 +94,7 @@ impl EnterLine {
             notice: Notice::None,
             notices: same.map_or(0, |(_, old)| old.notices),
             audience: AddedField(revoked.is_some().then_some(Audience { revoked, media: 0 })),
+            follow_up: AddedField(None),
         };
         let care = context.state.care_mut();
         let id = same.map_or_else(|| care.lines.next_id(), |(id, _)| *id);
@@ -205,6 +206,9 @@ pub struct RecordLineNotice {
     /// The recipient. For another recipient, the result of a repeated message replaces the last.
     #[level(LinkRevocation)]
     pub audience: AddedField<Audience>,
+    /// Whether the channel has yet to report that the message reached the phone.
+    #[level(MedicineCalls)]
+    pub awaits_receipt: AddedField<bool>,
 }
 
 impl RecordLineNotice {
@@ -220,6 +224,11 @@ impl RecordLineNotice {
             {
                 line.audience = self.audience.or(&line.audience);
                 line.notice = if self.delivered { Notice::Delivered } else { Notice::Failed };
+            }
+            if line.notices == self.number
+                && let Some(awaits_receipt) = self.awaits_receipt.0
+            {
+                line.follow_up.0 = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
             }
         });
         recorded.map(|()| Done::Empty).ok_or(Rejection::UnknownLine)

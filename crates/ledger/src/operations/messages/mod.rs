@@ -5,6 +5,7 @@ pub(crate) mod codes;
 pub(crate) mod deliveries;
 pub(crate) mod put_opt_out;
 pub(crate) mod record_call;
+pub(crate) mod record_line_call;
 pub(crate) mod record_receipt;
 pub(crate) mod record_result_call;
 pub(crate) mod record_result_notice;

@@ -7,7 +7,8 @@ use super::{Care, Shortage};
 use crate::limits::{LINE_PAUSE_SECONDS, RESERVATION_SECONDS, UNACCOUNTED_DISPENSINGS_MAX};
 use crate::model::{
     Action, Basis, BasisKind, Dispensing, FacilityId, Feature, LineId, LineStatus, MedicineId,
-    Moment, Notice, PackHandover, PersonId, PrescriptionLine, Reservation, is_same_folio,
+    Moment, Notice, NoticeFollowUp, PackHandover, PersonId, PrescriptionLine, Reservation,
+    is_same_folio,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, CareEvent, Rejection};
@@ -34,6 +35,14 @@ impl Row for PrescriptionLine {
         [Some(self.issuer), reserved, self.supplies.last().map(|supply| supply.pharmacy)]
             .into_iter()
             .flatten()
+    }
+}
+
+impl PrescriptionLine {
+    const fn queue_notice(&mut self, follow_up: Option<NoticeFollowUp>) {
+        self.notice = Notice::Pending;
+        self.notices = self.notices.wrapping_add(1);
+        self.follow_up.0 = follow_up;
     }
 }
 
@@ -133,6 +142,10 @@ impl ApplyContext<'_> {
         Some(result)
     }
 
+    fn new_follow_up(&self) -> Option<NoticeFollowUp> {
+        self.state.level.supports(Feature::MedicineCalls).then(|| NoticeFollowUp::new(self.moment))
+    }
+
     /// Reserves packs for a line that has no reservation, and queues the message to its patient.
     pub fn reserve_packs(
         &mut self,
@@ -142,12 +155,12 @@ impl ApplyContext<'_> {
         basis: Option<Basis>,
     ) {
         let now = self.moment;
+        let follow_up = self.new_follow_up();
         let person = self.update_line(id, |line| {
             assert!(line.is_waiting(), "only a waiting line may get a reservation");
             let deadline = now.plus_seconds(RESERVATION_SECONDS).min(line.expires);
             line.reservation = Some(Arc::new(Reservation { pharmacy, packs, deadline, basis }));
-            line.notice = Notice::Pending;
-            line.notices = line.notices.wrapping_add(1);
+            line.queue_notice(follow_up);
             line.person
         });
         self.state.details.touch(person, now);
@@ -158,10 +171,10 @@ impl ApplyContext<'_> {
     /// Ends a line's reservation, if it has one. `change` is the event to emit. A patient who may
     /// know of the reservation is sent a message, so that they do not travel in vain.
     pub fn release_packs(&mut self, id: LineId, change: CareChange) {
+        let follow_up = self.new_follow_up();
         let released = self.update_line(id, |line| {
             let reservation = line.reservation.take()?;
-            line.notice = Notice::Pending;
-            line.notices = line.notices.wrapping_add(1);
+            line.queue_notice(follow_up);
             Some((line.person, line.medicine, *reservation))
         });
         let Some((person, medicine, reservation)) = released.flatten() else { return };

@@ -10,10 +10,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use i18n::{Message, t};
-use ledger::model::AttachmentId;
 use maud::{Markup, html};
 use std::cmp::Reverse;
-use wire::names::{last_segment, numbered_name};
+use wire::names::last_segment;
 use wire::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 
 /// Lists the patients to call, soonest appointment first, and those who were called.
@@ -43,22 +42,22 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let shown = to_call.iter().take(ROWS_MAX).chain(called.iter().take(ROWS_MAX));
     let shown: Vec<_> = shown.copied().collect();
     let contacts = Contacts::with_deliveries(context, &shown, deliveries).await;
-    let results = result_calls(context).await?;
+    let care = care_calls(context).await?;
     let row = |booking: &&v1::Commitment| row(context, &clinic, &contacts, booking);
     let body = html! {
         p.hint { (t!(context, "web-clinic-calls-hint")) }
         div id="calls" data-live {
-            (results.pending)
+            (care.pending)
             (forms::list_with_count(t!(context, "web-clinic-calls-pending"),
                 to_call.iter().map(row)))
-            @if to_call.is_empty() && results.pending.0.is_empty() {
+            @if to_call.is_empty() && care.pending.0.is_empty() {
                 p { (t!(context, "web-clinic-calls-empty")) }
             }
             @if !called.is_empty() {
                 (forms::list_with_count(t!(context, "web-clinic-calls-made"),
                     called.iter().map(row)))
             }
-            (results.made)
+            (care.made)
         }
     };
     context.live_page(t!(context, "web-clinic-calls"), "live", body)
@@ -92,60 +91,78 @@ fn row(
     }
 }
 
-/// The lists of calls about results. A list without rows is empty markup.
-struct ResultCalls {
+/// The lists of calls about results and medicines. A list without rows is empty markup.
+struct CareCalls {
     pending: Markup,
     made: Markup,
 }
 
-async fn result_calls(context: &RequestContext<'_>) -> Result<ResultCalls, PageError> {
-    let mut pending = fetch_result_deliveries(context, true).await?;
-    // A patient who relies on a wrong result comes first.
-    pending.sort_by_key(|delivery| delivery.kind() == MessageKind::ResultReleased);
-    let mut made = fetch_result_deliveries(context, false).await?;
+async fn care_calls(context: &RequestContext<'_>) -> Result<CareCalls, PageError> {
+    let mut pending = fetch_care_deliveries(context, true).await?;
+    // A patient who relies on a wrong result, or may travel in vain, comes first.
+    pending.sort_by_key(|delivery| {
+        matches!(delivery.kind(), MessageKind::ResultReleased | MessageKind::MedicineReserved)
+    });
+    let mut made = fetch_care_deliveries(context, false).await?;
     made.retain(|delivery| delivery.status() == DeliveryStatus::Called);
     made.sort_by_key(|delivery| Reverse(datetime::moment(delivery.update_time)));
 
     let shown = pending.iter().take(ROWS_MAX).chain(made.iter().take(ROWS_MAX));
     let patients = context.fetch_patients(shown.map(|delivery| &delivery.name).collect()).await;
     let list = |title: &str, deliveries: &[v1::Delivery]| {
-        let rows = deliveries.iter().map(|delivery| result_row(context, &patients, delivery));
+        let rows = deliveries.iter().map(|delivery| care_row(context, &patients, delivery));
         html! { @if !deliveries.is_empty() { (forms::list_with_count(title, rows)) } }
     };
-    Ok(ResultCalls {
+    Ok(CareCalls {
         pending: list(t!(context, "web-clinic-calls-results-pending"), &pending),
         made: list(t!(context, "web-clinic-calls-results-made"), &made),
     })
 }
 
-async fn fetch_result_deliveries(
+async fn fetch_care_deliveries(
     context: &RequestContext<'_>,
     unreached_only: bool,
 ) -> Result<Vec<v1::Delivery>, PageError> {
-    Ok(rpc_list!(
-        context,
-        Messages
-            .list_deliveries(ListDeliveriesRequest {
-                parent: context.caller.facility.clone(),
-                consistency: context.read_consistency(),
-                unreached_only,
-                results: true,
-            })
-            .deliveries
-    ))
+    let mut all = Vec::new();
+    for medicines in [false, true] {
+        let listed: Vec<v1::Delivery> = rpc_list!(
+            context,
+            Messages
+                .list_deliveries(ListDeliveriesRequest {
+                    parent: context.caller.facility.clone(),
+                    consistency: context.read_consistency(),
+                    unreached_only,
+                    results: !medicines,
+                    medicines,
+                })
+                .deliveries
+        );
+        all.extend(listed);
+    }
+    Ok(all)
 }
 
-fn result_row(
+fn care_row(
     context: &RequestContext<'_>,
     patients: &PatientsByCase,
     delivery: &v1::Delivery,
 ) -> Markup {
     let number = last_segment(&delivery.name);
-    let fields = with("result", number).with("kind", delivery.kind);
+    let fields = with("name", &delivery.name).with("kind", delivery.kind);
+    let (title, fields) = match delivery.sequence {
+        Some(it) => (t!(context, "web-care-line-number", number), fields.with("sequence", it)),
+        None => (t!(context, "web-clinic-calls-result", number), fields),
+    };
+
     html! {
         p {
             (name_and_phone(context, patients, &delivery.name))
-            (t!(context, "web-clinic-calls-result", number)) br;
+            (title)
+            @if let Some(pharmacy) = &delivery.pharmacy {
+                @let until = context.date_time(delivery.expire_time, &pharmacy.time_zone);
+                " · " (t!(context, "web-clinic-calls-pickup", name = pharmacy.display_name, until))
+            }
+            br;
             (context.delivery_tag(delivery.status()))
             @if let Some(subject) = call_topic(delivery.kind()) { " " (context.translate(subject)) }
         }
@@ -173,21 +190,26 @@ const fn call_topic(kind: MessageKind) -> Option<Message> {
         MessageKind::ResultReleased => Some(t!("web-clinic-calls-result-released")),
         MessageKind::ResultCorrected => Some(t!("web-clinic-calls-result-corrected")),
         MessageKind::ResultWithdrawn => Some(t!("web-clinic-calls-result-withdrawn")),
+        MessageKind::MedicineReserved => Some(t!("web-clinic-calls-medicine-reserved")),
+        MessageKind::MedicineReleased => Some(t!("web-clinic-calls-medicine-released")),
     }
 }
 
-/// Records a call about the booking `id`, or about the `result`. Unless the `reached` field is set,
-/// the patient goes back on the call list.
+/// Records a call about the booking `id`, or about the result or line `name`. Unless the `reached`
+/// field is set, the patient goes back on the call list.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
-    let (name, kind) = if context.fields.has("result") {
-        let id = AttachmentId(context.required_field("result")?);
-        (numbered_name(id), context.required_field("kind")?)
+    let (name, kind) = if context.fields.has("name") {
+        (context.required_field("name")?, context.required_field("kind")?)
     } else {
         (booking::requested_booking_name(context)?, MessageKind::Unspecified.into())
     };
+    let sequence = context.fields.has("sequence").then(|| context.required_field("sequence"));
+    let sequence = sequence.transpose()?;
     let reached = context.fields.has("reached");
 
-    let response =
-        rpc_write!(context, Messages.record_call(RecordCallRequest { name, reached, kind }))?;
+    let response = rpc_write!(
+        context,
+        Messages.record_call(RecordCallRequest { name, reached, kind, sequence })
+    )?;
     layout::redirect(&with("at", response.revision).to_url("calls"))
 }

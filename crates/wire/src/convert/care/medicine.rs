@@ -196,9 +196,10 @@ pub fn line_message(view: &View, id: LineId, line: &PrescriptionLine, now: Momen
     }
 }
 
-/// Whether a line's latest message failed, and its patient is alive to be told.
+/// Whether a line's latest message failed, and its patient is alive and has not been called.
 #[must_use]
 pub fn is_unreached(view: &View, line: &PrescriptionLine) -> bool {
     line.notice == Notice::Failed
+        && line.follow_up().called.is_none()
         && view.person(line.person).is_ok_and(|(_, person)| !person.has_died())
 }
