@@ -38,6 +38,7 @@ web-care-line-facts = Clave { $clave } · Folio { $folio }
 web-care-reserved = Packs set aside: { $packs }, until { $until }.
 web-care-message-failed = The message did not reach the patient. Tell them where the medicine waits.
 web-care-release-message-failed = The message did not reach the patient. Tell them that the medicine is no longer set aside.
+web-care-pharmacy-closed = This building and its pharmacy are closed until { $until }. Its reserved packs were released, and its stock is not offered. Send no patient here.
 web-care-proof = Pickup code, or the credential or CURP of the patient or their representative
 web-care-packs-handed = Packs handed over
 web-care-hand-over = Hand over

@@ -38,6 +38,7 @@ web-care-line-facts = Clave { $clave } · Folio { $folio }
 web-care-reserved = Envases apartados: { $packs }, hasta el { $until }.
 web-care-message-failed = El aviso no le llegó al paciente. Infórmale dónde está apartado su medicamento.
 web-care-release-message-failed = El aviso no le llegó al paciente. Infórmale que su medicamento ya no está apartado.
+web-care-pharmacy-closed = Este edificio y su farmacia están cerrados hasta el { $until }. Sus apartados se liberaron y sus existencias no se ofrecen. No envíes pacientes aquí.
 web-care-proof = Código de entrega, o credencial o CURP del paciente o de su representante
 web-care-packs-handed = Envases que se entregan
 web-care-hand-over = Entregar

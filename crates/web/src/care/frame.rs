@@ -174,6 +174,15 @@ pub(super) fn patient_name(patients: &PatientsByCase, record: &str) -> Markup {
     html! { @if let Some(name) = patients.name(record) { p { strong { (name) } } } }
 }
 
+/// Renders a warning if the staff member's building, and so its pharmacy, is closed.
+async fn pharmacy_closure(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    let suspensions = context.own_facility().await?.suspensions;
+    Ok(html! { @if let Some(closure) = suspensions.iter().find(|it| it.closes_building) {
+        @let until = context.date_time(closure.end_time, &closure.time_zone);
+        (forms::alert(&t!(context, "web-care-pharmacy-closed", until)))
+    } })
+}
+
 /// Renders a page under the links to the three lists and, for staff, the chosen patient.
 pub(super) async fn page(
     context: &RequestContext<'_>,
@@ -195,6 +204,12 @@ pub(super) async fn page(
     let has_tabs =
         context.portal == Some(Portal::Ward) && tabs::current_job(context) != v1::Job::Unspecified;
     let has_links = !is_citizen(context) && (!has_tabs || Case::from_request(context).is_some());
+    let is_pharmacy = section == "medicines" && !context.caller.facility.is_empty();
+    let closure = if is_pharmacy {
+        pharmacy_closure(context).await?
+    } else {
+        html! {}
+    };
     let page = html! { div.care {
         @if has_links { nav.row aria-label=(t!(context, "web-care-all")) {
             @for (page, label) in SECTIONS {
@@ -203,6 +218,7 @@ pub(super) async fn page(
                 { (context.translate(label)) }
             }
         } }
+        (closure)
         (header)
         (body)
     } };

@@ -215,6 +215,7 @@ pub fn suspension_message(
         reason: suspension.reason as i32,
         start_time: time::timestamp(suspension.since),
         end_time: time::timestamp(suspension.until),
+        closes_building: suspension.closes_building(),
         ..target_message(view, facility, suspension.target)
     }
 }

@@ -73,7 +73,8 @@ impl Suspension {
     }
 
     /// Whether it closes the whole building, as an evacuation does.
-    pub(crate) fn closes_building(&self) -> bool {
+    #[must_use]
+    pub fn closes_building(&self) -> bool {
         self.target == SuspensionTarget::AllIntake && self.reason == SuspensionReason::Building
     }
 
