@@ -453,6 +453,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("PutSummary", "PersonErased UnknownPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "CannotReplace NotCountersigned NotYetLawful PermissionTooShort ReferralPending"),
+    ("Confirm", "HasAnother"),
     ("Correct", OFFERED_PLACE_ERRORS),
     (
         "Correct",

@@ -144,7 +144,7 @@ impl Model {
         let first = CommitmentId(self.next_commitment);
         let fencing = self.revision;
         let items = places.len() as u8;
-        for ((index, place), basis) in (0..).zip(places).zip(bases) {
+        for ((index, place), basis) in (0..).zip(places.iter().copied()).zip(bases) {
             let group = GroupPosition { index, count: items };
             let mut commitment = self.new_commitment(operation, place, group, answer_by.is_some());
             let casualty = referral.and_then(|id| self.identified_casualty(id));
@@ -157,6 +157,9 @@ impl Model {
             }
             commitment.deadline = commitment.deadline.min(answer_by.unwrap_or(Moment::MAX));
             self.insert_commitment(commitment);
+        }
+        if referral.is_none() {
+            places.iter().for_each(|place| self.close_overtaken_referrals(operation, *place));
         }
         Ok(Granted { first, fencing, items, choices })
     }
@@ -276,7 +279,7 @@ impl Model {
         let together = hold.group(operation.commitment);
         let bases = self.recheck_legal_bases(&together, Action::Book)?;
         self.check_may_replace(operation.commitment)?;
-        together.iter().try_for_each(|member| self.check_later_referrals(*member))?;
+        together.iter().try_for_each(|member| self.check_not_superseded(*member))?;
         for (member, basis) in together.iter().copied().zip(bases) {
             self.set_basis(member, basis);
             let held = &self.commitments[&member];

@@ -2,7 +2,9 @@
 
 use crate::model::Model;
 use ledger::Rejection;
-use ledger::model::{CommitmentId, FacilityId, Place, Referral, Role, Status};
+use ledger::model::{
+    CloseReason, CommitmentId, FacilityId, Place, Referral, Role, Stage, Status, Triage,
+};
 use ledger::operations::{Hold, HoldOrBook};
 
 impl Model {
@@ -62,8 +64,8 @@ impl Model {
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
     }
 
-    /// Rejects the confirmation of a bed that its sender's later referral has superseded.
-    pub(super) fn check_later_referrals(&self, id: CommitmentId) -> Result<(), Rejection> {
+    /// Rejects the confirmation of a bed that its sender's later referral or booking has superseded.
+    pub(super) fn check_not_superseded(&self, id: CommitmentId) -> Result<(), Rejection> {
         let hold = &self.commitments[&id];
         let Some(person) = hold.person else { return Ok(()) };
         if self.level.0 < 11 || hold.extras.referral.is_some() {
@@ -83,7 +85,48 @@ impl Model {
                 return Err(Rejection::ReferralPending { referral });
             }
         }
-        Ok(())
+
+        let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
+        let later = self.commitments.iter().filter(|(other, bed)| {
+            let is_own = hold.author.is_some() && hold.author == bed.author
+                || bed
+                    .extras
+                    .sender
+                    .0
+                    .is_some_and(|id| Some(self.surviving_facility(id)) == sender);
+            **other > id
+                && is_own
+                && bed.person.map(resolve) == Some(resolve(person))
+                && matches!((bed.place, bed.status), (Place::Bed(_), Status::Booked))
+                && bed.extras.referral.is_none()
+                && self.place_class(bed.place) == self.place_class(hold.place)
+        });
+        let booking: Vec<_> = later.map(|(id, _)| *id).take(32).collect();
+        if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
+    }
+
+    /// Closes the sender's urgent searches that a direct booking of `place` serves.
+    pub(super) fn close_overtaken_referrals(&mut self, operation: &Hold, place: Place) {
+        let (Some(person), Place::Bed(ward)) = (operation.person, place) else { return };
+        let is_triaged_booking = operation.terms == HoldOrBook::Book && operation.triage.is_some();
+        if self.level.0 < 11 || !is_triaged_booking || operation.allow_conflict.0 == Some(true) {
+            return;
+        }
+
+        let mut overtaken = self.referrals_of(self.resolve_person(person).unwrap_or(person));
+        overtaken.retain(|id| {
+            let referral = &self.referrals[id];
+            let origin = referral.origin.map(|id| self.surviving_facility(id));
+            referral.stage < Stage::Accepted
+                && matches!(referral.urgency(), Some(Triage::Red | Triage::Orange | Triage::Yellow))
+                && referral.incident().is_none()
+                && self.has_referred(referral)
+                && origin != Some(self.services[&ward].facility)
+                && self.admits(ward, &referral.need)
+        });
+        for id in overtaken {
+            self.close_referral(id, CloseReason::TakenElsewhere);
+        }
     }
 
     pub(super) fn check_second_bed(&self, operation: &Hold, place: Place) -> Result<(), Rejection> {

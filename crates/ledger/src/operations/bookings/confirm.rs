@@ -20,7 +20,7 @@ impl Confirm {
     /// Rejections, in order: those of [`ApplyContext::active_hold`], [`Rejection::PersonMissing`],
     /// a rejection for lack of a legal basis if the hold's basis is gone or does not permit
     /// booking, [`Rejection::OutOfBounds`] if too many commitments depend on the new basis,
-    /// [`Rejection::CannotReplace`], and [`Rejection::ReferralPending`].
+    /// [`Rejection::CannotReplace`], [`Rejection::ReferralPending`], and [`Rejection::HasAnother`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let hold = context.active_hold(self.commitment, self.fencing)?;
         let mut bases = [None; HOLD_ITEMS_MAX];
@@ -29,7 +29,7 @@ impl Confirm {
         }
         context.check_may_replace(self.commitment, hold.place)?;
         for member in hold.group_ids(self.commitment) {
-            context.check_not_referred_since(context.state.find_commitment(member)?)?;
+            context.check_not_superseded(member)?;
         }
 
         for (member, basis) in hold.group_ids(self.commitment).zip(bases) {

@@ -208,6 +208,12 @@ impl Hold {
             }
             context.grant(commitment, self.overcapacity.is_some());
         }
+        if referral.is_none() {
+            for (item, choice) in self.items.iter().zip(choices) {
+                self.close_overtaken_referrals(context, item.candidates[usize::from(choice)]);
+            }
+        }
+
         let items = self.items.len() as u8;
         Ok(Granted { first, fencing: context.revision, items, choices })
     }

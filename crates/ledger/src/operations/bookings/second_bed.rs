@@ -5,7 +5,10 @@
 
 use super::hold::{Hold, HoldOrBook};
 use crate::limits::LISTED_CONFLICTS_MAX;
-use crate::model::{Commitment, CommitmentId, Feature, PersonId, Place, Referral, Status, Triage};
+use crate::model::{
+    Author, CloseReason, Commitment, CommitmentId, FacilityId, Feature, PersonId, Place, Referral,
+    Stage, Status, Triage,
+};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
@@ -67,6 +70,35 @@ impl Hold {
                 && referral.urgency().is_some_and(|referred| referred <= urgency)
         })
     }
+
+    /// Closes the sender's less urgent referrals that would go on to find a second bed like the
+    /// one just booked. A green or blue referral is planned care, which is a need of its own.
+    pub(super) fn close_overtaken_referrals(&self, context: &mut ApplyContext<'_>, place: Place) {
+        let (Place::Bed(ward), Some(person), Some(_)) = (place, self.person, self.triage) else {
+            return;
+        };
+        let state = &*context.state;
+        if self.terms != HoldOrBook::Book
+            || self.allow_conflict.0 == Some(true)
+            || !state.level.supports(Feature::DirectTransfers)
+        {
+            return;
+        }
+
+        let person = state.people.person(person).map_or(person, |(current, _)| current);
+        let overtaken = state.referrals.open_referrals_of(person).filter(|(_, referral)| {
+            let origin = referral.origin.map(|id| state.surviving_facility(id));
+            referral.stage < Stage::Accepted
+                && referral.urgency().is_some_and(|triage| triage <= Triage::Yellow)
+                && referral.incident().is_none()
+                && context.is_sender(Some(referral.author), referral.origin)
+                && context.facility_of_service(ward) != origin
+                && state.ward_suits(ward, &referral.need)
+        });
+        for id in overtaken.map(|(id, _)| id).collect::<Vec<_>>() {
+            context.close_referral(id, CloseReason::TakenElsewhere);
+        }
+    }
 }
 
 impl ApplyContext<'_> {
@@ -94,10 +126,11 @@ impl ApplyContext<'_> {
         check_no_beds(state.live_commitments_of_person(person).filter(serves).collect())
     }
 
-    /// Rejects the confirmation of a held bed if its sender has since referred the patient for the
-    /// same kind of bed. A hold does not stop a referral, and the referrer may not know of it.
-    pub(super) fn check_not_referred_since(&self, hold: &Commitment) -> Result<(), Rejection> {
+    /// Rejects the confirmation of a held bed if its sender has since referred or booked the
+    /// patient for the same kind of bed. A hold stops neither, and a colleague may not know of it.
+    pub(super) fn check_not_superseded(&self, id: CommitmentId) -> Result<(), Rejection> {
         let state = &*self.state;
+        let hold = state.find_commitment(id)?;
         let (Place::Bed(_), Some(person)) = (hold.place, hold.person) else { return Ok(()) };
         if hold.referral().is_some() || !state.level.supports(Feature::DirectTransfers) {
             return Ok(());
@@ -106,13 +139,27 @@ impl ApplyContext<'_> {
         let (_, ward) = state.service_of(hold.place)?;
         let surviving = |id| state.surviving_facility(id);
         let sender = hold.sender().map(surviving);
+        let class = ward.profile.kind.class();
+        let is_same_sender = |author: Option<Author>, origin: Option<FacilityId>| {
+            author.is_some() && author == hold.author
+                || sender.is_some() && sender == origin.map(surviving)
+        };
         check_no_referral(self, person, |referral| {
-            let is_same_sender = Some(referral.author) == hold.author
-                || sender.is_some() && sender == referral.origin.map(surviving);
-            is_same_sender
+            is_same_sender(Some(referral.author), referral.origin)
                 && referral.requested > hold.granted
-                && referral.need.kind.class() == ward.profile.kind.class()
-        })
+                && referral.need.kind.class() == class
+        })?;
+
+        let supersedes = |bed: &Commitment| {
+            bed.status == Status::Booked
+                && bed.referral().is_none()
+                && is_same_sender(bed.author, bed.sender())
+                && state.service_of(bed.place).is_ok_and(|(_, it)| it.profile.kind.class() == class)
+        };
+        let later = state
+            .live_commitments_of_person(person)
+            .filter(|other| *other > id && state.commitments.get(other.0).is_some_and(supersedes));
+        check_no_beds(later.collect())
     }
 }
 

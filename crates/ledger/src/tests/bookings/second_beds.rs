@@ -1,6 +1,6 @@
 //! A transfer that is entered twice takes one bed.
 
-use crate::model::{CommitmentId, Status};
+use crate::model::{CommitmentId, ReferralId, Status};
 use crate::tests::check;
 use crate::tests::script::Script;
 use alloc::format;
@@ -48,6 +48,44 @@ fn pending_referral_stops_its_senders_booking() {
         3 d3 cancel 0 => ok
         4 d1 book OCIMB000035/icu person=1 triage=red => granted 1 at 0"
     ));
+}
+
+#[test]
+fn later_booking_stops_the_confirmation_of_a_hold() {
+    for (level, booker, office, expected) in [
+        (11, "d1", "OCIMB000023", "HasAnother"),
+        (11, "d2", "OCIMB000023", "HasAnother"),
+        (11, "d3", "OCIMS000015", "ok"),
+        (10, "d1", "OCIMB000023", "ok"),
+    ] {
+        check(&format!(
+            "0 o1 level {level} => ok {SETUP}
+            1 d1 hold OCIMB000011/icu person=1 office=OCIMB000023 => granted 0 at 0
+            2 {booker} book OCIMB000035/icu person=1 office={office} => granted 1 at 0
+            3 d1 confirm 0 office=OCIMB000023 => {expected}"
+        ));
+    }
+}
+
+#[test]
+fn urgent_booking_closes_the_search_that_it_serves() {
+    for (level, referral, booker, options, stays_open) in [
+        (11, "from=OCIMB000023 triage=yellow", "d2", "office=OCIMB000023", false),
+        (10, "from=OCIMB000023 triage=yellow", "d1", "", true),
+        (11, "from=OCIMB000023 triage=yellow", "d1", "another=1", true),
+        (11, "from=OCIMB000023 triage=yellow", "d3", "", true),
+        (11, "from=OCIMB000023 triage=green", "d1", "", true),
+        (11, "from=OCIMB000023 triage=yellow isolation=1", "d1", "", true),
+        (11, "from=OCIMB000035 triage=yellow", "d1", "", true),
+    ] {
+        let script = check(&format!(
+            "0 o1 level {level} => ok {SETUP}
+            1 d1 refer icu person=1 {referral} => referral 0 Searching round 0
+            2 {booker} book OCIMB000035/icu person=1 triage=red {options} => granted 0 at 0"
+        ));
+        let stage = script.ledger.referral(ReferralId(0)).unwrap().stage;
+        assert_eq!(stage.is_open(), stays_open, "{level} {referral}, {booker} {options}");
+    }
 }
 
 #[test]
