@@ -2,8 +2,9 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    BedAlert, Commitment, CommitmentId, FacilityId, Moment, Need, PathwayRule, PersonId, Place,
-    QueuePriority, Referral, ReferralId, ServiceClass, ServiceId, Stage, Triage,
+    AgeGroup, BedAlert, Commitment, CommitmentId, FacilityId, Moment, Need, PathwayRule, PersonId,
+    Place, QueuePriority, Referral, ReferralId, ServiceClass, ServiceId, ServiceKind, Stage,
+    Triage,
 };
 use crate::state::QueuedRequester;
 use alloc::vec::Vec;
@@ -78,20 +79,28 @@ impl Ledger {
         self.state().bed_alert(id)
     }
 
-    /// Returns the beds that have an alert and no referral. It scans all services.
+    /// Returns the beds that have an alert and no referral. It scans all services, and the
+    /// patients of the wards that can cause an alert.
     #[must_use]
     pub fn direct_beds_with_alerts(&self) -> Vec<CommitmentId> {
         let wards = self.state().services.iter_from(0).filter_map(|(_, service)| {
             let ward = service.ward.as_ref().filter(|ward| !ward.live.is_empty())?;
             let is_diverting = !self.facility(service.facility)?.suspensions().is_empty();
-            (is_diverting || ward.is_out_of_service() || ward.overcommitted_beds() > 0)
-                .then_some(ward)
+            let is_impaired =
+                is_diverting || ward.is_out_of_service() || ward.overcommitted_beds() > 0;
+            let restricts_age =
+                matches!(service.profile.kind, ServiceKind::Bed(bed) if bed.age != AgeGroup::Any);
+            (is_impaired || restricts_age).then_some((ward, is_impaired))
         });
-        wards
-            .flat_map(|ward| ward.live.values().copied())
-            .filter(|id| self.commitment(*id).is_some_and(|bed| bed.referral().is_none()))
-            .filter(|id| self.bed_alert(*id).is_some())
-            .collect()
+
+        let suspects = wards.flat_map(|(ward, is_impaired)| {
+            ward.live.values().copied().filter(move |id| {
+                self.commitment(*id).is_some_and(|bed| {
+                    bed.referral().is_none() && (is_impaired || bed.corrected_age().is_some())
+                })
+            })
+        });
+        suspects.filter(|id| self.bed_alert(*id).is_some()).collect()
     }
 
     /// Returns a facility's recently ended bed bookings whose patients are no longer coming to any

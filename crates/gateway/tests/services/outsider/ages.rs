@@ -194,6 +194,26 @@ async fn transfer_to_a_ward_for_another_age_is_rejected() {
 }
 
 #[tokio::test]
+async fn direct_bed_for_another_age_is_on_its_senders_worklist() {
+    let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
+    let mut bookings = Bookings::new(desk.clone());
+    bookings.book(booking(&scenario, CHILDREN)).await.expect("book a child's bed");
+
+    for (years, expected) in [(40, vec![v1::BedAlert::Unsuitable]), (5, vec![])] {
+        set_age(&desk, years).await;
+        let request = v1::ListBookingsRequest {
+            parent: format!("facilities/{PATIENT_HOSPITAL}"),
+            outgoing_alerts: true,
+            ..Default::default()
+        };
+        let listed = bookings.list_bookings(request).await.expect("list the alerts").into_inner();
+        let alerts: Vec<_> = listed.commitments.iter().map(v1::Commitment::alert).collect();
+        assert_eq!(alerts, expected);
+    }
+}
+
+#[tokio::test]
 async fn search_for_a_child_finds_paediatric_beds() {
     let (scenario, desk) = child_scenario().await;
     add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
