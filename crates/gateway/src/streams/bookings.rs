@@ -10,8 +10,8 @@ use crate::limits::{
 };
 use crate::state::GatewayState;
 use futures::{StreamExt, stream};
-use ledger::Command;
 use ledger::model::{Author, CallerContext, Moment, PolicyVersion, RequestId};
+use ledger::{Command, View};
 use replica::{Instant, Priority};
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,17 +22,23 @@ use wire::{FieldError, InputError, Problem, v1};
 /// The response stream.
 pub(crate) type BookingResponses = ResponseStream<v1::StreamBookingsResponse>;
 
+/// Applies the rules that the ledger cannot to a parsed operation.
+pub(crate) type CommandCheck =
+    fn(&GatewayState, &CallContext, &View, &Command) -> Result<(), FieldError>;
+
 /// Opens a stream. Messages are proposed in arrival order, several at a time, and answered in that
 /// order.
 pub(crate) fn open(
     gateway: &Arc<GatewayState>,
     call: CallContext,
     rate_limit_key: RateLimitKey,
+    check: CommandCheck,
     messages: Streaming<v1::StreamBookingsRequest>,
 ) -> Result<BookingResponses, ApiError> {
     let permit = gateway.resumable_stream_permit()?;
     let language = call.language;
-    let bulk = BulkStream { gateway: Arc::clone(gateway), call, rate_limit_key, params: None };
+    let bulk =
+        BulkStream { gateway: Arc::clone(gateway), call, rate_limit_key, check, params: None };
     let read = stream::unfold((bulk, messages), move |(mut bulk, mut messages)| async move {
         let message = match messages.next().await? {
             Ok(message) => bulk.read(&message).await.map_err(|error| error.status(language)),
@@ -56,6 +62,7 @@ struct BulkStream {
     gateway: Arc<GatewayState>,
     call: CallContext,
     rate_limit_key: RateLimitKey,
+    check: CommandCheck,
     params: Option<StreamParams>,
 }
 
@@ -105,12 +112,15 @@ impl BulkStream {
         let not_after =
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
         let StreamParams { stream_id, author, caller_context: caller, policy } = params;
+        let view = self.gateway.replica.view();
+        let check = |command: &Command| (self.check)(&self.gateway, &self.call, &view, command);
         let mut batch = Batch::with_capacity(self.call.caller, count);
         for (operation, index) in message.operations.iter().zip(0_u64..) {
             let sequence = first_sequence.saturating_add(index);
             let request = RequestId::Stream { stream: stream_id, sequence };
             let command = bulk::operation(operation)
                 .map(|operation| Command { request, not_after, author, caller, policy, operation })
+                .and_then(|command| check(&command).map(|()| command))
                 .map_err(InputError::from);
             batch.push(command);
         }

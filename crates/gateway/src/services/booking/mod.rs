@@ -167,7 +167,7 @@ impl BookingService for BookingHandler {
     ) -> Result<Response<Self::StreamBookingsStream>, Status> {
         let payer = streams::rate_limit_key(&request);
         let (call, messages) = self.0.begin(request)?;
-        call.respond(bookings::open(&self.0, call, payer, messages))
+        call.respond(bookings::open(&self.0, call, payer, ward_age::check_streamed, messages))
     }
 }
 
@@ -262,7 +262,7 @@ async fn transfer_booking(
 ) -> Result<v1::GrantResponse, ApiError> {
     let operation = |view: &View, input: &v1::TransferBookingRequest| {
         let transfer = booking::parse_transfer(view, input)?;
-        ward_age::WardChoice { gateway, call, view, input }.check_transfer(&transfer)?;
+        ward_age::WardChoice::new(gateway, call, view, input)?.check_transfer(&transfer)?;
         Ok(Operation::Transfer(transfer))
     };
     if !gateway.replica.with_latest_view(|view| view.level().supports(Feature::WholeVisits)) {

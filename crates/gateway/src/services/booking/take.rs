@@ -32,7 +32,7 @@ pub(super) async fn hold(
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::CreateHoldRequest| {
         let hold = booking::parse_hold(view, input)?;
-        WardChoice { gateway, call, view, input }.check_hold(&hold, input.summary.as_ref())?;
+        WardChoice::new(gateway, call, view, input)?.check_hold(&hold, input.summary.as_ref())?;
         Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
     };
     let changed = gateway.change(call, &input, operation).await?;
@@ -61,7 +61,7 @@ pub(super) async fn book(
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::BookRequest| {
         let hold = booking::parse_book_request(view, input)?;
-        WardChoice { gateway, call, view, input }.check_hold(&hold, input.summary.as_ref())?;
+        WardChoice::new(gateway, call, view, input)?.check_hold(&hold, input.summary.as_ref())?;
         Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
     };
     let changed = match gateway.change(call, &input, operation).await {

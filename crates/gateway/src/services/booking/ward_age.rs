@@ -4,9 +4,9 @@ use crate::admission::CallContext;
 use crate::services::details::stored_age_and_sex;
 use crate::state::GatewayState;
 use i18n::t;
-use ledger::View;
 use ledger::model::{AgeGroup, PersonId, Place, RequestId, Role, ServiceKind, Triage};
 use ledger::operations::{Hold, Transfer};
+use ledger::{Command, Operation, View};
 use wire::convert::need::is_outside_age_group;
 use wire::convert::request;
 use wire::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
@@ -14,13 +14,40 @@ use wire::{FieldError, MutatingRequest, v1};
 
 /// A request that names wards. A ward may take a patient of any age into its own beds.
 pub(super) struct WardChoice<'a> {
-    pub gateway: &'a GatewayState,
-    pub call: &'a CallContext,
-    pub view: &'a View,
-    pub input: &'a dyn MutatingRequest,
+    gateway: &'a GatewayState,
+    call: &'a CallContext,
+    view: &'a View,
+    author: Option<v1::Author>,
+    request: RequestId,
 }
 
-impl WardChoice<'_> {
+/// Checks the wards of a bulk operation.
+pub(super) fn check_streamed(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    command: &Command,
+) -> Result<(), FieldError> {
+    let author = command.author.map(request::author_message);
+    let choice = WardChoice { gateway, call, view, author, request: command.request };
+    match &command.operation {
+        Operation::Hold(hold) if hold.person.is_some() => choice.check_hold(hold, None),
+        Operation::Transfer(transfer) => choice.check_transfer(transfer),
+        _ => Ok(()),
+    }
+}
+
+impl<'a> WardChoice<'a> {
+    pub fn new(
+        gateway: &'a GatewayState,
+        call: &'a CallContext,
+        view: &'a View,
+        input: &dyn MutatingRequest,
+    ) -> Result<Self, FieldError> {
+        let request = RequestId::Unique(request::parse_uuid("request_id", input.request_id())?);
+        Ok(Self { gateway, call, view, author: input.author().copied(), request })
+    }
+
     /// Rejects a hold or booking that lists a ward for another age, unless the ward has agreed.
     pub fn check_hold(
         &self,
@@ -68,7 +95,7 @@ impl WardChoice<'_> {
 
     fn stored_age(&self, person: Option<PersonId>, triage: Option<Triage>) -> Option<u32> {
         let person = request::person_bytes(person);
-        let author = self.input.author();
+        let author = self.author.as_ref();
         stored_age_and_sex(self.gateway, self.call, self.view, author, &person, triage)?.0
     }
 
@@ -85,7 +112,7 @@ impl WardChoice<'_> {
         };
 
         let caller = &self.call.caller;
-        let author = caller.resolve_author(self.input.author()).ok().flatten();
+        let author = caller.resolve_author(self.author.as_ref()).ok().flatten();
         let is_own = author.is_some_and(|author| author.role == Role::Facility)
             && caller.works_at(self.view, ward.facility);
         (bed.area.admits_by_age() && !is_own).then_some(group)
@@ -93,8 +120,7 @@ impl WardChoice<'_> {
 
     /// Fails, except for a retry, which gets its first outcome even if the age was corrected since.
     fn reject(&self, field: &str) -> Result<(), FieldError> {
-        let id = RequestId::Unique(request::parse_uuid("request_id", self.input.request_id())?);
-        if self.view.cached_outcome(&id).is_some() {
+        if self.view.cached_outcome(&self.request).is_some() {
             return Ok(());
         }
 

@@ -214,6 +214,43 @@ async fn direct_bed_for_another_age_is_on_its_senders_worklist() {
 }
 
 #[tokio::test]
+async fn streamed_booking_must_admit_the_age() {
+    let (scenario, desk) = child_scenario().await;
+    add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
+    add_ward(&scenario, ADULTS, AgeGroup::Adult).await;
+    let view = scenario.node.world.nodes[0].replica.view();
+    let operations = [ADULTS, CHILDREN].map(|clues| {
+        let service = wire::names::service(&view, "", &ward(clues)).expect("the ward exists");
+        let take = v1::BulkTake {
+            candidates: vec![wire::convert::place::number(model::Place::Bed(service))],
+            person: scenario.patient_id(),
+            another: true,
+            ..Default::default()
+        };
+        v1::Operation { operation: Some(v1::operation::Operation::Book(take)) }
+    });
+    let message = v1::StreamBookingsRequest {
+        stream_id: request_id(),
+        first_sequence: 1,
+        operations: operations.into(),
+        ..Default::default()
+    };
+    let send = async || {
+        let messages = tokio_stream::iter([message.clone()]);
+        let stream = Bookings::new(desk.clone()).stream_bookings(messages).await;
+        let response = stream.expect("open the stream").into_inner().message().await;
+        response.expect("no error").expect("a response").outcomes
+    };
+
+    let first = send().await;
+    assert_eq!(first[0].commitment, None);
+    assert!(first[1].commitment.is_some(), "{first:?}");
+
+    set_age(&desk, 40).await;
+    assert_eq!(send().await[1].commitment, first[1].commitment, "a retry keeps its outcome");
+}
+
+#[tokio::test]
 async fn search_for_a_child_finds_paediatric_beds() {
     let (scenario, desk) = child_scenario().await;
     add_ward(&scenario, CHILDREN, AgeGroup::Paediatric).await;
