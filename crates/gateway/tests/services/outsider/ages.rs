@@ -6,7 +6,7 @@ use crate::callers::Connection;
 use crate::people::consent::from_now;
 use crate::people::registry::{curp, register};
 use crate::referrals::field;
-use crate::world::{book, hospital, request_id, ward};
+use crate::world::{book, hospital, report, request_id, ward};
 use ledger::model::{self, NeedKind, ReferralId, Role};
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::details_service_client::DetailsServiceClient as Details;
@@ -118,11 +118,11 @@ async fn referral_uses_the_age_in_its_findings() {
 #[tokio::test]
 async fn retry_returns_the_referral_after_the_age_changes() {
     let (scenario, desk) = child_scenario().await;
-    for corrected in [50, 5] {
+    for (corrected, group) in [(50, model::AgeGroup::Adult), (5, model::AgeGroup::Paediatric)] {
         let request = referral(&scenario, AgeGroup::Unspecified);
         let first = refer(&scenario, &desk, request.clone()).await;
         set_age(&desk, corrected).await;
-        assert_eq!(refer(&scenario, &desk, request.clone()).await.0, first.0);
+        assert_eq!(refer(&scenario, &desk, request.clone()).await, (first.0, group));
         let changed = v1::CreateReferralRequest { triage: v1::Triage::Green.into(), ..request };
         let response = Referrals::new(desk.clone()).create_referral(changed).await;
         assert_eq!(outcome(response), "REQUEST_REUSED");
@@ -348,6 +348,41 @@ async fn referral_follows_a_corrected_age() {
 
     set_age(&desk, 40).await;
     assert_eq!(get().await.alert(), v1::BedAlert::Unspecified);
+}
+
+#[tokio::test]
+async fn corrected_age_suggests_another_ward_of_the_sender() {
+    let (scenario, desk) = child_scenario().await;
+    let mut record =
+        v1::FacilityRecord { institution_code: "IMS".into(), ..hospital(PATIENT_HOSPITAL, 4) };
+    let area = BedArea::General.into();
+    let bed = v1::BedType { area, age_group: AgeGroup::Adult.into(), ..Default::default() };
+    let kind = Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) });
+    let adults = v1::ServiceRecord { code: "adults".into(), kind, ..record.services[0].clone() };
+    record.services.push(adults);
+    scenario.node.world.import(vec![record]).await;
+    let origin = format!("facilities/{PATIENT_HOSPITAL}");
+    let preferred_ward = format!("{origin}/services/adults");
+    let mut item = report(PATIENT_HOSPITAL, 1, 4);
+    let Some(v1::capacity_item::Item::Report(count)) = &mut item.item else { panic!("no report") };
+    count.service = Some(v1::report::Service::ServiceName(preferred_ward.clone()));
+    scenario.node.world.send_item(item).await;
+
+    let triage = v1::Triage::Red.into();
+    let request = v1::CreateReferralRequest {
+        origin,
+        triage,
+        preferred_ward,
+        ..referral(&scenario, AgeGroup::Adult)
+    };
+    let name = format!("referrals/{}", refer(&scenario, &desk, request).await.0);
+
+    for (years, expected) in [(40, String::new()), (4, ward(PATIENT_HOSPITAL))] {
+        set_age(&desk, years).await;
+        let request = v1::GetReferralRequest { name: name.clone(), consistency: None };
+        let found = Referrals::new(desk.clone()).get_referral(request).await.expect("read it");
+        assert_eq!(found.into_inner().referral.expect("the referral").own_ward, expected);
+    }
 }
 
 #[tokio::test]
