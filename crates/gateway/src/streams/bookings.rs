@@ -112,17 +112,34 @@ impl BulkStream {
         let not_after =
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
         let StreamParams { stream_id, author, caller_context: caller, policy } = params;
-        let view = self.gateway.replica.view();
-        let check = |command: &Command| (self.check)(&self.gateway, &self.call, &view, command);
-        let mut batch = Batch::with_capacity(self.call.caller, count);
-        for (operation, index) in message.operations.iter().zip(0_u64..) {
+        let parsed = message.operations.iter().zip(0_u64..).map(|(operation, index)| {
             let sequence = first_sequence.saturating_add(index);
             let request = RequestId::Stream { stream: stream_id, sequence };
-            let command = bulk::operation(operation)
-                .map(|operation| Command { request, not_after, author, caller, policy, operation })
-                .and_then(|command| check(&command).map(|()| command))
-                .map_err(InputError::from);
-            batch.push(command);
+            bulk::operation(operation).map(|operation| Command {
+                request,
+                not_after,
+                author,
+                caller,
+                policy,
+                operation,
+            })
+        });
+        let mut commands: Vec<_> = parsed.collect();
+
+        // Taking a view would make the ledger copy every record that the stream changes.
+        self.gateway.replica.with_latest_view(|view| {
+            for result in &mut commands {
+                if let Ok(command) = result
+                    && let Err(error) = (self.check)(&self.gateway, &self.call, view, command)
+                {
+                    *result = Err(error);
+                }
+            }
+        });
+
+        let mut batch = Batch::with_capacity(self.call.caller, count);
+        for command in commands {
+            batch.push(command.map_err(InputError::from));
         }
         Ok(ParsedMessage { first_sequence, batch, deadline: Instant::now() + timeout, rejection })
     }

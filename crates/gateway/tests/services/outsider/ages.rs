@@ -243,7 +243,7 @@ async fn streamed_booking_must_admit_the_age() {
     };
 
     let first = send().await;
-    assert_eq!(first[0].commitment, None);
+    assert_eq!(first[0].reason(), v1::ErrorReason::InvalidArgument);
     assert!(first[1].commitment.is_some(), "{first:?}");
 
     set_age(&desk, 40).await;
