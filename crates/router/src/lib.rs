@@ -47,6 +47,6 @@ pub use referrals::plan::{
 };
 pub use referrals::preferred::{
     find_new_destination, find_own_ward, find_referral_stabilising_ward, plan_preferred_ward,
-    plan_redirect, plan_referral_treatment,
+    plan_redirect, plan_referral_treatment, plan_transfer,
 };
 pub use referrals::preview::Preview;

@@ -1,17 +1,19 @@
 //! Generates holds, bookings and the operations on them.
 
 use super::draft::{CommandDraft, has_arrived, is_booked, is_held};
+use super::referrals::routing_decision;
 use crate::model::Commitment;
 use ledger::Operation;
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
 use ledger::model::{
-    AddedField, CommitmentId, Ending, Feature, Moment, PersonId, Place, Revision, Status, Triage,
+    AddedField, CommitmentId, Ending, Feature, Moment, PersonId, Place, RankedCandidate, Revision,
+    Status, Triage,
 };
 use ledger::operations::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, HoldItem,
-    HoldOrBook, NoShow, RaiseLevel, RecordDeath, Release, Transfer,
+    HoldOrBook, NoShow, RaiseLevel, RecordDeath, Release, Routes, Transfer,
 };
 
 impl CommandDraft<'_> {
@@ -153,7 +155,15 @@ impl CommandDraft<'_> {
             candidates = vec![from];
         }
         let arrival_seconds = self.arrival_seconds();
-        Operation::Transfer(Transfer { commitment, candidates, arrival_seconds })
+
+        let row = routing_decision(1).rows[0];
+        let rows = candidates.iter().filter_map(|place| match *place {
+            Place::Bed(service) => Some(RankedCandidate { service, ..row }),
+            Place::Slot(_) => None,
+        });
+        let is_supported = self.model.level.supports(Feature::TransferTravel);
+        let routes = AddedField(is_supported.then(|| Routes { rows: rows.collect() }));
+        Operation::Transfer(Transfer { commitment, candidates, arrival_seconds, routes })
     }
 
     /// Generates a `Correct` operation, which undoes an arrival or ending that was recorded by

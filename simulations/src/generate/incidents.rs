@@ -66,6 +66,7 @@ impl CommandDraft<'_> {
                 commitment: record.commitment?,
                 candidates: vec![self.pick_place()],
                 arrival_seconds: 0,
+                routes: AddedField(None),
             }),
             14 => self.grant_consent(),
             15 => self.put_details(),

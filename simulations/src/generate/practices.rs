@@ -38,7 +38,12 @@ impl CommandDraft<'_> {
             11 => {
                 let commitment = self.pick_appointment(Status::Booked);
                 let candidates = self.upcoming_slots(service, 1);
-                Operation::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
+                Operation::Transfer(Transfer {
+                    commitment,
+                    candidates,
+                    arrival_seconds: 0,
+                    routes: AddedField(None),
+                })
             }
             12 => Operation::Cancel(Cancel { commitment: self.pick_appointment(Status::Booked) }),
             13 => {

@@ -223,7 +223,12 @@ impl CommandDraft<'_> {
             4 => scene.push_as(Some(Role::Facility), Operation::Arrive(Arrive::now(commitment))),
             5 => {
                 let candidates = vec![self.pick_place(), self.pick_place(), self.pick_place()];
-                let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
+                let transfer = Transfer {
+                    commitment,
+                    candidates,
+                    arrival_seconds: 0,
+                    routes: AddedField(None),
+                };
                 scene.push_as(Some(Role::Desk), Operation::Transfer(transfer));
             }
             6 => scene.attach_envelope(),

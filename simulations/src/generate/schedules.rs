@@ -181,7 +181,12 @@ impl CommandDraft<'_> {
         let slots = service.map_or_else(Vec::new, |service| self.model.slots_of(service));
         let some = (0..4).filter_map(|_| self.rng.pick(&slots));
         let candidates = some.map(|(slot, _)| Place::Slot(slot)).collect();
-        Operation::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
+        Operation::Transfer(Transfer {
+            commitment,
+            candidates,
+            arrival_seconds: 0,
+            routes: AddedField(None),
+        })
     }
 
     /// Returns the facility of the first slot that an operation requests.

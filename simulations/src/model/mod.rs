@@ -387,6 +387,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetPathway(_) => 11,
+        Operation::Transfer(it) if it.routes.0.is_some() => 11,
         Operation::RecordLineCall(_) => 11,
         Operation::RecordLineNotice(it) if it.awaits_receipt.0.is_some() => 11,
         Operation::Arrive(it) if it.time.0.is_some() => 11,

@@ -2,7 +2,7 @@
 
 use crate::people::consent::{from_now, policy};
 use crate::referrals::{advance, create, field, get, set_up};
-use crate::world::{World, hospital, request_id, ward};
+use crate::world::{World, book, hospital, request_id, ward};
 use input::policy::example_pathways;
 use tonic::Status;
 use wire::v1;
@@ -15,6 +15,13 @@ async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> Result<(), 
         ..Default::default()
     };
     world.policies().await.put_policy(request).await.map(drop)
+}
+
+/// Returns a hospital with these capabilities.
+fn with(clues: &str, codes: &[&str]) -> v1::FacilityRecord {
+    let declare =
+        |code: &&str| v1::FacilityCapability { code: (*code).into(), ..Default::default() };
+    v1::FacilityRecord { capabilities: codes.iter().map(declare).collect(), ..hospital(clues, 4) }
 }
 
 fn heart_attack() -> v1::CreateReferralRequest {
@@ -179,11 +186,9 @@ async fn late_departure_is_answered_with_the_alternatives_treatment() {
     let (world, mut client) = set_up().await;
     world.upgrade_to_newest().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
-    let with = |clues, code: &str| v1::FacilityRecord {
-        capabilities: vec![v1::FacilityCapability { code: code.into(), ..Default::default() }],
-        ..hospital(clues, 4)
-    };
-    world.import(vec![with("OCIMB000022", "catheterisation"), with(OTHER, "thrombolysis")]).await;
+    world
+        .import(vec![with("OCIMB000022", &["catheterisation"]), with(OTHER, &["thrombolysis"])])
+        .await;
     world.report(OTHER, 1, 3).await;
     let created = client.create_referral(heart_attack()).await.expect("refer").into_inner();
     assert_eq!(created.alert(), v1::BedAlert::Unspecified);
@@ -196,4 +201,31 @@ async fn late_departure_is_answered_with_the_alternatives_treatment() {
     let alternative = departed.alternative.expect("an alternative");
     assert_eq!(alternative.service, ward(OTHER));
     assert_eq!(alternative.treatment.expect("its treatment").tier(), v1::TreatmentTier::Fallback);
+}
+
+#[tokio::test]
+async fn transfer_to_a_distant_ward_counts_its_travel_time() {
+    const DISTANT: &str = "OCIMB000034";
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
+    put_table(&world, example_pathways()).await.expect("put the policy");
+    let position = Some(v1::Position { latitude: 19.4, longitude: -99.1 });
+    let distant = v1::FacilityRecord { position, ..with(DISTANT, &["catheterisation"]) };
+    world.import(vec![with("OCIMB000022", &["catheterisation"]), distant]).await;
+    world.report(DISTANT, 1, 3).await;
+    let created = client.create_referral(heart_attack()).await.expect("refer").into_inner();
+
+    let request = v1::TransferBookingRequest {
+        name: created.commitment,
+        candidates: book(&ward(DISTANT)).legs.remove(0).candidates,
+        author: create().author,
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let mut bookings = world.booking().await;
+    let moved = bookings.transfer_booking(request.clone()).await.expect("transfer").into_inner();
+
+    assert_eq!(get(&mut client, &created.name).await.alert(), v1::BedAlert::PastTimeLimit);
+    let retried = bookings.transfer_booking(request).await.expect("retry").into_inner();
+    assert_eq!(retried.grants, moved.grants);
 }

@@ -40,7 +40,7 @@ pub use bookings::read_list::ReadList;
 pub use bookings::record_read::RecordRead;
 pub use bookings::release::Release;
 pub use bookings::set_modality::SetModality;
-pub use bookings::transfer::Transfer;
+pub use bookings::transfer::{Routes, Transfer};
 pub use bookings::transfer_series::TransferSeries;
 pub use care::attachments::{
     AddAttachment, AttachmentTarget, OpenAttachment, ReleaseAttachment, RemoveAttachment,

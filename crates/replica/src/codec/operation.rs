@@ -14,7 +14,7 @@ use ledger::operations::{
     LinkPerson, MergeFacility, MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey,
     PutFacility, PutInstitution, PutPolicy, PutService, RaiseLevel, RecordDeath, RecordExport,
     RecordRead, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility, ReopenService, Report,
-    ReviewBooking, RevokeConsent, ShredEnvelope, Transfer, UnlinkPerson, WithdrawAgenda,
+    ReviewBooking, RevokeConsent, Routes, ShredEnvelope, Transfer, UnlinkPerson, WithdrawAgenda,
 };
 use prost::encoding::WireType;
 
@@ -57,7 +57,8 @@ messages! {
     Discharge { 1 one commitment }
     Fulfil { 1 one commitment }
     NoShow { 1 one commitment }
-    Transfer { 1 one commitment, 2 many candidates, 3 one arrival_seconds }
+    Transfer { 1 one commitment, 2 many candidates, 3 one arrival_seconds, 10 added routes }
+    Routes { 1 many rows }
     Dispute { 1 one commitment, 2 one reason }
     Correct { 1 one commitment, 2 maybe ended, 3 one reason }
     Exchange { 1 one one, 2 one other }

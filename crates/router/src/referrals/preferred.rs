@@ -15,7 +15,7 @@ use ledger::model::{
     AddedField, Author, BedAlert, Moment, Place, RankedCandidate, Referral, ServiceId, Stage,
     TreatmentTier,
 };
-use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral};
+use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral, Routes};
 use std::sync::Arc;
 
 /// Plans a new emergency referral for which staff chose a `ward`. Returns an offering (a list of
@@ -226,7 +226,9 @@ fn chosen_offering(
     let travel = travel_seconds(index, view, &query.need, ward, now).unwrap_or_default();
     let mut decision = build_decision(index, view, query, &rank(index, view, query, now), now);
     decision.treatment = AddedField(treatment_at(view, &query.need, ward, travel, now));
-    add_chosen_row(index, view, query, ward, now, &mut decision.rows);
+    if let Some(row) = evaluate_chosen(index, view, query, ward, now) {
+        decision.add_chosen(row);
+    }
     Offering {
         mode: OfferMode::Notified,
         candidates: vec![Place::Bed(ward)],
@@ -239,19 +241,31 @@ fn chosen_offering(
     }
 }
 
-/// Adds the chosen ward to a ranking that omits it. The patient's estimated arrival, and with it
-/// the alerts and the hospital's queue, use the travel time in that row.
-fn add_chosen_row(
+/// Evaluates the wards among `places`, to which a referral's bed may be transferred.
+#[must_use]
+pub fn plan_transfer(
+    index: &ServiceIndex,
+    view: &View,
+    referral: &Referral,
+    places: &[Place],
+    now: Moment,
+) -> Option<Routes> {
+    let query = staff_query(view, referral, now)?;
+    let rows = places.iter().filter_map(|place| match place {
+        Place::Bed(ward) => evaluate_chosen(index, view, &query, *ward, now),
+        Place::Slot(_) => None,
+    });
+    Some(Routes { rows: rows.collect() })
+}
+
+/// Evaluates a ward that staff chose, which a search might exclude.
+fn evaluate_chosen(
     index: &ServiceIndex,
     view: &View,
     query: &Query,
     ward: ServiceId,
     now: Moment,
-    rows: &mut Vec<RankedCandidate>,
-) {
-    if rows.iter().any(|row| row.service == ward) {
-        return;
-    }
+) -> Option<RankedCandidate> {
     let unrestricted = Query {
         need: query.need.without_capabilities(),
         include_full: true,
@@ -259,9 +273,6 @@ fn add_chosen_row(
         denied_institutions: Vec::new(),
         ..query.clone()
     };
-    let Some(chosen) = evaluate_service(index, view, &unrestricted, ward, now) else { return };
-
-    rows.truncate(DECISION_CANDIDATES_MAX - 1);
-    rows.push(to_ranked_candidate(view, &chosen));
-    rows.sort_by_key(|row| (row.cost, row.service));
+    let chosen = evaluate_service(index, view, &unrestricted, ward, now)?;
+    Some(to_ranked_candidate(view, &chosen))
 }

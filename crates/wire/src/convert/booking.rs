@@ -72,6 +72,7 @@ pub fn parse_transfer(
         commitment: names::commitment("name", &input.name)?,
         candidates: parse_candidates(view, &input.candidates)?,
         arrival_seconds: input.arrival_seconds,
+        routes: AddedField(None),
     })
 }
 

@@ -51,6 +51,7 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
             commitment: commitment(&transfer.id),
             candidates: parse_places("transfer", &transfer.candidates)?,
             arrival_seconds: transfer.arrival_seconds,
+            routes: AddedField(None),
         }),
     })
 }

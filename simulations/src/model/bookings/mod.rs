@@ -446,6 +446,9 @@ impl Model {
         let place = operation.candidates[usize::from(choice)];
         let moved = self.build_moved_booking(operation, booking, place, patient, basis);
         let first = self.insert_commitment(moved);
+        if let (Some(id), Some(routes)) = (booking.extras.referral, &operation.routes.0) {
+            self.record_route(id, routes, place);
+        }
         self.on_transferred(operation.commitment, first);
         self.end_commitment(operation.commitment, Ending::Transferred);
         self.link_successor(operation.commitment, first);

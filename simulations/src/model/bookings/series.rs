@@ -2,7 +2,7 @@
 //! replaces it.
 
 use crate::model::Model;
-use ledger::model::{Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};
+use ledger::model::{AddedField, Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};
 use ledger::operations::{CancelSeries, Transfer, TransferSeries};
 use ledger::{Done, Rejection};
 
@@ -80,7 +80,8 @@ impl Model {
             };
             let booker = Booker { is_follow_up: index > 0, ..self.booker() };
             let booking = self.commitments[&commitment].clone();
-            let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
+            let transfer =
+                Transfer { commitment, candidates, arrival_seconds: 0, routes: AddedField(None) };
             after.move_single_booking(&transfer, &booking, booker).map_err(
                 |reason| match reason {
                     Rejection::Taken

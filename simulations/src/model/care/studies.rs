@@ -255,6 +255,7 @@ impl Model {
                 commitment,
                 candidates: vec![place],
                 arrival_seconds: 0,
+                routes: AddedField(None),
             })?,
             (None, None) => {
                 self.hold(&Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)))?

@@ -8,7 +8,7 @@ use ledger::model::{
     Place, Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget,
     TreatmentTier,
 };
-use ledger::operations::SetPathway;
+use ledger::operations::{Routes, SetPathway};
 use ledger::{Done, Limit, Rejection};
 use std::sync::Arc;
 
@@ -27,6 +27,16 @@ fn travel_seconds(referral: &Referral, ward: ServiceId) -> u64 {
 }
 
 impl Model {
+    /// Records the trip to the ward to which a referral's bed is transferred.
+    pub(crate) fn record_route(&mut self, id: ReferralId, routes: &Routes, place: Place) {
+        let row = routes.rows.iter().find(|row| Place::Bed(row.service) == place);
+        self.change_referral(id, |referral| {
+            if let (Some(decision), Some(row)) = (&mut referral.decision, row) {
+                Arc::make_mut(decision).add_chosen(*row);
+            }
+        });
+    }
+
     fn capabilities_at(&self, ward: ServiceId) -> Arc<FacilityCapabilities> {
         let facility = &self.facilities[&self.services[&ward].facility];
         facility.profile.capabilities.0.clone().unwrap_or_default()

@@ -26,7 +26,8 @@ use ledger::model::{
     AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands,
 };
 use ledger::operations::{
-    Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, ShredEnvelope,
+    Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, Routes,
+    ShredEnvelope, Transfer,
 };
 use ledger::{Done, Granted, Operation, Rejection, View};
 use std::sync::Arc;
@@ -255,15 +256,41 @@ async fn extend_hold(
     })
 }
 
+/// Returns the trips to a transfer's wards, if it moves the bed that a referred patient awaits.
+async fn transfer_routes(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::TransferBookingRequest,
+) -> Result<Option<Routes>, ApiError> {
+    let id = names::commitment("name", &input.name)?;
+    // This node may not know of a new booking yet.
+    let may_be_referred = gateway.replica.with_latest_view(|view| {
+        view.level().supports(Feature::TransferTravel)
+            && view.commitment(id).is_none_or(|booking| booking.referral().is_some())
+    });
+    if !may_be_referred {
+        return Ok(None);
+    }
+
+    let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
+    let referral = view.commitment(id).and_then(|booking| view.referral(booking.referral()?));
+    let Some(referral) = referral.filter(|it| it.awaits_bed()) else { return Ok(None) };
+
+    let places = booking::parse_transfer(&view, input)?.candidates;
+    let index = gateway.service_index.get(&view).await;
+    Ok(router::plan_transfer(&index, &view, referral, &places, gateway.now(&view)))
+}
+
 async fn transfer_booking(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::TransferBookingRequest,
 ) -> Result<v1::GrantResponse, ApiError> {
+    let routes = AddedField(Box::pin(transfer_routes(gateway, call, input)).await?);
     let operation = |view: &View, input: &v1::TransferBookingRequest| {
         let transfer = booking::parse_transfer(view, input)?;
         ward_age::WardChoice::new(gateway, call, view, input)?.check_transfer(&transfer)?;
-        Ok(Operation::Transfer(transfer))
+        Ok(Operation::Transfer(Transfer { routes: routes.clone(), ..transfer }))
     };
     if !gateway.replica.with_latest_view(|view| view.level().supports(Feature::WholeVisits)) {
         let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;

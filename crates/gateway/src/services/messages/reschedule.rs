@@ -9,7 +9,7 @@ use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
 use calendar::LocalDate;
 use ledger::limits::CANDIDATES_MAX;
-use ledger::model::{Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Status};
+use ledger::model::{AddedField, Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Status};
 use ledger::operations::Transfer;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -109,7 +109,12 @@ impl<'a> Alternatives<'a> {
         }
         candidates.sort_by_key(|place| self.view.practitioner(*place) != self.practitioner);
         candidates.truncate(CANDIDATES_MAX);
-        Ok(Transfer { commitment: self.commitment, candidates, arrival_seconds: 0 })
+        Ok(Transfer {
+            commitment: self.commitment,
+            candidates,
+            arrival_seconds: 0,
+            routes: AddedField(None),
+        })
     }
 }
 

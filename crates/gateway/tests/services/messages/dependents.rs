@@ -138,7 +138,12 @@ impl Patient {
 
     async fn move_to(&mut self, clinic: &Clinic, index: u16) {
         let candidates = vec![slot(index)];
-        let transfer = Transfer { commitment: self.commitment, candidates, arrival_seconds: 0 };
+        let transfer = Transfer {
+            commitment: self.commitment,
+            candidates,
+            arrival_seconds: 0,
+            routes: AddedField(None),
+        };
         self.commitment = clinic.grant(Operation::Transfer(transfer)).await;
     }
 

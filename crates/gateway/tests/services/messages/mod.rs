@@ -16,7 +16,7 @@ use crate::world::clock;
 use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, messenger, slot};
 use ledger::Operation;
 use ledger::limits::{CORRECTION_WINDOW_SECONDS, WAITING_HOLD_SECONDS};
-use ledger::model::{AgendaId, Ending, Moment, PersonId};
+use ledger::model::{AddedField, AgendaId, Ending, Moment, PersonId};
 use ledger::operations::{
     BlockSlots, Cancel, CancelLine, Correct, JoinWaiting, RecordCall, RecordDeath, Transfer,
 };
@@ -113,7 +113,12 @@ async fn call_list_follows_a_cancellation_and_its_undo_without_any_channel() {
 async fn notice_of_a_move_names_the_old_time() {
     let (clinic, patient) = clinic_with_patient().await;
     let commitment = clinic.book(patient, &[1]).await;
-    let transfer = Transfer { commitment, candidates: vec![slot(3)], arrival_seconds: 0 };
+    let transfer = Transfer {
+        commitment,
+        candidates: vec![slot(3)],
+        arrival_seconds: 0,
+        routes: AddedField(None),
+    };
     clinic.apply(Operation::Transfer(transfer)).await;
     clinic.take_sms(PHONE, "It is no longer on 2027-02-12 at 09:00").await;
 }
@@ -123,7 +128,12 @@ async fn notice_of_a_move_does_not_count_for_a_later_closure() {
     let (clinic, patient) = clinic_with_patient().await;
     clinic.messenger.send_replace(Some(messenger(&clinic.gateway_url, "9:00-12:00", &[100])));
     let commitment = clinic.book(patient, &[1]).await;
-    let transfer = Transfer { commitment, candidates: vec![slot(5)], arrival_seconds: 0 };
+    let transfer = Transfer {
+        commitment,
+        candidates: vec![slot(5)],
+        arrival_seconds: 0,
+        routes: AddedField(None),
+    };
     clinic.apply(Operation::Transfer(transfer)).await;
     let is_change_delivered = async || {
         let request = v1::ListDeliveriesRequest { parent: CLINIC.into(), ..Default::default() };

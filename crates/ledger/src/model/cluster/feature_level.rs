@@ -247,6 +247,8 @@ features! {
     ResultMessages = 11,
     /// A patient whom no message about their medicine has reached is on the call list.
     MedicineCalls = 11,
+    /// The transfer of a referral's bed records the travel time to its new ward.
+    TransferTravel = 11,
     /// A patient's reply acts once, and not after a later decision.
     OrderedReplies = 11,
     /// One visit of a group can be cancelled alone, as a link, a reply and a study's cancellation

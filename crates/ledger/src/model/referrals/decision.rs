@@ -93,6 +93,16 @@ pub struct ExcludedWard {
 }
 
 impl Decision {
+    /// Adds a ward that staff chose, if the ranking omits it. The patient's estimated arrival, and
+    /// with it the alerts and the hospital's queue, use the travel time in that row.
+    pub fn add_chosen(&mut self, chosen: RankedCandidate) {
+        if self.rows.iter().all(|row| row.service != chosen.service) {
+            self.rows.truncate(DECISION_CANDIDATES_MAX - 1);
+            self.rows.push(chosen);
+            self.rows.sort_by_key(|row| (row.cost, row.service));
+        }
+    }
+
     /// Returns the named excluded wards, nearest first.
     #[must_use]
     pub fn excluded_wards(&self) -> &[ExcludedWard] {

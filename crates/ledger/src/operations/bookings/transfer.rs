@@ -1,11 +1,12 @@
 //! Move a booking to another place in one commit.
 
 use super::place_search::PlaceSearch;
+use crate::digest::{Digester, Digestible};
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use crate::model::{
     Action, AddedField, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId,
-    Ending, Feature, GroupPosition, Place, QueuePriority, Status, Triage,
+    Ending, Feature, GroupPosition, Place, QueuePriority, RankedCandidate, Status, Triage,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -23,6 +24,21 @@ pub struct Transfer {
     pub candidates: Vec<Place>,
     /// If the new place is a bed, how many seconds the patient has to arrive; 0 for the default.
     pub arrival_seconds: u32,
+    /// For a referral's bed: the trips to the candidate wards.
+    #[level(TransferTravel)]
+    pub routes: AddedField<Routes>,
+}
+
+/// The router's evaluation of a transfer's wards. It is excluded from the request's hash, because
+/// a retry may find other values and is still the same request.
+#[derive(Clone, Debug, PartialEq, Eq, RequiredLevel)]
+pub struct Routes {
+    /// One row for each ward that could be evaluated.
+    pub rows: Vec<RankedCandidate>,
+}
+
+impl Digestible for Routes {
+    fn feed(&self, _: &mut Digester) {}
 }
 
 impl Transfer {
@@ -65,6 +81,18 @@ impl Transfer {
         }
         context.offer_to_waiting_list(vacated);
         Ok(Done::Granted(granted))
+    }
+
+    fn record_route(&self, context: &mut ApplyContext<'_>, booking: &Commitment, place: Place) {
+        let mut rows = self.routes.0.iter().flat_map(|routes| &routes.rows);
+        let Some(row) = rows.find(|row| Place::Bed(row.service) == place) else { return };
+        let Some(id) = booking.referral() else { return };
+
+        context.state.update_referral(id, |referral| {
+            if let Some(decision) = &mut referral.decision {
+                Arc::make_mut(decision).add_chosen(*row);
+            }
+        });
     }
 
     /// Whether the booking's group has another live slot in the same service.
@@ -149,6 +177,7 @@ impl Transfer {
         let old = (self.commitment, &booking);
         let new = context.build_replacement(old, place, self.arrival_seconds, extras);
         let first = context.grant(new, false);
+        self.record_route(context, &booking, place);
         context.on_booking_moved(self.commitment, first);
         context.end_commitment(self.commitment, Ending::Transferred);
         context.record_replacement(self.commitment, first);

@@ -1,7 +1,7 @@
 //! Move a visit and the later visits of its series.
 
 use super::book_series::{free_slots_at, is_unavailable};
-use crate::model::{Booker, CommitmentId, Horizon, Moment, Place};
+use crate::model::{AddedField, Booker, CommitmentId, Horizon, Moment, Place};
 use crate::operations::Transfer;
 use crate::state::{ApplyContext, State};
 use crate::{Done, Rejection};
@@ -51,8 +51,12 @@ impl TransferSeries {
                     candidates = free_slots_at(context.state, clinic, starts, wanted);
                 }
                 let booker = Booker { is_follow_up: index > 0, ..context.booker() };
-                let transfer =
-                    Transfer { commitment: visits[index], candidates, arrival_seconds: 0 };
+                let transfer = Transfer {
+                    commitment: visits[index],
+                    candidates,
+                    arrival_seconds: 0,
+                    routes: AddedField(None),
+                };
                 let booking = context.state.find_commitment(visits[index])?.clone();
                 transfer.move_single_booking(context, booking, booker).map_err(|rejection| {
                     match rejection {

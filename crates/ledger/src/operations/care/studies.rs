@@ -217,9 +217,13 @@ impl ApplyContext<'_> {
         let previous = previous.and_then(|id| Some((id, self.state.live_commitment(id)?.status)));
         match previous {
             Some((_, Status::Arrived)) => return Err(Rejection::AlreadyArrived),
-            Some((commitment, _)) => {
-                Transfer { commitment, candidates: vec![place], arrival_seconds: 0 }.apply(self)?
+            Some((commitment, _)) => Transfer {
+                commitment,
+                candidates: vec![place],
+                arrival_seconds: 0,
+                routes: AddedField(None),
             }
+            .apply(self)?,
             None => Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)).apply(self)?,
         };
         self.state.booking_at(person, place).ok_or(Rejection::Internal)

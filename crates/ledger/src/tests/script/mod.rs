@@ -293,6 +293,7 @@ impl Script {
                 commitment: commitment(),
                 candidates: self.item(&words[2..].join(" ")).candidates.into_vec(),
                 arrival_seconds: small("arrival", 0),
+                routes: AddedField(None),
             }),
             "exchange" => Operation::Exchange(Exchange {
                 one: commitment(),
