@@ -229,3 +229,28 @@ async fn transfer_to_a_distant_ward_counts_its_travel_time() {
     let retried = bookings.transfer_booking(request).await.expect("retry").into_inner();
     assert_eq!(retried.grants, moved.grants);
 }
+
+#[tokio::test]
+async fn stroke_past_its_window_gets_no_preferred_treatment() {
+    use v1::TreatmentTier::{Fallback, Primary};
+    let (world, mut client) = set_up().await;
+    world.upgrade_to_newest().await;
+    put_table(&world, example_pathways()).await.expect("put the policy");
+    let hospitals = ["OCIMB000010", "OCIMB000022"].map(|it| with(it, &["ct", "thrombolysis"]));
+    world.import(hospitals.into()).await;
+
+    for (hours_ago, preferred_ward, expected) in [
+        (3, String::new(), Primary),
+        (5, String::new(), Fallback),
+        (5, ward("OCIMB000022"), Fallback),
+    ] {
+        let mut request = v1::CreateReferralRequest { preferred_ward, ..heart_attack() };
+        let need = request.need.as_mut().expect("the need");
+        need.set_pathway(v1::Pathway::Stroke);
+        need.onset_time = Some(from_now(-hours_ago * 3_600));
+
+        let created = client.create_referral(request).await.expect("refer").into_inner();
+        assert_eq!(created.treatment.expect("a treatment").tier(), expected, "{hours_ago}");
+        assert!(created.plan.is_none_or(|plan| plan.onward_ward.is_empty()));
+    }
+}

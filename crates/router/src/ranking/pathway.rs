@@ -8,7 +8,7 @@ use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
 use ledger::View;
 use ledger::model::TreatmentTier::{Fallback, Primary, Stabilisation};
-use ledger::model::{Moment, Need, PathwayRule, ServiceId, Treatment, TreatmentTier};
+use ledger::model::{Moment, Need, Pathway, PathwayRule, ServiceId, Treatment, TreatmentTier};
 
 /// The searches for one query with a pathway.
 pub(super) struct PathwaySearch<'a> {
@@ -38,8 +38,9 @@ impl PathwaySearch<'_> {
         let fallback = self.rank_tier(Fallback);
         // The fallback is only worth taking if it starts sooner.
         let seconds = fallback.candidates.first().map_or(u32::MAX, Candidate::seconds_to_treatment);
-        let found =
-            [self.rank_primary(seconds), fallback].into_iter().find(|it| !it.candidates.is_empty());
+        let may_be_late = window_end(&self.rule, &self.query.need).is_none();
+        let late = may_be_late.then(|| self.rank_primary(seconds));
+        let found = late.into_iter().chain([fallback]).find(|it| !it.candidates.is_empty());
         found.unwrap_or_else(|| self.rank_tier(Stabilisation))
     }
 
@@ -85,7 +86,19 @@ pub(super) fn is_too_late_for_fallback(need: &Need, now: Moment) -> bool {
     pathway.is_too_late_for_fallback(now.seconds_since(onset))
 }
 
-/// Returns the best treatment of the need's pathway that a ward provides, however late.
+/// Returns the time after which a stroke can no longer be thrombolysed, if its onset is known. The
+/// other pathways' preferred treatments still help after their limits.
+fn window_end(rule: &PathwayRule, need: &Need) -> Option<Moment> {
+    let seconds = rule.onset_limit_seconds.0.filter(|_| rule.pathway == Pathway::Stroke)?;
+    Some(need.onset.0?.plus_seconds(seconds.into()))
+}
+
+/// Whether the preferred treatment is still possible for a patient who arrives at this time.
+pub(super) fn is_within_window(rule: &PathwayRule, need: &Need, arrival: Moment) -> bool {
+    window_end(rule, need).is_none_or(|end| arrival <= end)
+}
+
+/// Returns the best treatment of the need's pathway that a ward can still give, even if late.
 #[must_use]
 pub fn treatment_at(
     view: &View,
@@ -96,7 +109,9 @@ pub fn treatment_at(
 ) -> Option<Treatment> {
     let rule = view.pathway_rule(need)?;
     let facility = view.facility(view.service(ward)?.facility)?;
-    TreatmentTier::ALL.into_iter().map(|tier| rule.treatment(tier)).find(|treatment| {
+    let is_possible = is_within_window(&rule, need, now.plus_seconds(travel_seconds.into()));
+    let tiers = TreatmentTier::ALL.into_iter().filter(|tier| is_possible || *tier != Primary);
+    tiers.map(|tier| rule.treatment(tier)).find(|treatment| {
         let need = need.without_capabilities().for_treatment(Some(*treatment));
         Caveats::of_ward(facility, ward, &need, now, travel_seconds)
             .is_ok_and(|caveats| treatment.tier != Primary || !caveats.capability_unknown)

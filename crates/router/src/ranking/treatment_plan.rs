@@ -4,7 +4,9 @@ use crate::geo::service_index::ServiceIndex;
 use crate::geo::sphere::distance_metres;
 use crate::limits::ON_SITE_METRES_MAX;
 use crate::ranking::diversion::Caveats;
-use crate::ranking::pathway::{PathwaySearch, is_too_late_for_fallback, treatment_at};
+use crate::ranking::pathway::{
+    PathwaySearch, is_too_late_for_fallback, is_within_window, treatment_at,
+};
 use crate::ranking::query::Query;
 use crate::ranking::{search_once, travel_seconds};
 use ledger::View;
@@ -56,7 +58,10 @@ pub fn plan_treatment(
     let onward = if is_primary {
         Some((ward, travel))
     } else {
-        find_onward_ward(index, view, rule, query, first_facility, now)
+        find_onward_ward(index, view, rule, query, first_facility, now).filter(|(_, seconds)| {
+            let arrival = now.plus_seconds(travel.saturating_add(*seconds).into());
+            is_within_window(&rule, &query.need, arrival)
+        })
     };
 
     let is_before_departure = on_site.is_some();
