@@ -1,8 +1,9 @@
-//! Studies, medicines and documents, against real servers with token authentication.
+//! Referrals, studies, medicines and documents, against real servers with token authentication.
 
 pub mod attachments;
 mod documents;
 mod medicines;
 pub mod network;
+mod referrals;
 mod stock;
 mod studies;

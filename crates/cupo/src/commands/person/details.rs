@@ -3,6 +3,7 @@
 
 use super::{PERSON_ID, person_id};
 use crate::commands::options::person_args::{PersonArgs, person_reference};
+use crate::commands::referral::ask_about_pathways;
 use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
 use errors::{Exit, LocalError};
@@ -152,6 +153,11 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
                 request_id,
             };
             let response = request!(context, send, Details::put_case_summary, request)?;
+            if let Some(reason) = &args.reason
+                && ask_about_pathways(context, &args.case, reason).await.is_err()
+            {
+                context.print_notice(t!("pathway-check-failed").into());
+            }
             return context.print_changed(&args.case, response.revision);
         }
         DetailsCommand::List { cases } => {

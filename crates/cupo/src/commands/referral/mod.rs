@@ -6,6 +6,8 @@ mod pathway;
 mod redirect;
 pub(crate) mod sheet;
 
+pub(super) use pathway::ask_about_pathways;
+
 use super::context::PageArgs;
 use super::options::death::DeathArgs;
 use super::options::fields::{facility_name_or_empty, person_bytes};

@@ -1,15 +1,19 @@
-//! `cupo referral set-pathway`.
+//! `cupo referral set-pathway`, and the question that leads to it.
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
 use calendar::Zone;
 use clap::Args;
+use client::{ClientError, LATEST};
 use errors::LocalError;
 use i18n::{localize, t};
-use input::values::pathways::{check_onset_day, parse_pathway};
+use input::values::pathways::{check_onset_day, newly_suggested, parse_pathway};
 use input::values::time::TimeInput;
 use input::values::{self, time};
+use output::tables;
 use wire::v1;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::policy_service_client::PolicyServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// Arguments of `cupo referral set-pathway`.
@@ -38,7 +42,7 @@ pub(super) async fn send(
 
     let onset = args.onset.map(|typed| {
         let onset = zone.map_or_else(|| typed.resolve_near(None), |zone| typed.resolve_in(zone))?;
-        check_onset_day(typed, onset, output::tables::now())
+        check_onset_day(typed, onset, tables::now())
     });
     let onset = onset.transpose().map_err(|error| LocalError::impossible(error.texts()))?;
 
@@ -51,4 +55,57 @@ pub(super) async fn send(
         request_id,
     };
     Ok(request!(context, send, ReferralServiceClient::set_referral_pathway, request)?)
+}
+
+/// Asks about each pathway that a case's reason suggests, while its patient awaits a bed.
+pub async fn ask_about_pathways(
+    context: &Context,
+    case: &str,
+    reason: &str,
+) -> Result<(), CommandError> {
+    let request = v1::GetPolicyRequest::default();
+    let policy = request!(context, read, PolicyServiceClient::get_policy, request)?.policy;
+    let Some(policy) = policy else { return Ok(()) };
+
+    for pathway in newly_suggested(reason, "", &policy.pathways) {
+        if let Some(command) = activation_command(context, case, pathway).await? {
+            let name = tables::pathways::pathway(pathway.into()).to_display_text(context.language);
+            context.print_notice(t!("pathway-suggested-by-summary", name, command));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the command that applies a pathway to a case, unless it has it or awaits no bed. A bed
+/// without a referral has no pathway, so it needs a new search.
+async fn activation_command(
+    context: &Context,
+    case: &str,
+    pathway: v1::Pathway,
+) -> Result<Option<String>, CommandError> {
+    let code = tables::pathways::pathway(pathway.into()).to_csv_field();
+    let mut name = case.to_owned();
+    if !case.starts_with("referrals/") {
+        let request = v1::GetBookingRequest { name, consistency: LATEST };
+        let found = request!(context, read, BookingServiceClient::get_booking, request)?.commitment;
+        let bed = found.ok_or(ClientError::IncompleteResponse { what: "commitment" })?;
+        if bed.referral.is_empty() {
+            let is_awaited = bed.slot_start_time.is_none()
+                && matches!(
+                    bed.status(),
+                    v1::CommitmentStatus::Held | v1::CommitmentStatus::Booked
+                );
+            return Ok(is_awaited.then(|| format!("cupo place find --kind bed --pathway {code} …")));
+        }
+        name = bed.referral;
+    }
+
+    let request = v1::GetReferralRequest { name, consistency: LATEST };
+    let found = request!(context, read, ReferralServiceClient::get_referral, request)?.referral;
+    let referral = found.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    let applies = referral.stage() < v1::ReferralStage::Arrived
+        && referral.need.is_some_and(|need| {
+            matches!(need.kind, Some(v1::need::Kind::Bed(_))) && need.pathway() != pathway
+        });
+    Ok(applies.then(|| format!("cupo referral set-pathway {} {code}", referral.id)))
 }

@@ -1,0 +1,43 @@
+//! A referral's corrections through the CLI.
+
+use super::network::cli;
+use crate::fhir::http::{items, text};
+use crate::fhir::world::{BURNS_HOSPITAL, CLINIC, World, now, time_text};
+use crate::support::wait::wait_until;
+use serde_json::{Value, json};
+use std::time::Duration;
+
+/// Returns an emergency referral of `desk:7` that has a bed.
+fn refer(world: &World) -> Value {
+    cli(
+        world,
+        &format!("ward report {BURNS_HOSPITAL} burns --free 5 --occupied 5 --author operator:1"),
+    )
+    .expect_success();
+    let request = json!({
+        "origin": format!("facilities/{CLINIC}"), "person": world.citizen(1).0,
+        "need": { "bed": { "area": "BED_AREA_BURNS" } }, "triage": "TRIAGE_RED",
+    });
+    world.staff("desk:7", CLINIC).post("/v1/referrals", &request).ok()
+}
+
+#[tokio::test]
+async fn summary_asks_about_a_pathway_until_it_is_set() {
+    let world = World::start().await;
+    let referral = refer(&world);
+    let run = |line: &str| {
+        let output = cli(&world, &format!("{line} --author desk:7"));
+        assert_eq!(output.code, Some(0), "{output:?}");
+        output.err
+    };
+    let summarise = |case| run(&format!("person details summary {} --reason EVC", text(case)));
+
+    let command = "referral set-pathway 0 stroke";
+    for case in [&referral["name"], &referral["commitment"]] {
+        let notices = summarise(case);
+        assert!(notices.contains(command), "{notices}");
+    }
+
+    run(command);
+    assert_eq!(summarise(&referral["name"]), "");
+}
