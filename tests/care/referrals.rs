@@ -3,7 +3,6 @@
 use super::network::cli;
 use crate::fhir::http::{items, text};
 use crate::fhir::world::{BURNS_HOSPITAL, CLINIC, World, now, time_text};
-use crate::support::wait::wait_until;
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -40,4 +39,23 @@ async fn summary_asks_about_a_pathway_until_it_is_set() {
 
     run(command);
     assert_eq!(summarise(&referral["name"]), "");
+}
+
+#[tokio::test]
+async fn late_arrival_keeps_the_time_that_staff_give() {
+    let world = World::start().await;
+    let desk = world.staff("desk:7", CLINIC);
+    let referral = refer(&world);
+    let booking = text(&referral["commitment"]);
+    // An arrival can neither precede its booking nor be in the future.
+    let time = time_text(now() + 1);
+    tokio::time::sleep(Duration::from_secs(1)).await;
+
+    cli(&world, &format!("booking arrive {booking} --at {time} --author operator:1"))
+        .expect_success();
+
+    assert_eq!(desk.get(&format!("/v1/{booking}")).ok()["commitment"]["arriveTime"], time);
+    let history = desk.get(&format!("/v1/{}/history", text(&referral["name"]))).ok();
+    let is_shown = |event: &Value| event["referral"]["arriveTime"] == time;
+    assert!(items(&history["events"]).iter().any(is_shown), "{history}");
 }

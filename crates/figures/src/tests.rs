@@ -86,7 +86,15 @@ fn decide(id: u64, tier: TreatmentTier) -> EventKind {
 
 fn advance(id: u64, stage: Stage) -> EventKind {
     let commitment = CommitmentId(id);
-    referral(id, ReferralEvent::Advanced { stage, commitment, announced: Moment::ZERO })
+    referral(
+        id,
+        ReferralEvent::Advanced {
+            stage,
+            commitment,
+            announced: Moment::ZERO,
+            arrived: AddedField(None),
+        },
+    )
 }
 
 const fn is_from_incident_site(kind: &EventKind) -> bool {

@@ -14,6 +14,7 @@ web-booking-legal-basis = Legal basis
 web-booking-hold-expires = Hold expires
 web-booking-arrive = Arrive by
 web-booking-agreed = Agreed by phone
+web-booking-arrival-time = Time of arrival
 web-booking-place-held = Place held
 web-booking-appointment-confirmed = Appointment confirmed
 web-booking-appointment-rescheduled = Appointment to be rescheduled

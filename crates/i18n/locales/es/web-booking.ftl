@@ -12,6 +12,7 @@ web-booking-legal-basis = Fundamento
 web-booking-hold-expires = El apartado vence
 web-booking-arrive = Llegada a más tardar
 web-booking-agreed = Acordado por teléfono
+web-booking-arrival-time = Hora de llegada
 web-booking-place-held = Lugar apartado
 web-booking-appointment-confirmed = Cita confirmada
 web-booking-appointment-rescheduled = Cita por reprogramar

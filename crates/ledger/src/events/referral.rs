@@ -1,9 +1,9 @@
 //! Referral events, for watchers and for the journal.
 
 use crate::model::{
-    Basis, CloseReason, CommitmentId, Decision, DeclineReason, Ending, FacilityId, IncidentId,
-    Moment, Need, NoteKind, OfferAnswer, OfferKind, Place, ReturnReason, ServiceId, Stage,
-    Suggestion, Triage,
+    AddedField, Basis, CloseReason, CommitmentId, Decision, DeclineReason, Ending, FacilityId,
+    IncidentId, Moment, Need, NoteKind, OfferAnswer, OfferKind, Place, ReturnReason, ServiceId,
+    Stage, Suggestion, Triage,
 };
 use alloc::sync::Arc;
 
@@ -105,6 +105,8 @@ pub enum ReferralEvent {
         commitment: CommitmentId,
         /// The announced arrival time; [`Moment::ZERO`] if none.
         announced: Moment,
+        /// When the patient arrived, if staff recorded it afterwards.
+        arrived: AddedField<Moment>,
     } = 9,
     /// The referral was put on the worklist, because its stage timed out or its bed has an alert.
     Escalated {

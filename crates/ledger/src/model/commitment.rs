@@ -236,11 +236,16 @@ impl Commitment {
         self.extras.as_deref().is_some_and(|extras| extras.overcapacity.is_some())
     }
 
+    /// Returns when the patient arrived at a bed.
+    #[must_use]
+    pub fn arrived(&self) -> Option<Moment> {
+        self.extras.as_deref()?.arrived.0
+    }
+
     /// Whether the patient is known to have arrived by `moment`.
     #[must_use]
     pub fn had_arrived_by(&self, moment: Moment) -> bool {
-        let arrived = self.extras.as_deref().and_then(|extras| extras.arrived.0);
-        self.status == Status::Arrived && arrived.is_none_or(|arrived| arrived <= moment)
+        self.status == Status::Arrived && self.arrived().is_none_or(|arrived| arrived <= moment)
     }
 
     /// Returns the ward of a bed that was moved, cancelled or withdrawn before its patient arrived.
@@ -251,7 +256,7 @@ impl Commitment {
         else {
             return None;
         };
-        self.extras.as_deref().is_none_or(|extras| extras.arrived.0.is_none()).then_some(ward)
+        self.arrived().is_none().then_some(ward)
     }
 
     /// Returns how the teleconsultation is held (video, telephone or in person), if that was

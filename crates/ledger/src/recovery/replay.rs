@@ -405,7 +405,7 @@ impl ApplyContext<'_> {
                     }
                 });
             }
-            EventKind::Arrived { crossing, .. } => {
+            EventKind::Arrived { crossing, time, .. } => {
                 let basis = crossing.map(|crossing| self.basis_for_replay(crossing.basis));
                 self.set_basis(id, basis);
                 let place = self.state.commitments.update(id.0, |booking| {
@@ -416,7 +416,7 @@ impl ApplyContext<'_> {
                 if matches!(place, Some(Place::Bed(_))) {
                     self.state.set_deadline(id, Moment::MAX);
                 }
-                self.on_arrival(id);
+                self.on_arrival(id, *time);
             }
             EventKind::Disputed { reason, .. } => {
                 self.state.commitments.update(id.0, |booking| {

@@ -111,7 +111,7 @@ choices! {
         6 Accepted { 1 one offer, 2 one service, 3 one commitment, 4 maybe basis },
         7 Refused { 1 one offer, 2 one service, 3 one reason, 4 one contradicts_report },
         8 OfferEnded { 1 one offer, 2 one service, 3 one answer, 4 one contradicts_report },
-        9 Advanced { 1 one stage, 2 one commitment, 3 one announced },
+        9 Advanced { 1 one stage, 2 one commitment, 3 one announced, 10 added arrived },
         10 Escalated { 1 one stage },
         11 Reopened { 1 one commitment, 2 one ending },
         12 ReturnOwed { 1 one origin, 2 one due },

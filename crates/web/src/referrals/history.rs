@@ -28,6 +28,11 @@ const fn change_of(event: &v1::Event) -> Option<&v1::ReferralChange> {
     }
 }
 
+/// Returns when an event happened, which for an arrival may be before staff recorded it.
+fn time_of(event: &v1::Event) -> Option<prost_types::Timestamp> {
+    change_of(event).and_then(|change| change.arrive_time).or(event.time)
+}
+
 /// Returns the stage that an event began.
 fn stage_entered(event: &v1::Event) -> Option<Stage> {
     let change = change_of(event)?;
@@ -133,7 +138,7 @@ impl History {
             li.reached[is_reached] aria-current=[(Some(stage) == current).then_some("step")] {
                 (context.translate(label))
                 @if is_reached { @if let Some(event) = event {
-                    br; small { (context.format_short_time(event.time, &item.time_zone)) }
+                    br; small { (context.format_short_time(time_of(event), &item.time_zone)) }
                 } }
             }
         } } }
@@ -148,7 +153,7 @@ impl History {
                 @if let Some(change) = change_of(event) { strong { (describe(context, change)) } }
                 br;
                 small {
-                    (context.format_short_time(event.time, &item.time_zone))
+                    (context.format_short_time(time_of(event), &item.time_zone))
                     @let login = event.author.as_ref().map(login_resource).unwrap_or_default();
                     @if let Some(name) = self.staff.get(&login) { " · " (name.text) }
                     @if !event.author_facility.is_empty() {

@@ -80,6 +80,7 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         deadline_time: live.then(|| time::timestamp(commitment.deadline)).flatten(),
         end_time: (!live).then(|| time::timestamp(commitment.deadline)).flatten(),
         grant_time: time::timestamp(commitment.granted),
+        arrive_time: commitment.arrived().and_then(time::timestamp),
         agreed_time: commitment.agreed().and_then(time::timestamp),
         sender: commitment
             .sender()

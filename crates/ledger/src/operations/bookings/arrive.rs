@@ -61,7 +61,7 @@ impl Arrive {
         let time = AddedField(time);
         let arrived = EventKind::Arrived { commitment, crossing, lacks_capability, time };
         context.emit(Some(facility), arrived);
-        context.on_arrival(commitment);
+        context.on_arrival(commitment, time);
         context.on_bed_occupied(commitment);
         context.record_referral_close_time(commitment);
         context.review_alerts_of_booking(commitment);

@@ -96,7 +96,12 @@ impl AdvanceReferral {
             referral.announced_arrival
         });
         let at = context.facility_of(booking);
-        let advanced = ReferralEvent::Advanced { stage, commitment: booking, announced };
+        let advanced = ReferralEvent::Advanced {
+            stage,
+            commitment: booking,
+            announced,
+            arrived: AddedField(None),
+        };
         context.emit_referral_event(self.referral, at, advanced);
         context.review_related_alerts(self.referral);
         context.referral_result(self.referral)

@@ -82,6 +82,11 @@ fn resume_transit(context: &mut ApplyContext<'_>, id: ReferralId) {
         referral.commitment
     });
     let Some(commitment) = booking else { unreachable!("the bed was just booked") };
-    let event = ReferralEvent::Advanced { stage, commitment, announced: Moment::ZERO };
+    let event = ReferralEvent::Advanced {
+        stage,
+        commitment,
+        announced: Moment::ZERO,
+        arrived: AddedField(None),
+    };
     context.emit_referral_event(id, context.facility_of(commitment), event);
 }

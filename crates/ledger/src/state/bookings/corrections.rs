@@ -268,7 +268,12 @@ impl ApplyContext<'_> {
         self.end_other_offers(id, accepted, OfferAnswer::Ended);
         let announced =
             self.state.referrals.find(id).map_or(Moment::ZERO, |it| it.announced_arrival);
-        let advanced = ReferralEvent::Advanced { stage, commitment: booking, announced };
+        let advanced = ReferralEvent::Advanced {
+            stage,
+            commitment: booking,
+            announced,
+            arrived: AddedField(None),
+        };
         self.emit_referral_event(id, Some(facility), advanced);
     }
 
@@ -352,7 +357,12 @@ impl ApplyContext<'_> {
             self.emit_referral_event(
                 id,
                 None,
-                ReferralEvent::Advanced { stage, commitment: booking, announced },
+                ReferralEvent::Advanced {
+                    stage,
+                    commitment: booking,
+                    announced,
+                    arrived: AddedField(None),
+                },
             );
             if has_lost_bed {
                 self.escalate(id);

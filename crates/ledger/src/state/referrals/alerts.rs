@@ -5,8 +5,8 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind, Place,
-    Referral, ReferralId, ServiceId, Stage, Status, Ward,
+    AddedField, BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind,
+    Place, Referral, ReferralId, ServiceId, Stage, Status, Ward,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -200,6 +200,7 @@ impl ApplyContext<'_> {
                     stage: referral.stage,
                     commitment,
                     announced: referral.announced_arrival,
+                    arrived: AddedField(None),
                 };
                 self.state.update_referral(id, |referral| referral.escalated = None);
                 self.emit_referral_event(id, None, event);

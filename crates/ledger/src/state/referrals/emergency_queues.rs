@@ -58,7 +58,7 @@ impl State {
             .flat_map(|ward| ward.live.values())
             .filter_map(|id| self.commitments.get(id.0));
         for booking in bookings {
-            let arrived = booking.extras.as_deref().and_then(|extras| extras.arrived.0);
+            let arrived = booking.arrived();
             let recent = arrived.filter(|time| now.seconds_since(*time) < QUEUE_HISTORY_SECONDS);
             match (booking.status, recent) {
                 (Status::Arrived, Some(time)) if self.is_queued_booking(booking, with_yielding) => {

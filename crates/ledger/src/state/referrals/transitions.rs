@@ -265,8 +265,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Advances a booking's referral when the patient arrives.
-    pub fn on_arrival(&mut self, commitment: CommitmentId) {
+    /// Advances a booking's referral when the patient arrives, or at the `time` that staff give.
+    pub fn on_arrival(&mut self, commitment: CommitmentId, time: AddedField<Moment>) {
         let record = self.state.commitments.get(commitment.0);
         let Some(id) = record.and_then(Commitment::referral) else { return };
         let now = self.moment;
@@ -291,7 +291,7 @@ impl ApplyContext<'_> {
             self.emit_referral_event(
                 id,
                 at,
-                ReferralEvent::Advanced { stage, commitment, announced },
+                ReferralEvent::Advanced { stage, commitment, announced, arrived: time },
             );
         }
     }
@@ -340,7 +340,7 @@ impl ApplyContext<'_> {
         self.emit_referral_event(
             id,
             at,
-            ReferralEvent::Advanced { stage, commitment: to, announced },
+            ReferralEvent::Advanced { stage, commitment: to, announced, arrived: AddedField(None) },
         );
     }
 }

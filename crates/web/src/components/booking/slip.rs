@@ -62,6 +62,10 @@ impl BookingView {
                     dt { (t!(context, "web-booking-agreed")) }
                     dd { (context.date_time(commitment.agreed_time, self.zone())) }
                 }
+                @if commitment.arrive_time.is_some() {
+                    dt { (t!(context, "web-booking-arrival-time")) }
+                    dd { (context.date_time(commitment.arrive_time, self.zone())) }
+                }
                 @if commitment.deadline_time.is_some() {
                     @if let Some(until) = until {
                         dt { (context.translate(until)) }
