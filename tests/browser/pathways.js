@@ -109,6 +109,7 @@ export const pathwayTasks = {
     await desk.expectText("El nuevo motivo sugiere Código Cerebro");
     await desk.activate("Sí, activar Código Cerebro");
     assert.equal((await getReferral(demo, desk.id())).need.pathway, "PATHWAY_STROKE");
+    await desk.reloadUntil(/Solicitud corregida/);
     await closeReferral(desk);
     await desk.open("/web/desk/");
     await justifyAll(desk);

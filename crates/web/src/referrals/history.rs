@@ -7,7 +7,7 @@ use crate::limits::{EVENTS_SHOWN, REFERRAL_HISTORY_TIMEOUT};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use i18n::t;
+use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1::referral_change::Kind;
@@ -70,7 +70,29 @@ fn stage_start(events: &[v1::Event], stage: Stage) -> Option<&v1::Event> {
     start
 }
 
-fn describe(context: &RequestContext<'_>, change: &v1::ReferralChange) -> String {
+/// Returns the title of a request that follows another among the `earlier` events.
+fn restated_request(change: &v1::ReferralChange, earlier: &[v1::Event]) -> Option<Message> {
+    if change.kind() != Kind::Requested {
+        return None;
+    }
+
+    let previous = earlier.iter().filter_map(change_of).rfind(|it| it.kind() == Kind::Requested)?;
+    Some(if previous.need == change.need {
+        t!("web-referral-request-repeated")
+    } else {
+        t!("web-referral-request-corrected")
+    })
+}
+
+fn describe(
+    context: &RequestContext<'_>,
+    change: &v1::ReferralChange,
+    earlier: &[v1::Event],
+) -> String {
+    if let Some(title) = restated_request(change, earlier) {
+        return context.translate(title).to_owned();
+    }
+
     let title = context.cell_title(labels::referral_change(change.kind));
     let detail = match (change.kind(), &change.offer) {
         (Kind::Advanced, _) => return context.cell_title(labels::referral_stage(change.stage)),
@@ -149,8 +171,11 @@ impl History {
         html! {
             h2 { (t!(context, "web-referral-history")) }
             @if self.events.is_empty() { p.hint { (t!(context, "web-referral-no-history")) } }
-            ol { @for event in self.events.iter().rev().take(EVENTS_SHOWN) { li {
-                @if let Some(change) = change_of(event) { strong { (describe(context, change)) } }
+            @let shown = self.events.iter().enumerate().rev().take(EVENTS_SHOWN);
+            ol { @for (index, event) in shown { li {
+                @if let Some(change) = change_of(event) {
+                    strong { (describe(context, change, &self.events[..index])) }
+                }
                 br;
                 small {
                     (context.format_short_time(time_of(event), &item.time_zone))
