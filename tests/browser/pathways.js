@@ -50,6 +50,7 @@ export const pathwayTasks = {
     await ward.activate("Enterado", row);
     await desk.expectUpdate("Hospital enterado");
     await desk.activate("Sale ahora");
+//TODO
     await ward.open("/web/ward/");
     await ward.activate("Llegó", row);
     await ward.activate("Pacientes con reserva");

@@ -48,5 +48,6 @@ scenarios! {
     care::studies_medicines_and_documents_are_written_and_found => start,
     conditions::referral_is_created_once_with_its_whole_meaning => start_replicated,
     visits::long_visit_is_booked_moved_and_cancelled_whole => start_replicated,
+    visits::cancellation_keeps_the_other_visit_of_a_group => start,
     searches::appointments_are_found_sorted_and_included => start,
 }

@@ -76,6 +76,22 @@ pub fn long_visit_is_booked_moved_and_cancelled_whole(world: &World) {
     teleconsultation_is_held_booked_and_moved(&citizen, &slots[0]);
 }
 
+pub fn cancellation_keeps_the_other_visit_of_a_group(world: &World) {
+    const CLINIC: &str = "OCIMB900074";
+    world.open_clinic(CLINIC, "geriatrics");
+    let desk = world.staff("desk:65", CLINIC);
+    let (person, _) = world.citizen(94);
+    let slots = desk.get(&format!("/v1/facilities/{CLINIC}/services/visits/slots")).ok();
+    let legs = [0, 4].map(|at| json!({ "candidates": [{ "name": slots["slots"][at]["name"] }] }));
+    desk.post("/v1/bookings", &json!({ "legs": legs, "person": person })).ok();
+    let booked = || desk.get(&format!("Appointment?patient={person}&status=booked"));
+    let visits = booked().matches();
+
+    desk.put_status(&visits[0], "cancelled").ok();
+
+    assert_eq!(booked().only()["id"], visits[1]["id"]);
+}
+
 fn teleconsultation_is_held_booked_and_moved(citizen: &Caller, in_person: &Value) {
     let find = "Appointment/$find?specialty=psychiatry&visit-type=teleconsultation";
     let proposed = citizen.get(find).only();
