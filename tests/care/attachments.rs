@@ -323,3 +323,17 @@ async fn fifty_uploads_at_once_add_under_200_megabytes() {
     println!("fifty uploads added {added} kB");
     assert!(added < 200_000, "{added} kB");
 }
+
+#[tokio::test]
+async fn latin1_result_is_served_with_its_bytes_and_charset() {
+    let (world, _folder) = start_with_folder().await;
+    let study = complete_study(&world, &world.citizen(1).0);
+    fs::write(world.cluster.directory().join("a.txt"), b"5 \xb5g/l").expect("a writable folder");
+
+    let file = run(&world, &format!("document attach {study} a.txt --facility {OWN}"));
+
+    let doctor = world.staff("desk:1", HOME).with("accept", "application/fhir+json");
+    let resource = download(&doctor, &file).ok();
+    assert_eq!(resource["contentType"], "text/plain; charset=windows-1252");
+    assert_eq!(resource["data"], "NSC1Zy9s");
+}

@@ -30,7 +30,7 @@ pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
 pub use requests::{CachedRequest, RequestCache, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
-use ledger::model::{Account, AccountId, DisplayName, ReceiptStatus, StaffMember};
+use ledger::model::{Account, AccountId, DisplayName, FileFormat, ReceiptStatus, StaffMember};
 use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Case, CaseSummary, Clues,
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
@@ -387,6 +387,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetPathway(_) => 11,
+        Operation::AddAttachment(it) if it.file.format == FileFormat::Latin1Text => 11,
         Operation::Transfer(it) if it.routes.0.is_some() => 11,
         Operation::RecordLineCall(_) => 11,
         Operation::RecordLineNotice(it) if it.awaits_receipt.0.is_some() => 11,

@@ -29,13 +29,16 @@ pub enum FileFormat {
     Jpeg = 3,
     /// A WebP picture.
     Webp = 4,
-    /// Plain text.
+    /// Plain text in UTF-8.
     Text = 5,
     /// An envelope, which only its reader can open.
     Sealed = 6,
+    /// Plain text in Latin-1 or its superset, Windows-1252.
+    #[level(Latin1Text)]
+    Latin1Text = 7,
 }
 
-numbered!(FileFormat: Pdf, Png, Jpeg, Webp, Text, Sealed);
+numbered!(FileFormat: Pdf, Png, Jpeg, Webp, Text, Sealed, Latin1Text);
 
 /// A file in the document store. Its name is not kept, because a name can reveal a diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]

@@ -249,6 +249,8 @@ features! {
     MedicineCalls = 11,
     /// The transfer of a referral's bed records the travel time to its new ward.
     TransferTravel = 11,
+    /// A text file may be in Windows-1252.
+    Latin1Text = 11,
     /// A patient's reply acts once, and not after a later decision.
     OrderedReplies = 11,
     /// One visit of a group can be cancelled alone, as a link, a reply and a study's cancellation

@@ -21,7 +21,13 @@ pub fn detect_format(start: &[u8]) -> Option<FileFormat> {
         _ => {
             // The part may end within a character.
             let is_utf8 = str::from_utf8(start).err().is_none_or(|it| it.error_len().is_none());
-            (is_utf8 && !start.contains(&0)).then_some(FileFormat::Text)
+            if is_utf8 {
+                return (!start.contains(&0)).then_some(FileFormat::Text);
+            }
+
+            // Any bytes are valid Latin-1, so only control characters reveal a binary file.
+            let is_printable = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
+            start.iter().all(is_printable).then_some(FileFormat::Latin1Text)
         }
     }
 }
@@ -61,6 +67,7 @@ pub const fn media_type_and_extension(format: FileFormat) -> (&'static str, &'st
         FileFormat::Jpeg => ("image/jpeg", "jpg"),
         FileFormat::Webp => ("image/webp", "webp"),
         FileFormat::Text => ("text/plain; charset=utf-8", "txt"),
+        FileFormat::Latin1Text => ("text/plain; charset=windows-1252", "txt"),
         FileFormat::Sealed => ("application/octet-stream", "sealed"),
     }
 }
@@ -115,12 +122,14 @@ mod tests {
 
     #[test]
     fn markup_is_plain_text_and_programs_are_rejected() {
-        let rows: [(&[u8], _); 7] = [
+        let rows: [(&[u8], _); 9] = [
             (b"%PDF-1.7", Some(FileFormat::Pdf)),
             (b"\x89PNG\r\n\x1a\n", Some(FileFormat::Png)),
             (b"RIFF\0\0\0\0WEBP", Some(FileFormat::Webp)),
             (b"<svg><script/></svg>", Some(FileFormat::Text)),
             (b"diagn\xc3", Some(FileFormat::Text)),
+            (b"diagn\xf3stico\r\n", Some(FileFormat::Latin1Text)),
+            (b"\x1f\x8b\x08", None),
             (b"MZ\x90\0", None),
             (b"PK\x03\x04\0", None),
         ];
