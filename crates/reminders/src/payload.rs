@@ -63,6 +63,9 @@ impl MessageInputs<'_> {
                 name: &facility.display_name,
                 address: &facility.address,
                 municipality: facility.municipality,
+                position: facility
+                    .position
+                    .and_then(|it| wire::convert::place::position("position", &it).ok()),
             },
             zone: &facility.time_zone,
             telephone: &facility.telephone,

@@ -3,7 +3,7 @@
 use crate::limits::PLACE_CHARS_MAX;
 use crate::text::normalized_words;
 use i18n::{Language, t};
-use ledger::model::FacilityProfile;
+use ledger::model::{FacilityProfile, Position};
 
 /// The parts of words that suggest a condition, as in "Hemodiálisis".
 const REVEALING_STEMS: &[&str] = &[
@@ -128,6 +128,8 @@ pub struct Place<'a> {
     pub address: &'a str,
     /// INEGI's code of its municipality.
     pub municipality: u32,
+    /// Its position, if known.
+    pub position: Option<Position>,
 }
 
 impl<'a> From<&'a FacilityProfile> for Place<'a> {
@@ -136,18 +138,19 @@ impl<'a> From<&'a FacilityProfile> for Place<'a> {
             name: &profile.name,
             address: profile.address.0.as_deref().unwrap_or_default(),
             municipality: profile.municipality.into(),
+            position: Some(profile.position),
         }
     }
 }
 
 impl Place<'_> {
-    /// Whether the label identifies the facility, rather than only its municipality.
+    /// Whether the label gives the facility's name or address.
     #[must_use]
     pub fn is_identified(&self) -> bool {
         is_discreet(self.name) || is_discreet(self.address)
     }
 
-    /// Returns the first of the name, the address and the municipality that suggests no condition.
+    /// Returns the first of the name, the address and the coordinates that suggests no condition.
     #[must_use]
     pub fn label(&self, language: Language) -> String {
         let town = u16::try_from(self.municipality).ok().and_then(geography::municipality_name);
@@ -158,10 +161,23 @@ impl Place<'_> {
             return with_town(tidy(self.address), town);
         }
 
-        match town {
-            Some(town) => t!(language, "message-place-specialist-unit-in", town),
-            None => t!(language, "message-place-specialist-unit").to_owned(),
+        let area = match town {
+            Some(town) => t!(language, "message-place-medical-unit-in", town),
+            None => t!(language, "message-place-medical-unit").to_owned(),
+        };
+        match self.coordinates() {
+            Some(coordinates) => format!("{area}, GPS {coordinates}"),
+            None => area,
         }
+    }
+
+    /// Returns the position to about ten metres, as map applications accept it. One in whole
+    /// hundredths of a degree, such as a municipality's centre, would mislead.
+    fn coordinates(&self) -> Option<String> {
+        let position = self.position?;
+        let parts = [position.latitude_e6, position.longitude_e6];
+        let [north, east] = parts.map(|part| f64::from(part) / 1e6);
+        parts.iter().any(|part| part % 10_000 != 0).then(|| format!("{north:.4},{east:.4}"))
     }
 }
 
@@ -216,7 +232,8 @@ mod tests {
 
     #[test]
     fn label_says_where_to_go_but_suggests_no_condition() {
-        let concealed = "unidad de especialidades en Ensenada";
+        let concealed = "unidad médica en Ensenada, GPS 31.8251,-116.6003";
+        let position = Some(Position { latitude_e6: 31_825_117, longitude_e6: -116_600_282 });
         for (name, address, expected) in [
             ("HG POCHUTLA", "", "Hospital General POCHUTLA, Ensenada"),
             ("ABEJONES", "", "unidad de salud ABEJONES, Ensenada"),
@@ -227,7 +244,7 @@ mod tests {
             ("TAPACHULA (C.A.P.A.S.I.T.S.)", "", concealed),
             ("UNIDAD DE HEMODIÁLISIS", "Anexo al Hospital Psiquiátrico", concealed),
         ] {
-            let place = Place { name, address, municipality: 2_001 };
+            let place = Place { name, address, municipality: 2_001, position };
             assert_eq!(place.label(Language::Es), expected);
             assert_eq!(place.is_identified(), expected != concealed, "{name}");
         }

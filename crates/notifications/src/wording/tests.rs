@@ -20,7 +20,7 @@ const WRITER: Writer<'static> = Writer {
 };
 
 const fn named(name: &str) -> Place<'_> {
-    Place { name, address: "", municipality: 0 }
+    Place { name, address: "", municipality: 0, position: None }
 }
 
 fn announcement(topic: Topic) -> Announcement<'static> {
@@ -227,6 +227,7 @@ fn every_published_facility_gets_a_discreet_place() {
             let text = writer.appointment(&Announcement { place, ..announcement(topic) }).text;
             let (_, directions) = text.split_once("Lugar: ").expect(&text);
             assert!(normalized_words(directions).contains(&last_word), "{expected}: {text}");
+            assert!(place.is_identified() || directions.contains("GPS "), "{text}");
             assert!(segment_count(&text) <= 2, "{text}");
         }
     }

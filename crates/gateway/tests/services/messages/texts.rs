@@ -94,13 +94,24 @@ async fn facility_is_named_unless_its_name_reveals_a_condition() {
     let (clinic, patient) = clinic_with_patient().await;
     clinic.book(patient, &[1]).await;
     clinic.take_sms(PHONE, "Place: Hospital General de Ejemplo").await;
-    let display_name = "Centro de Salud Mental".to_owned();
-    let record = v1::FacilityRecord { display_name, ..hospital("OCIMB000010", 1) };
-    clinic.world.import(vec![record]).await;
-    clinic.book(patient, &[5]).await;
-    let sms = clinic.take_sms(PHONE, "new appointment").await;
-    assert!(sms.text.contains("Place: specialist unit in "), "{}", sms.text);
-    assert!(!sms.text.contains("Mental"), "{}", sms.text);
+
+    let exact = v1::Position { latitude: 17.061_23, longitude: -96.72 };
+    let approximate = v1::Position { latitude: 17.06, ..exact };
+    for (slot, position, is_given) in [(3, exact, true), (5, approximate, false)] {
+        let display_name = "Centro de Salud Mental".to_owned();
+        let position = Some(position);
+        let record = v1::FacilityRecord { display_name, position, ..hospital("OCIMB000010", 1) };
+        clinic.world.import(vec![record]).await;
+        let patient = clinic.register().await;
+        clinic.grant_consent(patient).await;
+        clinic.set_phone(patient, PHONE).await;
+        clinic.book(patient, &[slot]).await;
+
+        let sms = clinic.take_sms(PHONE, "new appointment").await;
+        assert!(sms.text.contains("Place: medical unit in "), "{}", sms.text);
+        assert_eq!(sms.text.contains("GPS 17.06"), is_given, "{}", sms.text);
+        assert!(!sms.text.contains("Mental"), "{}", sms.text);
+    }
 }
 
 #[tokio::test]
