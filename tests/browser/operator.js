@@ -44,7 +44,7 @@ export const operatorTasks = {
     await operator.activate("Hospitalización", "nav");
     await operator.activate("Ver todos");
     await operator.expectText("Todo el país · Hospitalización", "operations-country");
-    assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,general,\d+,/m);
+    assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,hospitalización,\d+,/m);
     await operator.activate("Sonora", "#beds");
     await operator.expectText(
       /Sonora · Hospitalización.*80\s% de probabilidad/,
@@ -53,7 +53,7 @@ export const operatorTasks = {
     await operator.activate("Hospital", "#beds");
     await operator.expectText(/Últimas ocho semanas.*Por área/, "operations-hospital");
     const [header, ...days] = (await operator.download("Descargar historial")).trim().split("\n");
-    assert.equal(header, "time,percent,free,reporting,stale,time_local");
+    assert.equal(header, "Hora,Ocupación %,Libres,Camas,Sin reporte,Hora (hora local)");
     assert.equal(days.length, 57);
   },
 

@@ -15,7 +15,7 @@ export async function readReport({ visit }) {
   await user.activate("Ver informe");
   await user.reloadUntil(/Todo el país.*Días hasta la cita, por especialidad/, "report-country");
   const csv = await user.download("Exportar a CSV");
-  assert.match(csv, /^time-to-appointment,family-medicine,/m);
+  assert.match(csv, /^tiempo hasta la cita,medicina familiar,/m);
 
   await user.activate("Horas de desvío");
   await user.expectText(/Tendencia: Horas de desvío/, "report-trend");

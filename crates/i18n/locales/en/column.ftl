@@ -60,6 +60,7 @@ column-grant-revision = revision
 # The patient's other bookings that conflict with this one.
 column-grant-in-the-way = conflicts with
 column-confirmed-name = name
+column-in-local-time = { $title } (local time)
 column-confirmed-revision = revision
 # The patient's other bookings that conflict with this one.
 column-confirmed-in-the-way = conflicts with

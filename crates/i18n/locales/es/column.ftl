@@ -50,6 +50,7 @@ column-grant-expire-time = vence
 column-grant-revision = revisión
 column-grant-in-the-way = en conflicto con
 column-confirmed-name = nombre
+column-in-local-time = { $title } (hora local)
 column-confirmed-revision = revisión
 column-confirmed-in-the-way = en conflicto con
 column-commitment-name = registro

@@ -1,7 +1,7 @@
 //! Prints records in the requested format.
 
 use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
-use i18n::Language;
+use i18n::{Language, t};
 use records::{
     Cell, Column, Row, Rows, TableSchema, escape_formula, local_time, local_time_key,
     record_fields, time_columns,
@@ -90,7 +90,7 @@ impl<W: Write> Printer<W> {
             }
             Format::Ndjson => rows.iter().try_for_each(|row| self.print_cells(columns, row)),
             Format::Csv | Format::Excel => {
-                self.print_column_keys(columns)?;
+                self.print_headings(columns)?;
                 rows.iter().try_for_each(|row| self.print_cells(columns, row))
             }
         }
@@ -132,16 +132,22 @@ impl<W: Write> Printer<W> {
     /// # Errors
     /// Returns any error from the writer.
     pub fn print_header<T>(&mut self, sheet: &TableSchema<T>) -> io::Result<()> {
-        self.print_column_keys(sheet.columns())
+        self.print_headings(sheet.columns())
     }
 
-    fn print_column_keys(&mut self, columns: &[Column]) -> io::Result<()> {
+    fn print_headings(&mut self, columns: &[Column]) -> io::Result<()> {
         match self.format {
-            Format::Csv | Format::Excel => {
-                if self.format == Format::Excel {
-                    // Without a byte order mark, Excel assumes the system's code page.
-                    self.out.write_all("\u{feff}".as_bytes())?;
-                }
+            Format::Excel => {
+                // Without a byte order mark, Excel assumes the system's code page.
+                self.out.write_all("\u{feff}".as_bytes())?;
+                let language = self.language;
+                let titles = columns.iter().map(|column| excel_title(column, language));
+                let local_times = time_columns(columns).map(|(_, column)| {
+                    t!(language, "column-in-local-time", title = excel_title(column, language))
+                });
+                write_csv_line(&mut self.out, titles.chain(local_times))
+            }
+            Format::Csv => {
                 let fields = columns.iter().map(|column| column.key.to_owned());
                 write_csv_line(
                     &mut self.out,
@@ -167,7 +173,10 @@ impl<W: Write> Printer<W> {
     fn print_cells(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
         match self.format {
             Format::Csv | Format::Excel => {
-                let field = if self.format == Format::Excel { excel_field } else { csv_field };
+                let field = |cell| match self.format {
+                    Format::Excel => excel_field(cell, self.language),
+                    _ => csv_field(cell),
+                };
                 let local_times = time_columns(columns)
                     .map(|(index, _)| local_time(&row[index]).unwrap_or_default());
                 write_csv_line(
@@ -234,11 +243,25 @@ fn csv_field(cell: &Cell) -> String {
     }
 }
 
+/// Returns a column's title with its unit, which a table would show in each cell.
+fn excel_title(column: &Column, language: Language) -> String {
+    let title = column.titles.into_language(language);
+    match column.key.rsplit('_').next() {
+        Some("metres") => format!("{title} (m)"),
+        Some("seconds") => format!("{title} (s)"),
+        _ => title.to_owned(),
+    }
+}
+
 /// Formats a cell for Excel. Digits that it would change, by dropping a leading zero or plus sign
 /// or by showing an exponent, are written as `="007"`.
-fn excel_field(cell: &Cell) -> String {
+fn excel_field(cell: &Cell, language: Language) -> String {
     /// The most digits that Excel's General format shows without an exponent.
     const PLAIN_DIGITS_MAX: usize = 11;
+
+    if matches!(cell, Cell::Label { .. }) {
+        return cell.to_display_text(language);
+    }
 
     let field = csv_field(cell);
     let is_quantity = matches!(cell, Cell::Count(_) | Cell::Decimal { .. });

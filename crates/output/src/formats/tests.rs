@@ -127,13 +127,14 @@ fn excel_format_keeps_accents_and_codes() {
         (Cell::Number(1 << 40), r#""=""1099511627776""""#),
         (Cell::Count(1 << 40), "1099511627776"),
         (Cell::Number(0), "0"),
+        (OPEN, "abierto"),
         (Cell::text("=1+1"), "'=1+1"),
     ] {
         let mut out = Vec::new();
         Printer::new(&mut out, Format::Excel, Language::Es)
             .print_record(&PAIR, &pair("Niñez", cell))
             .expect("writing to memory cannot fail");
-        let expected = format!("\u{feff}name,other\nNiñez,{expected}\n");
+        let expected = format!("\u{feff}nombre,estado\nNiñez,{expected}\n");
         assert_eq!(String::from_utf8_lossy(&out), expected);
     }
 }
