@@ -8,7 +8,7 @@ use crate::commands::credential::files::random_bytes;
 use crate::commands::envelope::read_secret_key;
 use crate::commands::{CommandError, Context};
 use clap::Args;
-use client::{LATEST, Session, attachments};
+use client::{ClientError, LATEST, Session, attachments};
 use errors::{Exit, Explain, LocalError};
 use i18n::{Texts, localize, t};
 use identity::FacilityKey;
@@ -109,6 +109,10 @@ pub(super) async fn fetch_and_open(
     Ok((request, document))
 }
 
+fn require(request: Option<v1::DocumentRequest>) -> Result<v1::DocumentRequest, ClientError> {
+    request.ok_or(ClientError::IncompleteResponse { what: "request" })
+}
+
 pub(super) fn key_missing() -> LocalError {
     LocalError::impossible(t!("attachment-needs-key"))
 }
@@ -129,7 +133,7 @@ async fn fetch(
     let request_id = Uuid::now_v7().to_string();
     let fetch = v1::FetchDocumentRequest { name, policy_version: None, author, request_id };
     let response = request!(context, send, Documents::fetch_document, fetch)?;
-    Ok((response.request.unwrap_or_default(), response.sealed.to_vec()))
+    Ok((require(response.request)?, response.sealed.to_vec()))
 }
 
 /// Runs `cupo document sync`. With `--every`, a failure is printed and retried in the next round.
@@ -207,7 +211,7 @@ async fn answer(
             let sent = sent.await.inspect_err(|_| {
                 warnings.push(t!("care-sync-not-sent", name, file = file.display()));
             });
-            let sent = sent?.unwrap_or_default();
+            let sent = require(sent?)?;
             context.print_notice(match sent.correction {
                 0 => t!("care-sync-sent", name),
                 number => t!("care-sync-sent-correction", name, number),
