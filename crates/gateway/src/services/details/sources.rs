@@ -8,7 +8,7 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use auth::Profile;
 use identity::Curp;
-use ledger::model::{AddedField, Author, DetailField, InstitutionCode, PersonId, Revision};
+use ledger::model::{AddedField, Author, Detail, DetailField, InstitutionCode, PersonId, Revision};
 use ledger::operations::PutDetails;
 use ledger::{Operation, Outcome, Rejection, View};
 use wire::convert::person::{ParsedPersonReference, parse_reference};
@@ -64,14 +64,7 @@ async fn store_missing(
     }
 
     let set = values.encrypt(&*gateway.details_keys()?, &view, person, ContactSource::AddOnly);
-    let add_only = DetailField::ALL.to_vec();
-    let put = Operation::PutDetails(PutDetails {
-        person,
-        set,
-        clear: Vec::new(),
-        add_only,
-        age: AddedField(None),
-    });
+    let put = put_details(person, set, &DetailField::ALL);
     for applied in gateway.apply_idempotent(call, viewer.author, [put]).await? {
         if let Outcome::Rejected(rejection) = applied.outcome {
             return Err(rejection.into());
@@ -79,6 +72,17 @@ async fn store_missing(
         gateway.view_at_least(call, applied.revision).await;
     }
     Ok(())
+}
+
+/// Returns the operation that stores these fields, without replacing those in `add_only`.
+fn put_details(person: PersonId, set: Vec<Detail>, add_only: &[DetailField]) -> Operation {
+    Operation::PutDetails(PutDetails {
+        person,
+        set,
+        clear: Vec::new(),
+        add_only: add_only.to_vec(),
+        age: AddedField(None),
+    })
 }
 
 const fn to_sex(is_female: Option<bool>) -> v1::Sex {
@@ -117,14 +121,7 @@ pub(in crate::services) async fn store_from_account(
         return;
     }
     let set = values.encrypt(keys, &view, person, ContactSource::AddOnly);
-    let add_only = CONTACT_FIELDS.to_vec();
-    let put = Operation::PutDetails(PutDetails {
-        person,
-        set,
-        clear: Vec::new(),
-        add_only,
-        age: AddedField(None),
-    });
+    let put = put_details(person, set, &CONTACT_FIELDS);
     match gateway.apply_idempotent(call, author, [put]).await.as_deref() {
         Ok([applied]) if matches!(applied.outcome, Outcome::Done(_)) => {
             gateway.view_at_least(call, applied.revision).await;
@@ -173,15 +170,7 @@ pub(in crate::services) async fn store_from_feed(
             values.encrypt(&*gateway.details_keys()?, view, person, ContactSource::Trusted);
         set.retain(|detail| !current.fields.contains(detail));
         if !set.is_empty() {
-            let clear = Vec::new();
-            let add_only = Vec::new();
-            operations.push(Operation::PutDetails(PutDetails {
-                person,
-                set,
-                clear,
-                add_only,
-                age: AddedField(None),
-            }));
+            operations.push(put_details(person, set, &[]));
         }
     }
     for applied in gateway.apply_idempotent(call, author, operations).await? {
