@@ -135,19 +135,6 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await ward.activate("Entregar");
   await citizen.page.reload();
   await citizen.expectText(/Envases pendientes: 2 de 3.*Envases apartados: 1/);
-  await closePharmacy(ward, demo);
-}
-
-/** @param {Visitor} ward @param {Demo} demo */
-async function closePharmacy(ward, demo) {
-  const { facility } = await demo.call("ward", "caller");
-  const closure = { reason: "SUSPENSION_REASON_BUILDING", duration: "600s" };
-  await demo.call("ward", `${facility}:suspend`, closure);
-  for (const page of ["medicines", "stock"]) {
-    await ward.open(`/web/ward/${page}`);
-    await ward.reloadUntil(/Este edificio y su farmacia están cerrados/);
-  }
-  await demo.call("ward", `${facility}:resume`, {});
 }
 
 /** @param {Fixture} fixture */

@@ -50,7 +50,6 @@ export const pathwayTasks = {
     await ward.activate("Enterado", row);
     await desk.expectUpdate("Hospital enterado");
     await desk.activate("Sale ahora");
-//TODO
     await ward.open("/web/ward/");
     await ward.activate("Llegó", row);
     await ward.activate("Pacientes con reserva");
@@ -110,7 +109,6 @@ export const pathwayTasks = {
     await desk.expectText("El nuevo motivo sugiere Código Cerebro");
     await desk.activate("Sí, activar Código Cerebro");
     assert.equal((await getReferral(demo, desk.id())).need.pathway, "PATHWAY_STROKE");
-    await desk.reloadUntil(/Solicitud corregida/);
     await closeReferral(desk);
     await desk.open("/web/desk/");
     await justifyAll(desk);

@@ -57,6 +57,8 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
     let slot = slot_times(view, commitment.place);
     let cancelled_start = commitment.cancelled_visit().map(|visit| visit.start);
     let live = commitment.status.is_live();
+    // An undone arrival leaves its time in the record.
+    let has_come = matches!(commitment.status, Status::Arrived | Status::Ended(Ending::Fulfilled));
     let from = extras.and_then(|extras| extras.transferred_from);
     let successor = extras.and_then(|extras| extras.successor.0);
     let study = view.study_of(id);
@@ -80,7 +82,7 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         deadline_time: live.then(|| time::timestamp(commitment.deadline)).flatten(),
         end_time: (!live).then(|| time::timestamp(commitment.deadline)).flatten(),
         grant_time: time::timestamp(commitment.granted),
-        arrive_time: commitment.arrived().and_then(time::timestamp),
+        arrive_time: commitment.arrived().filter(|_| has_come).and_then(time::timestamp),
         agreed_time: commitment.agreed().and_then(time::timestamp),
         sender: commitment
             .sender()

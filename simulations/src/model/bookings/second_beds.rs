@@ -64,7 +64,7 @@ impl Model {
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
     }
 
-    /// Rejects the confirmation of a bed that its sender's later referral or booking has superseded.
+    /// Rejects the confirmation of a bed that its sender's later referral or booking supersedes.
     pub(super) fn check_not_superseded(&self, id: CommitmentId) -> Result<(), Rejection> {
         let hold = &self.commitments[&id];
         let Some(person) = hold.person else { return Ok(()) };

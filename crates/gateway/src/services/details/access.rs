@@ -38,7 +38,7 @@ pub(super) struct Viewer<'a> {
     pub author: Author,
     /// The institution that a staff member works for.
     pub institution: Option<InstitutionCode>,
-    caller: CallerIdentity,
+    pub caller: CallerIdentity,
 }
 
 /// What a caller may see of a case (a referral, hold or booking).
