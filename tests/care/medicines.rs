@@ -1,8 +1,8 @@
 //! Prescription lines, from the counter that lacks the medicine to the one that hands it over.
 
 use super::network::{
-    CLAVES, FOREIGN, HOME, OWN, act, assert_rejected, cli, consent, facility,
-    permit_prescriptions_from, read, revoke, start, write,
+    CLAVES, FOREIGN, HOME, OWN, act, assert_rejected, browser, cli, consent, facility,
+    permit_prescriptions_from, read, revoke, start, ward_page, write,
 };
 use crate::fhir::http::{Caller, Response, items, text};
 use crate::fhir::world::World;
@@ -266,4 +266,35 @@ async fn bad_lines_and_tables_are_rejected_and_change_nothing() {
     assert!(output.code == Some(0) && output.err.contains("999.000.0000.00"), "{output:?}");
     let stock = cli(&world, &format!("medicine stock --facility {OWN} --author facility:2")).json();
     assert_eq!([&stock[0]["packs"], &stock[0]["reserved_packs"]], [7, 1]);
+}
+
+#[tokio::test]
+async fn closed_pharmacy_says_so_and_its_patient_gets_a_call() {
+    let world = start().await;
+    let [home, own, _] = counters(&world);
+    report(&own, 2);
+    reserve(&home, &enter(&home, &world.citizen(1).0, 2), OWN).ok();
+    let calls = ward_page(&home, "calls");
+    assert!(
+        calls.contains("Unidad de muestra 12, hasta") && !calls.contains("Muestrina"),
+        "{calls}"
+    );
+
+    for (reason, is_closed) in [("SATURATION", false), ("BUILDING", true)] {
+        let body = json!({ "reason": format!("SUSPENSION_REASON_{reason}"), "duration": "3600s" });
+        own.post(&format!("/v1/{}:suspend", facility(OWN)), &body).ok();
+        for page in ["medicines", "stock"] {
+            assert_eq!(ward_page(&own, page).contains("su farmacia están cerrados"), is_closed);
+        }
+    }
+
+    let calls = ward_page(&home, "calls");
+    assert!(calls.contains("que no vaya por su medicamento"), "{calls}");
+    let form = ["request", "name", "kind", "sequence", "reached"].map(|field| {
+        let (_, rest) = calls.rsplit_once(&format!(r#"name="{field}" value=""#)).expect(field);
+        format!("{field}={}", rest.split_once('"').expect("a closing quote").0)
+    });
+    let content_type = "application/x-www-form-urlencoded";
+    browser(&home).send("POST", "/web/ward/calls", content_type, &form.join("&"));
+    assert!(ward_page(&home, "calls").contains("No hay nadie por llamar"));
 }

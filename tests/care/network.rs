@@ -107,6 +107,20 @@ pub fn read(caller: &Caller, resource: &Value) -> Response {
     caller.get(&format!("/v1/{}?consistency.linearizable=true", text(&resource["name"])))
 }
 
+/// Returns a caller who sends their token as the web UI's cookie.
+pub fn browser(caller: &Caller) -> Caller {
+    let token = caller.headers.iter().find_map(|(_, value)| value.strip_prefix("Bearer "));
+    let cookie = format!("cupo_login={}", token.expect("the caller has a token"));
+    Caller::new(&caller.address).with("cookie", &cookie).with("sec-fetch-site", "same-origin")
+}
+
+/// Returns the HTML of a page of the ward portal, in Spanish.
+pub fn ward_page(caller: &Caller, page: &str) -> String {
+    let response = browser(caller).get(&format!("/web/ward/{page}"));
+    assert_eq!(response.status, 200, "{response:?}");
+    response.text
+}
+
 #[track_caller]
 pub fn assert_rejected(response: &Response, expected: &str) {
     assert!(

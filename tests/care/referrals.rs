@@ -1,6 +1,6 @@
-//! A referral's corrections through the CLI.
+//! A referral's corrections through the CLI, and on its pages.
 
-use super::network::cli;
+use super::network::{cli, ward_page};
 use crate::fhir::http::{items, text};
 use crate::fhir::world::{BURNS_HOSPITAL, CLINIC, World, now, time_text};
 use serde_json::{Value, json};
@@ -58,4 +58,25 @@ async fn late_arrival_keeps_the_time_that_staff_give() {
     let history = desk.get(&format!("/v1/{}/history", text(&referral["name"]))).ok();
     let is_shown = |event: &Value| event["referral"]["arriveTime"] == time;
     assert!(items(&history["events"]).iter().any(is_shown), "{history}");
+    let slip = ward_page(&world.staff("facility:3", BURNS_HOSPITAL), "booking?id=0");
+    assert!(slip.contains("Hora de llegada"), "{slip}");
+}
+
+#[tokio::test]
+async fn wards_page_shows_a_correction_and_its_alert() {
+    let world = World::start().await;
+    let ward = world.staff("facility:3", BURNS_HOSPITAL);
+    refer(&world);
+    let shown = || {
+        let page = ward_page(&ward, "referral?id=0");
+        ["Solicitud corregida", "destino no tiene, o dejó de declarar, una"]
+            .map(|words| page.contains(words))
+    };
+    assert_eq!(shown(), [false; 2]);
+
+    cli(&world, "referral set-pathway 0 stroke --author desk:7").expect_success();
+
+    // The page omits a history that is not indexed yet, but this call waits for it.
+    ward.get("/v1/referrals/0/history").ok();
+    assert_eq!(shown(), [true; 2]);
 }
