@@ -1820,6 +1820,8 @@ pub struct Commitment {
     pub sender: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "71")]
     pub agreed_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "72")]
+    pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -2013,6 +2015,8 @@ pub struct Suspension {
     pub start_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "9")]
     pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "10")]
+    pub closes_building: bool,
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -8388,6 +8392,8 @@ pub struct ReferralChange {
     pub close_reason: i32,
     #[prost(string, tag = "40")]
     pub wristband: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "41")]
+    pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 /// Nested message and enum types in `ReferralChange`.
 pub mod referral_change {
@@ -28019,7 +28025,7 @@ pub mod medicine_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Delivery {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
@@ -28029,6 +28035,12 @@ pub struct Delivery {
     pub status: i32,
     #[prost(message, optional, tag = "4")]
     pub update_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, optional, tag = "5")]
+    pub sequence: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "6")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "7")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ListDeliveriesRequest {
@@ -28044,6 +28056,8 @@ pub struct ListDeliveriesRequest {
     pub unreached_only: bool,
     #[prost(bool, tag = "6")]
     pub results: bool,
+    #[prost(bool, tag = "7")]
+    pub medicines: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListDeliveriesResponse {
@@ -28083,6 +28097,8 @@ pub struct RecordCallRequest {
     pub reached: bool,
     #[prost(enumeration = "MessageKind", tag = "3")]
     pub kind: i32,
+    #[prost(uint32, optional, tag = "4")]
+    pub sequence: ::core::option::Option<u32>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -28291,6 +28307,8 @@ pub enum MessageKind {
     ResultReleased = 6,
     ResultCorrected = 7,
     ResultWithdrawn = 8,
+    MedicineReserved = 9,
+    MedicineReleased = 10,
 }
 impl MessageKind {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -28308,6 +28326,8 @@ impl MessageKind {
             Self::ResultReleased => "MESSAGE_KIND_RESULT_RELEASED",
             Self::ResultCorrected => "MESSAGE_KIND_RESULT_CORRECTED",
             Self::ResultWithdrawn => "MESSAGE_KIND_RESULT_WITHDRAWN",
+            Self::MedicineReserved => "MESSAGE_KIND_MEDICINE_RESERVED",
+            Self::MedicineReleased => "MESSAGE_KIND_MEDICINE_RELEASED",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -28322,6 +28342,8 @@ impl MessageKind {
             "MESSAGE_KIND_RESULT_RELEASED" => Some(Self::ResultReleased),
             "MESSAGE_KIND_RESULT_CORRECTED" => Some(Self::ResultCorrected),
             "MESSAGE_KIND_RESULT_WITHDRAWN" => Some(Self::ResultWithdrawn),
+            "MESSAGE_KIND_MEDICINE_RESERVED" => Some(Self::MedicineReserved),
+            "MESSAGE_KIND_MEDICINE_RELEASED" => Some(Self::MedicineReleased),
             _ => None,
         }
     }
