@@ -228,6 +228,7 @@ macro_rules! each_operation {
     562 RecordResultNotice: ANY, ResultMessages;
     /// Record a telephone call about a study's result.
     564 RecordResultCall: STAFF, ResultMessages;
+    /// Record a telephone call about a prescription line.
     573 RecordLineCall: STAFF, MedicineCalls;
     /// Record a telephone call to a patient.
     152 RecordCall: STAFF, Messages;
