@@ -23,7 +23,8 @@ impl PathwaySearch<'_> {
     pub fn rank(&self, now: Moment, has_fallback_on_site: impl FnOnce() -> bool) -> Ranking {
         let remaining = self.query.remaining_seconds(self.rule.limit_seconds, now);
         let timely = self.rank_primary(remaining);
-        if !timely.candidates.is_empty() {
+        // The patient's own hospital is within reach even when no time remains.
+        if !timely.candidates.is_empty() && is_within_window(&self.rule, &self.query.need, now) {
             return timely;
         }
 
