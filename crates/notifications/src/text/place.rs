@@ -165,9 +165,14 @@ impl Place<'_> {
             Some(town) => t!(language, "message-place-medical-unit-in", town),
             None => t!(language, "message-place-medical-unit").to_owned(),
         };
-        match self.coordinates() {
-            Some(coordinates) => format!("{area}, GPS {coordinates}"),
-            None => area,
+        let Some(coordinates) = self.coordinates() else { return area };
+
+        let label = format!("{area}, GPS {coordinates}");
+        match town {
+            Some(town) if label.chars().count() > PLACE_CHARS_MAX => {
+                format!("{town}, GPS {coordinates}")
+            }
+            _ => label,
         }
     }
 
