@@ -148,6 +148,10 @@ impl Model {
             || earlier.iter().any(|inviter| inviter.principal == signer.principal)
             || latest.is_some_and(|inviter| inviter.principal == recorder.principal)
             || latest.is_some_and(|it| it.role != Role::Operator && earlier.contains(it))
+            || self.level.0 >= 11
+                && earlier.iter().any(|it| {
+                    it.role != Role::Operator && Some(it.principal) == latest.map(|it| it.principal)
+                })
     }
 
     fn staff_caller(&self) -> Result<Author, Rejection> {

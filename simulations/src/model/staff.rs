@@ -58,8 +58,10 @@ impl Model {
     }
 
     pub(super) fn review_finding(&self, review: &ReviewFinding) -> Result<Done, Rejection> {
+        let login = review.finding.login;
+        let is_own = |by| by == login || self.level.0 >= 11 && self.may_be_same_person(login, by);
         match self.author {
-            Some(by) if by.role == Role::Auditor && by != review.finding.login => Ok(Done::Empty),
+            Some(by) if by.role == Role::Auditor && !is_own(by) => Ok(Done::Empty),
             _ => Err(Rejection::RoleMissing),
         }
     }

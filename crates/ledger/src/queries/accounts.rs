@@ -60,11 +60,10 @@ impl Ledger {
         invite.check(self.state(), (login, works_at), self.moment()).map(drop)
     }
 
-    /// Whether the logins `earlier` and `current` could be controlled by the same person: they are
-    /// equal, one of them invited the other's account, or the same facility login or manager
-    /// invited both accounts.
+    /// Whether one person could control both logins: they have the same principal in any roles, one
+    /// of them invited the other's account, or the same facility login or manager invited both.
     #[must_use]
     pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
-        earlier == current || self.state().accounts.may_be_same_person(earlier, current)
+        self.state().may_be_same_person(earlier, current)
     }
 }

@@ -7,8 +7,8 @@ use crate::limits::{
     INVITERS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
 };
 use crate::model::{
-    Account, AccountChange, AccountId, AccountProfile, Author, FacilityId, Job, Moment, Role,
-    Username,
+    Account, AccountChange, AccountId, AccountProfile, Author, FacilityId, Feature, Job, Moment,
+    Role, Username,
 };
 use crate::{EventKind, Limit, Rejection, StaffEvent};
 use imbl::{OrdMap, OrdSet};
@@ -58,19 +58,6 @@ impl Accounts {
         first: (FacilityId, AccountId),
     ) -> impl Iterator<Item = (AccountId, &Account)> {
         self.by_facility.range(first..).filter_map(|(_, id)| Some((*id, self.get(*id)?)))
-    }
-
-    /// Whether one person could control both logins, because an inviter can use the invitation
-    /// link: one login invited the other, or the same login invited both. An operator who invited
-    /// both does not count, because operators can issue any credentials anyway.
-    pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
-        let current_inviter = self.by_login(current).and_then(Account::inviter);
-        let is_shared = |inviter: &Author| {
-            inviter.principal == current.principal
-                || inviter.role != Role::Operator && Some(*inviter) == current_inviter
-        };
-        current_inviter.is_some_and(|inviter| inviter.principal == earlier.principal)
-            || self.by_login(earlier).is_some_and(|account| account.inviters.iter().any(is_shared))
     }
 
     /// Makes room for a new account at a facility. If the facility is full, this removes the
@@ -138,6 +125,28 @@ impl Accounts {
 }
 
 impl State {
+    /// Whether one person could control both logins. Every rule that needs two people asks this.
+    ///
+    /// A principal is one person in all roles. An inviter can use the invitation link, so logins
+    /// are also one person if one invited the other, or the same person invited both. An operator
+    /// who invited both does not count, because operators can issue any credentials anyway.
+    pub fn may_be_same_person(&self, earlier: Author, current: Author) -> bool {
+        let current_inviter = self.accounts.by_login(current).and_then(Account::inviter);
+        let invited_both = |inviter: &Author| {
+            inviter.role != Role::Operator
+                && current_inviter.is_some_and(|other| {
+                    other == *inviter
+                        || other.principal == inviter.principal
+                            && self.level.supports(Feature::WitnessedAuthority)
+                })
+        };
+        let mut inviters = self.accounts.by_login(earlier).into_iter().flat_map(|it| &it.inviters);
+
+        earlier.principal == current.principal
+            || current_inviter.is_some_and(|inviter| inviter.principal == earlier.principal)
+            || inviters.any(|it| it.principal == current.principal || invited_both(it))
+    }
+
     /// Returns the facility whose accounts a login may manage. For a manager's account, that is the
     /// account's facility. For a facility login that has no account, it is the facility where the
     /// login works.

@@ -154,7 +154,8 @@ pub(crate) async fn review(
         return Err(FieldError::new("note", Problem::Missing).into());
     }
     let invalid = |texts| Err(FieldError::new("name", Problem::Inconsistent(texts)).into());
-    if call.caller.resolve_author(input.author.as_ref())? == Some(finding.login) {
+    let reviewer = call.caller.resolve_author(input.author.as_ref())?;
+    if reviewer.is_some_and(|it| gateway.replica.view().may_be_same_person(finding.login, it)) {
         return invalid(t!("staff-own-finding").into());
     }
     // Check that the finding exists by scanning only this login's accesses. With no other logins to

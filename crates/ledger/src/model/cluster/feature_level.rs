@@ -241,6 +241,9 @@ features! {
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
     IdentificationUndo = 11,
+    /// A representation, a merge and a new CURP need two independent staff members. An authority
+    /// ends with the representation or provisional record that it came from.
+    WitnessedAuthority = 11,
     /// A receipt can blame the provider or its account, so that the message is repeated.
     ProviderFaults = 11,
     /// The cluster notifies a patient when a result is released, corrected or retracted.

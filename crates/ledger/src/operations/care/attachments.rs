@@ -282,10 +282,7 @@ impl ApplyContext<'_> {
     fn is_emergency_declared_by_another(&self, referral: &Referral) -> bool {
         let declarer = referral.triaged_by();
         self.state.is_emergency_referral(referral)
-            && self.author.is_some_and(|reader| {
-                reader.principal != declarer.principal
-                    && !self.state.accounts.may_be_same_person(declarer, reader)
-            })
+            && self.author.is_some_and(|reader| !self.state.may_be_same_person(declarer, reader))
     }
 
     fn emit_attachment(

@@ -24,9 +24,7 @@ impl CountersignOrder {
         if has_ended(order, context.moment) {
             return Err(Rejection::OrderOver);
         }
-        if order.entered_by.principal == officer.principal
-            || context.state.accounts.may_be_same_person(order.entered_by, officer)
-        {
+        if context.state.may_be_same_person(order.entered_by, officer) {
             return Err(Rejection::SameOfficer);
         }
         if order.countersigned_by.is_some() {

@@ -28,9 +28,7 @@ impl CountersignConsent {
             return Ok(Done::Empty);
         }
         let Some(statement) = consent.attestation.0 else { return Ok(Done::Empty) };
-        if statement.recorded_by.principal == signer.principal
-            || context.state.accounts.may_be_same_person(statement.recorded_by, signer)
-        {
+        if context.state.may_be_same_person(statement.recorded_by, signer) {
             return Err(Rejection::SameOfficer);
         }
 

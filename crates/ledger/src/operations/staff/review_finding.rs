@@ -1,7 +1,7 @@
 //! Mark a finding (a case of unusual access to patient data) as reviewed, or reopen it.
 
 use crate::limits::REASON_BYTES_MAX;
-use crate::model::{FindingId, Text};
+use crate::model::{Feature, FindingId, Text};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Rejection, StaffEvent};
 
@@ -21,7 +21,12 @@ impl ReviewFinding {
     /// Rejects with [`Rejection::RoleMissing`] if the finding is about the caller's own access.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { finding, note, reopen } = self.clone();
-        if context.author == Some(finding.login) {
+        let is_own = if context.state.level.supports(Feature::WitnessedAuthority) {
+            context.author.is_some_and(|it| context.state.may_be_same_person(finding.login, it))
+        } else {
+            context.author == Some(finding.login)
+        };
+        if is_own {
             return Err(Rejection::RoleMissing);
         }
         let event = StaffEvent::FindingReviewed { finding, note, reopened: reopen };
