@@ -2679,6 +2679,7 @@ pub enum ErrorReason {
     IdentityInUse = 150,
     NothingToCorrect = 129,
     DeathUnconfirmed = 480,
+    ColleagueNeeded = 485,
     ReferralNeedsStaff = 402,
     UnknownAccount = 176,
     UsernameTaken = 177,
@@ -2922,6 +2923,7 @@ impl ErrorReason {
             Self::IdentityInUse => "ERROR_REASON_IDENTITY_IN_USE",
             Self::NothingToCorrect => "ERROR_REASON_NOTHING_TO_CORRECT",
             Self::DeathUnconfirmed => "ERROR_REASON_DEATH_UNCONFIRMED",
+            Self::ColleagueNeeded => "ERROR_REASON_COLLEAGUE_NEEDED",
             Self::ReferralNeedsStaff => "ERROR_REASON_REFERRAL_NEEDS_STAFF",
             Self::UnknownAccount => "ERROR_REASON_UNKNOWN_ACCOUNT",
             Self::UsernameTaken => "ERROR_REASON_USERNAME_TAKEN",
@@ -3162,6 +3164,7 @@ impl ErrorReason {
             "ERROR_REASON_IDENTITY_IN_USE" => Some(Self::IdentityInUse),
             "ERROR_REASON_NOTHING_TO_CORRECT" => Some(Self::NothingToCorrect),
             "ERROR_REASON_DEATH_UNCONFIRMED" => Some(Self::DeathUnconfirmed),
+            "ERROR_REASON_COLLEAGUE_NEEDED" => Some(Self::ColleagueNeeded),
             "ERROR_REASON_REFERRAL_NEEDS_STAFF" => Some(Self::ReferralNeedsStaff),
             "ERROR_REASON_UNKNOWN_ACCOUNT" => Some(Self::UnknownAccount),
             "ERROR_REASON_USERNAME_TAKEN" => Some(Self::UsernameTaken),
@@ -5095,6 +5098,12 @@ pub struct Representation {
     pub kind: i32,
     #[prost(string, tag = "4")]
     pub until_date: ::prost::alloc::string::String,
+    #[prost(bool, tag = "5")]
+    pub unconfirmed: bool,
+    #[prost(message, optional, tag = "6")]
+    pub recorded_by: ::core::option::Option<Author>,
+    #[prost(message, optional, tag = "7")]
+    pub confirmed_by: ::core::option::Option<Author>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Scope {
@@ -9521,6 +9530,7 @@ pub mod person_change {
         RepresentativeAdded = 30,
         RepresentativeRemoved = 31,
         IdentificationUndone = 32,
+        IdentityChangeProposed = 37,
         DetailsChanged = 140,
         PhoneVerified = 141,
         DetailsDestroyed = 142,
@@ -9574,6 +9584,7 @@ pub mod person_change {
                 Self::RepresentativeAdded => "KIND_REPRESENTATIVE_ADDED",
                 Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
                 Self::IdentificationUndone => "KIND_IDENTIFICATION_UNDONE",
+                Self::IdentityChangeProposed => "KIND_IDENTITY_CHANGE_PROPOSED",
                 Self::DetailsChanged => "KIND_DETAILS_CHANGED",
                 Self::PhoneVerified => "KIND_PHONE_VERIFIED",
                 Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
@@ -9624,6 +9635,7 @@ pub mod person_change {
                 "KIND_REPRESENTATIVE_ADDED" => Some(Self::RepresentativeAdded),
                 "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
                 "KIND_IDENTIFICATION_UNDONE" => Some(Self::IdentificationUndone),
+                "KIND_IDENTITY_CHANGE_PROPOSED" => Some(Self::IdentityChangeProposed),
                 "KIND_DETAILS_CHANGED" => Some(Self::DetailsChanged),
                 "KIND_PHONE_VERIFIED" => Some(Self::PhoneVerified),
                 "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
@@ -11637,6 +11649,8 @@ pub struct PersonResponse {
     pub age_years: ::core::option::Option<u32>,
     #[prost(enumeration = "Sex", tag = "11")]
     pub sex: i32,
+    #[prost(bool, tag = "12")]
+    pub unconfirmed: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LinkPersonRequest {
