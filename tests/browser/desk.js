@@ -84,6 +84,7 @@ export const deskTasks = {
     await desk.page.selectOption("#kind", { index: 3 });
     await desk.activate("Registrar");
     await desk.expectText("Persona de apoyo (clave", "desk-representatives");
+    await desk.expectText("Sin confirmar: solo permite agendar");
     await bookSlot(citizen, OWN_INSTITUTION, "a la que apoyas");
     await citizen.expectText("Cita confirmada");
     const booked = citizen.page.url();

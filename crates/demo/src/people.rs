@@ -135,7 +135,7 @@ pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> 
         person: by_curp(&child),
         representative: by_curp(CITIZEN_CURP),
         kind: v1::RepresentationKind::Parent.into(),
-        author: Some(DESK_AUTHOR),
+        author: Some(OPERATOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };

@@ -6,8 +6,8 @@ use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
 use ledger::model::{
-    Coverage, Day, InstitutionCode, Link, PersonId, PersonStatus, Representation,
-    RepresentationKind,
+    AddedField, Coverage, Day, IdentityChange, InstitutionCode, Link, PersonId, PersonStatus,
+    Representation, RepresentationKind,
 };
 use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, EndRepresentation, ErasePerson,
@@ -72,7 +72,13 @@ impl CommandDraft<'_> {
         let kind = self.rng.one_of(RepresentationKind::ALL);
         let days = self.rng.one_of([0, 1, 30, 365, 6_575, 6_576]);
         let until = Day(Day::from_moment(self.now).0.saturating_add(days));
-        Operation::Represent(Representation { person, representative, kind, until })
+        let witnesses = AddedField(None);
+        if let Some(old) = self.rng.pick(&self.model.representations)
+            && self.rng.once_in(3)
+        {
+            return Operation::Represent(Representation { until, witnesses, ..old });
+        }
+        Operation::Represent(Representation { person, representative, kind, until, witnesses })
     }
 
     pub fn end_representation(&mut self) -> Operation {
@@ -85,7 +91,20 @@ impl CommandDraft<'_> {
     }
 
     pub fn link_person(&mut self) -> Operation {
-        Operation::LinkPerson(LinkPerson { person: self.random_person(), link: self.link() })
+        if let Some((person, IdentityChange::AddCurp { link })) = self.proposal_to_repeat() {
+            let grants_sign_in = AddedField(Some(true));
+            return Operation::LinkPerson(LinkPerson { person, link, grants_sign_in });
+        }
+
+        let mut operation = LinkPerson::new(self.random_person(), self.link());
+        operation.grants_sign_in.0 = self.rng.once_in(3).then_some(true);
+        Operation::LinkPerson(operation)
+    }
+
+    fn proposal_to_repeat(&mut self) -> Option<(PersonId, IdentityChange)> {
+        let people = self.model.people.iter();
+        let all: Vec<_> = people.filter_map(|(id, it)| Some((*id, it.proposal?.change))).collect();
+        self.rng.pick(&all).filter(|_| self.rng.once_in(2))
     }
 
     /// Generates an `UnlinkPerson` operation, usually for an identifier that is linked to that
@@ -102,6 +121,10 @@ impl CommandDraft<'_> {
     }
 
     pub fn merge_persons(&mut self) -> Operation {
+        if let Some((duplicate, IdentityChange::MergeInto { into })) = self.proposal_to_repeat() {
+            return Operation::MergePersons(MergePersons { duplicate, into });
+        }
+
         let duplicate = self.random_person();
         let into = self.random_person();
         Operation::MergePersons(MergePersons { duplicate, into })

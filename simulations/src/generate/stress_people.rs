@@ -220,7 +220,7 @@ fn many_links() -> Vec<Command> {
     let link_command = |index: u64, which: u64| {
         let person = person_number(FIRST_PERSON + index);
         let link = link(FIRST_LINK + which);
-        Command::without_request_id(Operation::LinkPerson(LinkPerson { person, link }))
+        Command::without_request_id(Operation::LinkPerson(LinkPerson::new(person, link)))
     };
     commands.extend((0..=LINKS_PER_PERSON_MAX as u64).map(|which| link_command(4, which)));
     commands.extend([link_command(5, 1_000), merge(5, 4)]);

@@ -376,6 +376,7 @@ impl Model {
 /// Returns the lowest feature level that supports an operation.
 fn required_level(operation: &Operation) -> u16 {
     match operation {
+        Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
         Operation::RequestReferral(it) if it.allow_conflict.0.is_some() => 11,
         Operation::PutDetails(it) if it.age.0.is_some() => 11,

@@ -162,11 +162,8 @@ impl CallerIdentity {
             return Err(unauthenticated(REVOKED_TOKEN_CODE));
         }
         let is_token = matches!(self.authentication, Authentication::Token(_));
-        // A session of a wristband must not become that of whichever person an outsider names.
-        if caller
-            .person
-            .is_some_and(|own| view.outside_identifications(own).any(|(id, _)| id == own))
-        {
+        let started = Moment::from_seconds(caller.issued_at);
+        if caller.person.is_some_and(|own| view.is_session_superseded(own, started)) {
             return Err(unauthenticated(REVOKED_TOKEN_CODE));
         }
         match view.tokens_revoked_at(caller.author) {

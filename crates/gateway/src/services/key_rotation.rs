@@ -35,7 +35,7 @@ impl GatewayState {
         }
         let author = call.caller.resolve_author(author)?.ok_or(Rejection::RoleMissing)?;
         let link = |(person, link, _): &(PersonId, Link, Vec<Link>)| {
-            Operation::LinkPerson(LinkPerson { person: *person, link: *link })
+            Operation::LinkPerson(LinkPerson::new(*person, *link))
         };
         let linked = self.apply_idempotent(call, author, outdated.iter().map(link)).await?;
         // Remove an old token only after the new one is linked.

@@ -11,7 +11,7 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::{AppliedChange, GatewayState};
 use ledger::limits::FEED_LINES_MAX;
-use ledger::model::{Day, PersonId, Purpose};
+use ledger::model::{AddedField, Day, Feature, PersonId, Purpose};
 use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, ErasePerson, FeedAffiliations, LinkPerson,
     MergePersons, RecordDeath, RegisterPerson, UnlinkPerson,
@@ -84,9 +84,13 @@ impl PeopleService for PeopleHandler {
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, _: &v1::LinkPersonRequest| {
                 let person = subject.find("person", view)?;
-                Ok(Operation::LinkPerson(LinkPerson { person, link: identity.token_to_link(view) }))
+                let link = identity.token_to_link(view);
+                let is_witnessed = view.level().supports(Feature::WitnessedAuthority);
+                let grants_sign_in =
+                    AddedField(is_witnessed.then_some(!identity.status.is_temporary()));
+                Ok(Operation::LinkPerson(LinkPerson { person, link, grants_sign_in }))
             };
-            person_response(&self.0.change_registry(&call, &input, operation).await?)
+            identity_change_response(&self.0.change_registry(&call, &input, operation).await?)
         };
         call.respond(self.0.while_key_is_stable(&call, linked).await)
     }
@@ -120,7 +124,15 @@ async fn merge_persons(
     };
     deaths::check_confirmed(gateway, call, input.death_confirmed, &|view| operation(view, input))
         .await?;
-    person_response(&gateway.change_registry(call, input, operation).await?)
+    identity_change_response(&gateway.change_registry(call, input, operation).await?)
+}
+
+/// A change that is only proposed is an error, so that no client takes it for done.
+fn identity_change_response(changed: &AppliedChange) -> Result<v1::PersonResponse, ApiError> {
+    if changed.done == Done::Empty {
+        return Err(ErrorReason::ColleagueNeeded.into());
+    }
+    person_response(changed)
 }
 
 async fn erase_person(

@@ -1,22 +1,24 @@
 //! Records who may act on behalf of a person.
 
+use super::details::tag_contacts_of_representatives;
 use super::people::person_response;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use calendar::LocalDate;
 use i18n::t;
-use ledger::model::{Day, Representation, RepresentationKind as Kind};
+use ledger::model::{AddedField, Day, Representation, RepresentationKind as Kind};
 use ledger::operations::EndRepresentation;
-use ledger::{Operation, View};
+use ledger::{Operation, Rejection, View};
 use wire::limits::ADULT_YEARS;
+use wire::v1::ErrorReason;
 use wire::validate::parse_enum;
 use wire::{FieldError, time, v1};
 
 /// The default duration of a representation, in days.
 const REPRESENTATION_DAYS_DEFAULT: u16 = 365;
 
-/// Adds a representative for a person.
+/// Adds a representative for a person, or confirms one that a colleague added.
 pub(super) async fn add(
     gateway: &GatewayState,
     call: &CallContext,
@@ -45,9 +47,22 @@ pub(super) async fn add(
         if kind == Kind::Parent && has_curp && subject.birth_month().is_none() {
             return Err(FieldError::inconsistent("person", t!("api-must-child-curp-shows")).into());
         }
-        Ok(Operation::Represent(Representation { person, representative, kind, until }))
+        let witnesses = AddedField(None);
+        let entry = Representation { person, representative, kind, until, witnesses };
+        Ok(Operation::Represent(entry))
     };
-    person_response(&gateway.change(call, input, operation).await?)
+    let changed = gateway.change(call, input, operation).await?;
+
+    let view = gateway.view_at_least(call, changed.revision).await;
+    let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+    let (person, _) = view.person(subject.find("person", &view)?)?;
+    let author = call.caller.resolve_author(input.author.as_ref())?;
+    let author = author.ok_or(Rejection::RoleMissing)?;
+    tag_contacts_of_representatives(gateway, call, author, &view, person).await?;
+
+    let entry = view.representation(person, agent.find("representative", &view)?, view.moment());
+    let unconfirmed = entry.is_some_and(|entry| !entry.is_confirmed());
+    Ok(v1::PersonResponse { unconfirmed, ..person_response(&changed)? })
 }
 
 /// Ends a representation.

@@ -30,6 +30,7 @@ cli-practitioner-no-shift = practitioner { $practitioner } has no shift on { $da
 cli-holds-facility-no-slot = the remaining appointments are unconfirmed holds, or this facility has no free slot for them; agree on a new slot with each patient, then run cupo booking transfer
 cli-death-restored = Restored: { $names }.
 cli-death-not-restored = Not restored: { $names }. Ask the patient what they need before you book or refer them again.
+cli-representation-unconfirmed = The representative can only book, move and cancel until an independent colleague or an operator repeats this command.
 cli-death-undone = A death record was undone. Bookings restored: { $restored }. Bookings and referrals not restored: { $lost }.
 cli-appointments-still-need = appointments that still need rescheduling: { $total }
 

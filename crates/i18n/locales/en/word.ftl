@@ -395,6 +395,7 @@ word-person-change-person-erased = person's data erased
 word-person-change-calendar-shared = calendar shared
 word-person-change-calendar-ended = calendar revoked
 word-person-change-persons-merged = records merged
+word-person-change-proposed = merge or new CURP requested
 word-person-change-affiliation-changed = affiliation changed
 word-person-change-credential-changed = credential changed
 word-person-change-feed-taken = affiliation batch applied

@@ -26,6 +26,7 @@ cli-practitioner-no-shift = el profesional con matrícula { $practitioner } no t
 cli-holds-facility-no-slot = las citas restantes son apartados sin confirmar o no tienen lugar en esta unidad; acuerda otro horario con cada paciente y usa cupo booking transfer
 cli-death-restored = Se recuperó: { $names }.
 cli-death-not-restored = No se recuperó: { $names }. Pregunta al paciente qué necesita antes de volver a reservar o a referirlo.
+cli-representation-unconfirmed = El representante solo podrá agendar, cambiar y cancelar citas mientras un colega independiente o un operador no repita este comando.
 cli-death-undone = Se anuló una defunción. Reservas recuperadas: { $restored }. Reservas y referencias sin recuperar: { $lost }.
 cli-appointments-still-need = citas que siguen pendientes de reprogramar: { $total }
 

@@ -348,6 +348,7 @@ word-person-change-person-erased = datos de la persona suprimidos
 word-person-change-calendar-shared = calendario compartido
 word-person-change-calendar-ended = calendario revocado
 word-person-change-persons-merged = registros fusionados
+word-person-change-proposed = fusión o nueva CURP solicitada
 word-person-change-affiliation-changed = cambio de afiliación
 word-person-change-credential-changed = cambio de credencial
 word-person-change-feed-taken = lote de afiliaciones aplicado

@@ -286,6 +286,11 @@ pub enum EventKind {
         /// The person record that the duplicate was merged into.
         into: PersonId,
     } = 53,
+    /// A staff member asked to merge a record or to give it a CURP, which another must confirm.
+    IdentityChangeProposed {
+        /// The record.
+        person: PersonId,
+    } = 235,
     /// A patient's record was separated from the person as whom they were wrongly identified.
     IdentificationUndone {
         /// The patient, who is unidentified again.

@@ -57,6 +57,7 @@ impl EventKind {
             | Self::RepresentationEnded(_)
             | Self::PersonErased { .. }
             | Self::PersonsMerged { .. }
+            | Self::IdentityChangeProposed { .. }
             | Self::IdentificationUndone { .. }
             | Self::AffiliationChanged { .. }
             | Self::CredentialChanged { .. }
@@ -104,7 +105,8 @@ impl EventKind {
             | Self::PersonDied { person, .. }
             | Self::PersonErased { person }
             | Self::PersonsMerged { person, .. }
-| Self::IdentificationUndone { person, .. }
+            | Self::IdentityChangeProposed { person }
+            | Self::IdentificationUndone { person, .. }
             | Self::AffiliationChanged { person, .. }
             | Self::CredentialChanged { person, .. }
             | Self::ConsentGranted { person, .. }

@@ -330,6 +330,9 @@ pub const REPRESENTED_PEOPLE_MAX: usize = 16;
 /// presented again: 18 years.
 pub const REPRESENTATION_DAYS_MAX: u16 = 6_575;
 
+/// How long a merge or a new CURP waits for a second staff member: a week covers every shift.
+pub const IDENTITY_PROPOSAL_SECONDS: u64 = 7 * 86_400;
+
 /// Maximum lines per command of an institution's affiliation feed.
 pub const FEED_LINES_MAX: usize = 256;
 

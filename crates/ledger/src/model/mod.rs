@@ -92,7 +92,10 @@ pub use people::person::{
     Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonExtras, PersonId,
     PersonStatus,
 };
-pub use people::representation::{Representation, RepresentationKind, Representatives};
+pub use people::proposal::{IdentityChange, IdentityProposal};
+pub use people::representation::{
+    ConsentProxy, Representation, RepresentationKind, Representatives, Witnesses,
+};
 pub use prehashed::Prehashed;
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};

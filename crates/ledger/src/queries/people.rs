@@ -93,6 +93,16 @@ impl Ledger {
         self.state().people.representation(person, representative, Day::from_moment(now))
     }
 
+    /// Whether a session belongs to a provisional record that has been identified since, so that it
+    /// would become a session of the real patient.
+    #[must_use]
+    pub fn is_session_superseded(&self, person: PersonId, started: Moment) -> bool {
+        let extras = self.state().people.record(person).and_then(|record| record.extras.as_ref());
+        extras.is_some_and(|extras| {
+            extras.identified.0.is_some_and(|at| started <= at || extras.merged_into.is_some())
+        })
+    }
+
     /// Returns the person that an identifier token resolves to.
     #[must_use]
     pub fn find_person(&self, link: &Link) -> Option<PersonId> {

@@ -121,7 +121,6 @@ impl Ledger {
             EventKind::PersonErased { person } => {
                 Operation::ErasePerson(ErasePerson { person: *person })
             }
-            EventKind::Represented(item) => Operation::Represent(*item),
             EventKind::RepresentationEnded(item) => {
                 let person = item.person;
                 let representative = item.representative;
@@ -204,6 +203,7 @@ impl ApplyContext<'_> {
                 }
                 exists
             }
+            EventKind::Represented(item) => item.record(self).is_ok(),
             EventKind::PersonsMerged { person, into } => self.replay_merge(*person, *into),
             EventKind::IdentificationUndone { person, .. } => self.replay_separation(*person),
             EventKind::PersonDied { person, mistake } => {
@@ -233,7 +233,6 @@ impl ApplyContext<'_> {
             | EventKind::FacilityReopened { .. }
             | EventKind::ServiceReopened { .. }
             | EventKind::PersonErased { .. }
-            | EventKind::Represented(_)
             | EventKind::RepresentationEnded(_)
             | EventKind::LevelRaised { .. }
             | EventKind::TokensRevoked { .. } => operation.is_some_and(|it| it.apply(self).is_ok()),
@@ -242,6 +241,7 @@ impl ApplyContext<'_> {
             | EventKind::EnvelopeKeyPublished { .. }
             | EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
+            | EventKind::IdentityChangeProposed { .. }
             | EventKind::AffiliationChanged { .. }
             | EventKind::CredentialChanged { .. }
             | EventKind::FeedApplied { .. }

@@ -112,6 +112,7 @@ impl Withdrawal {
             | EventKind::Exchanged { .. }
             | EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
+            | EventKind::IdentityChangeProposed { .. }
             | EventKind::PersonsMerged { .. }
             | EventKind::AffiliationChanged { .. }
             | EventKind::FeedApplied { .. }
@@ -428,7 +429,7 @@ impl ApplyContext<'_> {
         if !was_merged {
             for link in newest.links() {
                 if self.state.people.find(link).is_none() {
-                    drop(LinkPerson { person: id, link: *link }.apply(self));
+                    drop(LinkPerson::new(id, *link).apply(self));
                 }
             }
         }

@@ -173,6 +173,7 @@ fn subject(change: &v1::PersonChange) -> String {
         | Kind::CalendarEnded
         | Kind::PersonsMerged
         | Kind::IdentificationUndone
+        | Kind::IdentityChangeProposed
         | Kind::CredentialChanged
         | Kind::RepresentativeAdded
         | Kind::RepresentativeRemoved

@@ -380,6 +380,7 @@ enum_labels! {
         CalendarShared: "calendar_shared", t!("word-person-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-person-change-calendar-ended");
         IdentificationUndone: "identification_undone", t!("incident-identification-undone");
+        IdentityChangeProposed: "identity_change_proposed", t!("word-person-change-proposed");
         PersonsMerged: "persons_merged", t!("word-person-change-persons-merged");
         AffiliationChanged: "affiliation_changed", t!("word-person-change-affiliation-changed");
         CredentialChanged: "credential_changed", t!("word-person-change-credential-changed");

@@ -52,6 +52,11 @@ sheet! {
         "kind" t!("column-representation-kind") => representation_kind(entry.kind);
         "person" t!("column-representation-person") => bookings::person(&entry.person);
         "until_date" t!("column-representation-until-date") => Cell::text(&entry.until_date);
+        "confirmed" t!("column-representation-confirmed") => Cell::Flag(!entry.unconfirmed);
+        "recorded_by" t!("column-representation-recorded-by") =>
+            super::consents::author(entry.recorded_by.as_ref());
+        "confirmed_by" t!("column-representation-confirmed-by") =>
+            super::consents::author(entry.confirmed_by.as_ref());
     }
 }
 

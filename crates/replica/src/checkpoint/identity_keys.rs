@@ -158,7 +158,7 @@ mod tests {
             let status = PersonStatus::Registered;
             let link = links.next();
             let register = Operation::RegisterPerson(RegisterPerson { person, status, link });
-            let more = links.map(|link| Operation::LinkPerson(LinkPerson { person, link }));
+            let more = links.map(|link| Operation::LinkPerson(LinkPerson::new(person, link)));
             for applied in country.apply_operations([register].into_iter().chain(more)) {
                 assert!(matches!(applied.outcome, Outcome::Done(_)), "{applied:?}");
             }

@@ -211,6 +211,7 @@ choices! {
         51 PersonLinked { 1 one person, 2 one version },
         52 PersonErased { 1 one person },
         53 PersonsMerged { 1 one person, 2 one into },
+        235 IdentityChangeProposed { 1 one person },
         78 IdentificationUndone { 1 one person, 2 one from },
         54 AffiliationChanged { 1 one person, 2 one affiliation },
         55 CredentialChanged { 1 one person, 2 one generation, 3 one status, 4 one until },

@@ -63,7 +63,7 @@ messages! {
     Exchange { 1 one one, 2 one other }
     RecordDeath { 1 one person, 2 maybe mistake }
     RegisterPerson { 1 one person, 2 one status, 3 maybe link }
-    LinkPerson { 1 one person, 2 one link }
+    LinkPerson { 1 one person, 2 one link, 10 added grants_sign_in }
     UnlinkPerson { 1 one person, 2 many links }
     MergePersons { 1 one duplicate, 2 one into }
     ErasePerson { 1 one person }

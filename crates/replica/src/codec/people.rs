@@ -1,14 +1,15 @@
 //! The field numbers of people and their legal-basis records.
 
-use super::message::messages;
+use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{
     Acceptance, Action, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute,
-    ConsentRequest, ConsentReview, Coverage, Credential, CredentialStatus, DeathEffects, Detour,
-    Disposition, EndedBooking, EndedLine, EndedReferral, EndedWait, Envelope, Evidence,
-    EvidenceRules, ExportKind, Feeders, Identification, JudicialOrder, Justification,
-    JustificationReason, Link, Person, PersonExtras, PersonStatus, Policy, Purpose, Representation,
-    RepresentationKind, Representatives, Routing, Rule, Scope, Sex, Triage, UndoneDeath,
+    ConsentProxy, ConsentRequest, ConsentReview, Coverage, Credential, CredentialStatus,
+    DeathEffects, Detour, Disposition, EndedBooking, EndedLine, EndedReferral, EndedWait, Envelope,
+    Evidence, EvidenceRules, ExportKind, Feeders, Identification, IdentityChange, IdentityProposal,
+    JudicialOrder, Justification, JustificationReason, Link, Person, PersonExtras, PersonStatus,
+    Policy, Purpose, Representation, RepresentationKind, Representatives, Routing, Rule, Scope,
+    Sex, Triage, UndoneDeath, Witnesses,
 };
 use ledger::operations::{
     CloseConsentDispute, CountersignConsent, DisputeConsent, EndRepresentation,
@@ -23,8 +24,9 @@ messages! {
     PersonExtras {
         1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died,
         6 added representatives, 20 added death_effects, 30 added links_revoked,
-        31 added identification
+        31 added identification, 35 added proposal, 36 added identified
     }
+    IdentityProposal { 1 one change, 2 one author, 3 one expires }
     Identification {
         1 many referrals, 2 many links, 3 many consents, 4 many orders, 5 many fields,
         6 one person_had_died, 7 maybe outsider, 8 maybe stated_age
@@ -38,13 +40,17 @@ messages! {
         1 one person, 2 many restored_bookings, 3 many lost_bookings, 4 many lost_referrals
     }
     Representatives { 1 many all }
-    Representation { 1 one person, 2 one representative, 3 one kind, 4 one until }
+    Representation {
+        1 one person, 2 one representative, 3 one kind, 4 one until, 10 added witnesses
+    }
+    Witnesses { 1 one recorded_by, 2 maybe confirmed_by }
+    ConsentProxy { 1 one representative, 2 maybe sole_witness }
     EndRepresentation { 1 one person, 2 one representative }
     Feed { 1 one sequence, 2 one received_at, 3 one changed }
     Scope { 1 one purposes, 2 many institutions, 3 one from, 4 one until }
     Consent {
         1 one person, 2 one scope, 3 one channel, 4 maybe witness, 5 one granted, 6 one revoked,
-        7 added attestation, 8 added dispute
+        7 added attestation, 8 added dispute, 14 added proxy
     }
     Attestation {
         1 one evidence, 2 one recorded_by, 3 maybe facility, 4 maybe countersigned_by, 5 one used
@@ -84,6 +90,15 @@ messages! {
     Crossing { 1 one person, 2 one basis }
     Envelope { 1 one hash, 2 one sealed, 3 one attached, 4 one releases }
 }
+
+choices! {
+    IdentityChange {
+        1 MergeInto { 1 one into },
+        2 AddCurp { 1 one link },
+    }
+}
+
+choice_messages!(IdentityChange);
 
 enum_values! {
     PersonStatus, Coverage, CredentialStatus, Purpose, Action, Channel, Triage, Disposition,

@@ -73,6 +73,7 @@ pub fn card(
     let until = context.format_iso_day(&representation.until_date).unwrap_or_default();
     html! { div.card {
         p { strong { (title) } br; (t!(context, "web-valid-until", until)) }
+        @if representation.unconfirmed { p.hint { (t!(context, "web-representation-limited")) } }
         details {
             summary { (t!(context, "web-end-representation")) }
             (forms::button("dismiss", fields.with("key", url_key(representation)),

@@ -77,6 +77,7 @@ fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
         | EventKind::PersonLinked { .. }
         | EventKind::PersonErased { .. }
         | EventKind::PersonsMerged { .. }
+        | EventKind::IdentityChangeProposed { .. }
         | EventKind::IdentificationUndone { .. }
         | EventKind::AffiliationChanged { .. }
         | EventKind::CredentialChanged { .. }

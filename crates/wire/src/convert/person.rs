@@ -244,6 +244,9 @@ pub fn representation(entry: &Representation) -> v1::Representation {
         representative: request::person_bytes(Some(entry.representative)),
         kind: entry.kind as i32,
         until_date: time::day_text(entry.until),
+        unconfirmed: !entry.is_confirmed(),
+        recorded_by: entry.witnesses.0.map(|it| request::author_message(it.recorded_by)),
+        confirmed_by: entry.witnesses.0.and_then(|it| it.confirmed_by).map(request::author_message),
     }
 }
 

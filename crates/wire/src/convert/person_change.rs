@@ -32,6 +32,7 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
             with_representation(Kind::RepresentativeRemoved, representation)
         }
         EventKind::Details(details) => details_change(details, base_change),
+        EventKind::IdentityChangeProposed { .. } => base_change(Kind::IdentityChangeProposed),
         EventKind::PersonErased { .. } => base_change(Kind::PersonErased),
         EventKind::Read(ReadEvent::CalendarPut { calendar, .. }) => {
             base_change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))

@@ -47,6 +47,7 @@ impl Model {
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
             dispute: AddedField(None),
+            proxy: self.consent_proxy(),
         };
         self.insert_consent(consent).map(Done::Consent)
     }
@@ -173,6 +174,7 @@ impl Model {
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
             dispute: AddedField(None),
+            proxy: self.consent_proxy(),
         })?;
 
         self.consent_requests.remove(&operation.request);

@@ -41,11 +41,14 @@ impl Model {
 
     pub(crate) fn has_sufficient_evidence(&self, id: ConsentId, access: &AccessRequest) -> bool {
         let consent = &self.consents[&id];
+        let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
+        if !books && consent.proxy.0.as_ref().is_some_and(|it| it.sole_witness.is_some()) {
+            return false;
+        }
         if consent.attestation.0.is_none_or(|item| item.evidence != Evidence::StaffStatement) {
             return true;
         }
         let rules = self.policies.last().and_then(|policy| policy.evidence.0);
-        let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
         let alone = rules.map_or(books, |rules| rules.staff_statement.has(access.purpose));
         let Some(statement) = unconfirmed_staff_statement(consent) else {
             return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));

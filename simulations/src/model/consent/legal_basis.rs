@@ -1,12 +1,12 @@
 //! The legal basis for cross-institution care, found by evaluating each policy rule in order.
 
-use super::evidence::{already_relies_on_consent, unconfirmed_staff_statement};
+use super::evidence::already_relies_on_consent;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_LEAD_SECONDS_MAX};
 use ledger::model::{
-    Action, Basis, BasisKind, CommitmentId, ConsentRequestId, Feature, InstitutionCode, Modality,
-    Moment, OrderId, PersonId, Place, Policy, PolicyVersion, Purpose, Rule, Scope, ServiceKind,
-    Triage,
+    Action, Basis, BasisKind, CommitmentId, Consent, ConsentRequestId, Feature, InstitutionCode,
+    Modality, Moment, OrderId, PersonId, Place, Policy, PolicyVersion, Purpose, Rule, Scope,
+    ServiceKind, Triage,
 };
 use ledger::{Limit, Rejection};
 
@@ -244,8 +244,9 @@ impl Model {
         // Rank the consents, lowest first. 0: consents with better evidence than one staff member's
         // statement. 1: a consent with only such a statement that this commitment already depends
         // on. 2: any other consent with only such a statement.
-        let rank = |id, consent| {
-            unconfirmed_staff_statement(consent)
+        let rank = |id, consent: &Consent| {
+            consent
+                .sole_witness()
                 .map_or(0, |_| 2 - u8::from(already_relies_on_consent(access, id)))
         };
         let up_to = |last| {

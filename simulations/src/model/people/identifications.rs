@@ -3,11 +3,9 @@
 use crate::model::Model;
 use ledger::Done;
 use ledger::model::{
-    Action, AgeGroup, AttachmentParent, BasisKind, CalendarOwner, Case, CloseReason, DetailField,
-    Disposition, FacilityId, Identification, Moment, NeedKind, PersonId, PersonStatus, ReferralId,
-    Role, Stage, Status,
+    Action, AgeGroup, AttachmentParent, BasisKind, Case, CloseReason, FacilityId, Identification,
+    NeedKind, PersonId, PersonStatus, ReferralId, Stage, Status,
 };
-use ledger::operations::EndRepresentation;
 use std::sync::Arc;
 
 impl Model {
@@ -105,31 +103,6 @@ impl Model {
         if let Some(casualty) = casualty {
             self.change_person(casualty, |record| record.dead = true);
         }
-    }
-
-    pub(crate) fn is_outsider_to(&self, person: PersonId) -> bool {
-        let office = self.caller.facility.0.and_then(|id| self.facilities.get(&id));
-        let patient = self.patient_to_check(Some(person)).ok().flatten();
-        let covers = office.zip(patient).is_some_and(|(office, patient)| {
-            self.covering_institutions(patient).contains(&office.profile.institution)
-        });
-        !covers && self.author.is_some_and(|author| author.role != Role::Operator)
-    }
-
-    pub(crate) fn end_access_to(&mut self, person: PersonId) {
-        for (id, mut consent) in self.consents.clone() {
-            if consent.person == person && consent.revoked == Moment::ZERO {
-                consent.revoked = self.moment;
-                self.consents.insert(id, consent);
-                self.on_basis_ended(BasisKind::Consent, id.0, Some(Disposition::Keep));
-            }
-        }
-        for it in self.valid_representations().into_iter().filter(|it| it.person == person) {
-            let representative = it.representative;
-            drop(self.end_representation(&EndRepresentation { person, representative }));
-        }
-        self.remove_details(person, &DetailField::CONTACTS);
-        self.calendars.remove(&CalendarOwner::OfPerson { person });
     }
 
     pub(super) fn describe_identification(

@@ -1,6 +1,7 @@
 //! The patient registry: people, their identifier links, and merges.
 
 pub(crate) mod affiliations;
+mod authority;
 pub(crate) mod credentials;
 pub(crate) mod deaths;
 pub(crate) mod details;
@@ -18,8 +19,8 @@ use ledger::limits::{
 };
 use ledger::model::{
     Affiliation, Author, BasisKind, CalendarOwner, CloseReason, CommitmentId, Credential,
-    DeathEffects, Feature, Identification, InstitutionCode, Link, Moment, PersonId, PersonStatus,
-    Role,
+    DeathEffects, Feature, Identification, IdentityChange, IdentityProposal, InstitutionCode, Link,
+    Moment, PersonId, PersonStatus, Role,
 };
 use ledger::operations::{ErasePerson, LinkPerson, MergePersons, RegisterPerson, UnlinkPerson};
 use ledger::{Done, Limit, Rejection};
@@ -44,6 +45,8 @@ pub struct Person {
     pub death_effects: Option<DeathEffects>,
     /// For a merged unidentified patient, what their record had.
     pub identification: Option<Identification>,
+    /// The change of identity that waits for a second staff member.
+    pub proposal: Option<IdentityProposal>,
 }
 
 impl Model {
@@ -103,6 +106,7 @@ impl Model {
             dead: false,
             death_effects: None,
             identification: None,
+            proposal: None,
         };
         self.people.insert(id, person);
         Ok(())
@@ -138,6 +142,15 @@ impl Model {
         }
         if self.people[&id].links.len() == LINKS_PER_PERSON_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Links });
+        }
+        if operation.grants_sign_in.0 == Some(true) {
+            if self.awaits_colleague(id, IdentityChange::AddCurp { link: operation.link }) {
+                return Ok(Done::Empty);
+            }
+            self.change_person(id, |person| person.proposal = None);
+            if self.end_provisional_authority(id) {
+                self.change_person(id, |person| person.status = PersonStatus::Registered);
+            }
         }
         self.change_person(id, |person| person.links.push(operation.link));
         Ok(Done::Person(id))
@@ -178,6 +191,13 @@ impl Model {
             return Err(Rejection::OutOfBounds { bound: limit });
         }
 
+        if duplicate.status != PersonStatus::Unidentified
+            && self.awaits_colleague(from, IdentityChange::MergeInto { into })
+        {
+            return Ok(Done::Empty);
+        }
+
+        self.end_provisional_authority(from);
         let identification = self.describe_identification(from, into);
         if self.level.0 >= 10 {
             if duplicate.dead == person.dead {
@@ -202,6 +222,7 @@ impl Model {
             person.merged_into = Some(into);
             person.dead = duplicate.dead;
             person.identification = identification;
+            person.proposal = None;
         });
         let moves_consents = !self.has_mutant(ModelMutant::MergeLosesConsents);
         self.consents.values_mut().filter(|c| c.person == from && moves_consents).for_each(
@@ -274,6 +295,9 @@ impl Model {
             bases.flat_map(|(kind, number)| self.commitments_on_basis(kind, number)).collect();
         reject_if_live(&dependants)?;
 
+        for item in self.valid_representations().iter().filter(|it| it.representative == id) {
+            self.end_consents_by([item.person, id], self.moment);
+        }
         self.calendars.remove(&CalendarOwner::OfPerson { person: id });
         for merged in self.merged_from(id) {
             self.change_person(merged, |record| record.identification = None);

@@ -13,6 +13,20 @@ impl Model {
         self.representations.iter().filter_map(|item| self.resolve_representation(item)).collect()
     }
 
+    /// Returns the valid representation with the most authority between two people.
+    pub(super) fn representation(
+        &self,
+        person: PersonId,
+        representative: PersonId,
+    ) -> Option<Representation> {
+        let pair = [self.resolve_person(person).ok()?, self.resolve_person(representative).ok()?];
+        let mut matching = self.valid_representations();
+        matching.retain(|item| [item.person, item.representative] == pair);
+        matching.into_iter().min_by_key(|item| {
+            (!item.is_confirmed(), item.kind as u8, u16::MAX - item.until.0, item.witnesses.0)
+        })
+    }
+
     fn resolve_representation(&self, item: &Representation) -> Option<Representation> {
         let both = [
             self.resolve_person(item.person).ok()?,
@@ -25,7 +39,7 @@ impl Model {
 
     /// Removes the representation of `pair` (person, representative), and any representation that
     /// is no longer valid and involves one of `people`.
-    fn remove_representation(&mut self, pair: [PersonId; 2], people: &[PersonId]) {
+    pub(super) fn remove_representation(&mut self, pair: [PersonId; 2], people: &[PersonId]) {
         let mut all = self.representations.clone();
         let is_of = |id| self.resolve_person(id).is_ok_and(|id| people.contains(&id));
         all.retain(|item| match self.resolve_representation(item) {
@@ -89,6 +103,7 @@ impl Model {
             self.resolve_person(operation.person)?,
             self.resolve_person(operation.representative)?,
         ];
+        let operation = self.with_witnesses(*operation);
         let today = Day::from_moment(self.moment);
         let mut others = self.valid_representations();
         others.retain(|item| [item.person, item.representative] != pair);
@@ -106,11 +121,9 @@ impl Model {
             return Err(Rejection::OutOfBounds { bound: Limit::Representatives });
         }
         self.remove_representation(pair, &pair);
-        self.representations.push(Representation {
-            person: pair[0],
-            representative: pair[1],
-            ..*operation
-        });
+        let new = Representation { person: pair[0], representative: pair[1], ..operation };
+        self.adjust_consents(new);
+        self.representations.push(new);
         Ok(Done::Person(pair[0]))
     }
 
@@ -133,9 +146,14 @@ impl Model {
         {
             return Err(Rejection::NotRepresented);
         }
+        self.dismiss(pair);
+        Ok(Done::Person(pair[0]))
+    }
+
+    pub(super) fn dismiss(&mut self, pair: [PersonId; 2]) {
+        self.end_consents_by(pair, self.moment);
         self.remove_representation(pair, &pair[..1]);
         self.revoke_links_about(pair[0]);
-        Ok(Done::Person(pair[0]))
     }
 
     /// If the caller acts as a person's representative, checks that the representation is valid and
@@ -149,12 +167,12 @@ impl Model {
         let Some(representative) = self.caller.representative.0 else {
             return Ok(());
         };
-        let pair =
-            [self.caller.person.0, Some(representative)].map(|id| self.resolve_person(id?).ok());
-        let mut matching = self.valid_representations();
-        matching.retain(|item| [Some(item.person), Some(item.representative)] == pair);
-        matching.sort_by_key(|item| (item.kind as u8, u16::MAX - item.until.0));
-        let representation = matching.first().ok_or(Rejection::NotRepresented)?;
+        let found = self.caller.person.0.and_then(|id| self.representation(id, representative));
+        let representation = found.ok_or(Rejection::NotRepresented)?;
+        let may_withdraw = |id| {
+            let proxy = self.consents.get(&id).and_then(|consent| self.proxy_of(consent));
+            representation.is_confirmed() || proxy == Some(representation.representative)
+        };
         let is_legal = representation.kind != RepresentationKind::Helper;
         let ends = representation.until.start();
         let is_allowed = match operation {
@@ -166,9 +184,9 @@ impl Model {
                 is_legal
                     && !matches!(operation.answer, ConsentAnswer::Yes { until } if until > ends)
             }
-            Operation::RevokeConsent(_)
-            | Operation::DisputeConsent(_)
-            | Operation::DecideBooking(_) => is_legal,
+            Operation::RevokeConsent(it) => is_legal && may_withdraw(it.consent),
+            Operation::DisputeConsent(it) => is_legal && may_withdraw(it.consent),
+            Operation::DecideBooking(_) => is_legal,
             _ => true,
         };
         if is_allowed { Ok(()) } else { Err(Rejection::OnlyThePerson) }

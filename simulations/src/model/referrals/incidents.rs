@@ -223,19 +223,14 @@ impl Model {
         let status = PersonStatus::Registered;
         let mut after = self.clone();
         let into = match (operation.identity, operation.register_as.0) {
-            (PatientIdentity::Known(into), _) => {
-                if self.level.0 >= 11 && self.is_outsider_to(into) {
-                    after.end_access_to(person);
-                }
-                into
-            }
+            (PatientIdentity::Known(into), _) => into,
             (PatientIdentity::Unregistered(link), Some(into)) => {
                 after.insert_person(into, status, None)?;
-                after.link_person(&LinkPerson { person: into, link })?;
+                after.link_person(&LinkPerson::new(into, link))?;
                 into
             }
             (PatientIdentity::Unregistered(link), None) => {
-                self.link_person(&LinkPerson { person, link })?;
+                self.link_person(&LinkPerson::new(person, link))?;
                 return self.register_person(&RegisterPerson { person, status, link: Some(link) });
             }
         };

@@ -54,7 +54,13 @@ fn compare_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             ];
             let both = [found.concat(), own_records.copied().collect()].map(|mut all: Vec<_>| {
                 all.sort_by_key(|item| {
-                    (item.person, item.representative, item.kind as u8, item.until)
+                    (
+                        item.person,
+                        item.representative,
+                        item.kind as u8,
+                        item.until,
+                        item.witnesses.0,
+                    )
                 });
                 all
             });

@@ -179,6 +179,9 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
     let response = response?;
     context.print_record(&PERSON_ID, &person_id(&response.number, response.revision))?;
     print_restored(context, &response);
+    if response.unconfirmed {
+        context.print_notice(t!("cli-representation-unconfirmed").into());
+    }
     Ok(Exit::Success)
 }
 

@@ -202,6 +202,9 @@ rows! {
     480 DEATH_UNCONFIRMED: FailedPrecondition, Conflict,
         t!("reason-death-unconfirmed"),
         t!("reason-death-unconfirmed-hint");
+    485 COLLEAGUE_NEEDED: FailedPrecondition, Conflict,
+        t!("reason-colleague-needed"),
+        t!("reason-colleague-needed-hint");
     125 WARD_UNSUITABLE: FailedPrecondition, Conflict,
         t!("reason-ward-unsuitable"),
         t!("reason-ward-unsuitable-hint");

@@ -417,11 +417,7 @@ impl<'a> Viewer<'a> {
     /// Returns the staff member whose statement is the only evidence of a consent.
     fn sole_consent_witness(&self, basis: AccessGrounds) -> Option<Author> {
         let basis = basis.filter(|basis| basis.kind == BasisKind::Consent)?;
-        let consent = self.view.consent(ConsentId(basis.reference))?;
-        if !consent.is_lone_staff_statement() {
-            return None;
-        }
-        consent.attestation.0.map(|attestation| attestation.recorded_by)
+        self.view.consent(ConsentId(basis.reference))?.sole_witness()
     }
 }
 

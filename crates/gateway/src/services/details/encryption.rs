@@ -1,12 +1,15 @@
 //! Converts between the details in API messages and their encrypted form in the ledger.
 
 use super::access::Viewer;
-use super::contact_source::{ContactSource, split_tag};
+use super::contact_source::{ContactSource, ContactTag, join_tag, split_tag};
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use i18n::t;
 use identity::{Binding, Day, Keys};
-use ledger::model::{self, Detail, DetailField, Encrypted, InstitutionCode, Moment, PersonId};
+use ledger::model::{
+    self, Detail, DetailField, Encrypted, Feature, InstitutionCode, Moment, PersonId,
+    RepresentationKind,
+};
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
 use prost::Message;
@@ -52,17 +55,22 @@ impl DetailValues {
         view: &View,
         person: PersonId,
         source: ContactSource,
+        now: Moment,
     ) -> Vec<Detail> {
         let encrypt = |(field, text): &(DetailField, String)| {
             let is_same = decrypt_plaintext(keys, view, person, *field).is_some_and(|plaintext| {
                 let (stored, tag) = split_tag(view, person, *field, &plaintext);
-                stored == text.as_str() && (tag.is_none() || source != ContactSource::Trusted)
+                let is_adopted = source.is_trusted && matches!(tag, Some(ContactTag::Outsider(_)));
+                let has_lapsed = tag.is_some_and(|tag| tag.has_lapsed(view, person, now));
+                stored == text.as_str() && !is_adopted && !has_lapsed
             });
             let value = if is_same {
                 view.details(person).and_then(|details| details.get(*field)).cloned()
+            } else if DetailField::CONTACTS.contains(field) {
+                let tag = source.tag.or_else(|| guardian_with(keys, view, person, *field, text));
+                keys.encrypt(Binding::Detail(person, *field), join_tag(text, tag).as_bytes())
             } else {
-                let plaintext = source.plaintext(*field, text);
-                keys.encrypt(Binding::Detail(person, *field), plaintext.as_bytes())
+                keys.encrypt(Binding::Detail(person, *field), text.as_bytes())
             };
             Detail { field: *field, value: value.expect("a validated detail fits in the ledger") }
         };
@@ -111,6 +119,65 @@ pub(super) fn decrypt_field(
 ) -> Option<String> {
     let plaintext = decrypt_plaintext(keys, view, person, field)?;
     Some(split_tag(view, person, field, &plaintext).0.to_owned())
+}
+
+/// Returns the tag of a person's stored phone or e-mail address.
+pub(super) fn stored_tag(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    field: DetailField,
+) -> Option<ContactTag> {
+    split_tag(view, person, field, &decrypt_plaintext(keys, view, person, field)?).1
+}
+
+/// Whether a field holds a former representative's contact.
+pub(super) fn has_lapsed(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    field: DetailField,
+    now: Moment,
+) -> bool {
+    stored_tag(keys, view, person, field).is_some_and(|tag| tag.has_lapsed(view, person, now))
+}
+
+/// Returns the tag of the person's parent or guardian whose own phone or e-mail address is `text`.
+pub(super) fn guardian_with(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    field: DetailField,
+    text: &str,
+) -> Option<ContactTag> {
+    if !view.level().supports(Feature::WitnessedAuthority) {
+        return None;
+    }
+
+    let owner = view.representatives(person, view.moment()).into_iter().find(|entry| {
+        entry.kind != RepresentationKind::Helper
+            && decrypt_field(keys, view, entry.representative, field).as_deref() == Some(text)
+    });
+    owner.map(|entry| ContactTag::Representative(entry.representative))
+}
+
+/// Returns the operation that changes only the tag of a stored contact, unless it has that tag.
+pub(super) fn retag(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    field: DetailField,
+    tag: Option<ContactTag>,
+) -> Option<RewrapDetail> {
+    let plaintext = decrypt_plaintext(keys, view, person, field)?;
+    let (text, former) = split_tag(view, person, field, &plaintext);
+    if former == tag || !view.level().supports(Feature::WitnessedAuthority) {
+        return None;
+    }
+
+    let old = Detail { field, value: view.details(person)?.get(field)?.clone() };
+    let new = keys.encrypt(Binding::Detail(person, field), join_tag(text, tag).as_bytes())?;
+    Some(RewrapDetail { person, old, new })
 }
 
 /// Decrypts one field with its tag. A value inherited from a merged duplicate record was encrypted
@@ -177,7 +244,11 @@ fn decrypt_details(
     for Detail { field, .. } in &stored.fields {
         let plaintext = decrypt_plaintext(&keys, view, person, *field).unwrap_or_default();
         let (text, tag) = split_tag(view, person, *field, &plaintext);
-        if tag.is_none_or(&accepts_tag) {
+        let counts = tag.is_none_or(|tag| match tag {
+            ContactTag::Outsider(code) => accepts_tag(code),
+            ContactTag::Representative(_) => !tag.has_lapsed(view, person, gateway.now(view)),
+        });
+        if counts {
             details::set_text(&mut message, *field, text.to_owned());
         }
     }

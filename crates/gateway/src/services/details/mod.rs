@@ -18,8 +18,8 @@ pub(super) use encryption::{DetailValues, age_years, details_for_messages, rewra
 pub(super) use repeated::completed_summary;
 pub(super) use search::matches;
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
-pub(super) use write::initial_summary;
 pub(crate) use write::mark_phone_verified;
+pub(super) use write::{initial_summary, tag_contacts_of_representatives};
 
 use crate::state::GatewayState;
 use std::sync::Arc;

@@ -23,7 +23,7 @@ pub(super) fn attest(
     let unproven = PhoneAttestation { proves_identity: false, ..proven };
     Ok(match (author.role, previous) {
         (Role::Operator, _) => proven,
-        // One clerk can record a representative, and the phone would outlast the representation.
+        // A representative's phone must not open the person's own account.
         (Role::Citizen, _) if institution.is_none() && caller.representative.is_none() => proven,
         (_, Some(previous)) if previous.proves_identity => previous,
         (Role::Desk | Role::Facility, _) => match previous.and_then(|it| it.sole_witness) {

@@ -2,7 +2,7 @@
 
 use super::access::{CONTACT_FIELDS, Viewer};
 use super::contact_source::ContactSource;
-use super::encryption::{DetailValues, age_years};
+use super::encryption::{DetailValues, age_years, decrypt_field, has_lapsed};
 use crate::admission::{Authentication, CallContext};
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -63,7 +63,13 @@ async fn store_missing(
         return Ok(());
     }
 
-    let set = values.encrypt(&*gateway.details_keys()?, &view, person, ContactSource::AddOnly);
+    let set = values.encrypt(
+        &*gateway.details_keys()?,
+        &view,
+        person,
+        ContactSource::ADD_ONLY,
+        gateway.now(&view),
+    );
     let add_only = DetailField::ALL.to_vec();
     let put = Operation::PutDetails(PutDetails {
         person,
@@ -112,12 +118,13 @@ pub(in crate::services) async fn store_from_account(
     };
     let mut values = DetailValues::valid_fields(&message, gateway.now(&view));
     let is_stored = |field| view.details(person).is_some_and(|stored| stored.get(field).is_some());
-    values.0.retain(|(field, _)| !(CONTACT_FIELDS.contains(field) && is_stored(*field)));
+    let mut add_only = CONTACT_FIELDS.to_vec();
+    add_only.retain(|field| !has_lapsed(keys, &view, person, *field, gateway.now(&view)));
+    values.0.retain(|(field, _)| !(add_only.contains(field) && is_stored(*field)));
     if values.is_empty() {
         return;
     }
-    let set = values.encrypt(keys, &view, person, ContactSource::AddOnly);
-    let add_only = CONTACT_FIELDS.to_vec();
+    let set = values.encrypt(keys, &view, person, ContactSource::ADD_ONLY, gateway.now(&view));
     let put = Operation::PutDetails(PutDetails {
         person,
         set,
@@ -161,16 +168,22 @@ pub(in crate::services) async fn store_from_feed(
         };
         stored += 1;
         let current = view.details(person).cloned().unwrap_or_default();
+        let keys = gateway.details_keys()?;
         let mut values = values.clone();
         values.0.retain(|(field, text)| match field {
+            // A feed that still lists a former representative's contact must not revive it.
+            DetailField::Phone | DetailField::Email
+                if has_lapsed(&keys, view, person, *field, now) =>
+            {
+                decrypt_field(&keys, view, person, *field).as_ref() != Some(text)
+            }
             DetailField::Phone => !current.phone_verified,
             DetailField::HomeFacility => names::facility(view, "home_facility", text).is_ok(),
             _ => true,
         });
         // Write only the values that changed, because a write restarts the retention period and a
         // daily feed would otherwise keep the details forever.
-        let mut set =
-            values.encrypt(&*gateway.details_keys()?, view, person, ContactSource::Trusted);
+        let mut set = values.encrypt(&keys, view, person, ContactSource::TRUSTED, now);
         set.retain(|detail| !current.fields.contains(detail));
         if !set.is_empty() {
             let clear = Vec::new();

@@ -2,14 +2,16 @@
 
 use super::access::{CONTACT_FIELDS, Viewer};
 use super::age::{corrected_age_of_case, corrected_age_of_person};
-use super::contact_source::ContactSource;
-use super::encryption::{DetailValues, age_years, decrypt_field, encrypt_summary};
+use super::contact_source::{ContactSource, ContactTag};
+use super::encryption::{
+    DetailValues, age_years, decrypt_field, encrypt_summary, guardian_with, retag, stored_tag,
+};
 use super::phone_attestation::attest;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use identity::Binding;
-use ledger::model::{AddedField, DetailField, Feature, InitialSummary, PersonId, Role};
+use ledger::model::{AddedField, Author, DetailField, Feature, InitialSummary, PersonId, Role};
 use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
@@ -48,13 +50,15 @@ pub(super) async fn put_details(
     let stores_tags = view.level().supports(Feature::ContactSources);
     let source = match viewer.vouching_institution() {
         Some(code) if stores_tags && !view.may_vouch_for(code, person, viewer.now) => {
-            ContactSource::Outsider(code)
+            ContactSource { is_trusted: false, tag: Some(ContactTag::Outsider(code)) }
         }
-        _ if add_only.is_empty() => ContactSource::Trusted,
-        _ => ContactSource::AddOnly,
+        _ => ContactSource {
+            is_trusted: add_only.is_empty(),
+            tag: representative_tag(call, &viewer, person),
+        },
     };
     // A citizen's session at an outsider's counter may do no more with contacts than its clerk.
-    if source != ContactSource::Trusted && add_only.is_empty() {
+    if !source.is_trusted && add_only.is_empty() {
         add_only = CONTACT_FIELDS.to_vec();
     }
     // Only those who may replace a date of birth can change other senders' referrals with it.
@@ -63,7 +67,8 @@ pub(super) async fn put_details(
     let age_years = birth_date.and_then(|date| age_years(date, viewer.now));
     let age = corrected_age_of_person(&view, person, age_years);
 
-    let set = values.encrypt(&*gateway.details_keys()?, &view, person, source);
+    let keys = gateway.details_keys()?;
+    let set = values.encrypt(&keys, &view, person, source, viewer.now);
     let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only, age });
     let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::PersonResponse {
@@ -71,6 +76,44 @@ pub(super) async fn put_details(
         revision,
         ..Default::default()
     })
+}
+
+/// Returns the tag for the contacts of a citizen who acts for another person.
+fn representative_tag(
+    call: &CallContext,
+    viewer: &Viewer<'_>,
+    person: PersonId,
+) -> Option<ContactTag> {
+    let Viewer { view, author, .. } = *viewer;
+    if author.role != Role::Citizen || !view.level().supports(Feature::WitnessedAuthority) {
+        return None;
+    }
+
+    let (own, _) = view.person(call.caller.representative.or(call.caller.person)?).ok()?;
+    (own != person).then_some(ContactTag::Representative(own))
+}
+
+/// Tags a person's contacts that are really a parent's or guardian's, so that they end with the
+/// representation although staff entered them before recording it.
+pub(in crate::services) async fn tag_contacts_of_representatives(
+    gateway: &GatewayState,
+    call: &CallContext,
+    author: Author,
+    view: &View,
+    person: PersonId,
+) -> Result<(), ApiError> {
+    let Some(keys) = gateway.settings.identity_keys.get() else { return Ok(()) };
+    let mut operations = Vec::new();
+    for field in DetailField::CONTACTS {
+        if stored_tag(&keys, view, person, field).is_none()
+            && let Some(text) = decrypt_field(&keys, view, person, field)
+        {
+            let tag = guardian_with(&keys, view, person, field, &text);
+            operations.extend(retag(&keys, view, person, field, tag).map(Operation::RewrapDetail));
+        }
+    }
+
+    gateway.apply_idempotent(call, author, operations).await.map(drop)
 }
 
 /// Marks a person's phone number as verified. Fails if the stored number is no longer `phone`, or
@@ -89,16 +132,30 @@ pub(crate) async fn mark_phone_verified(
     if viewer.add_only_fields(person)?.contains(&DetailField::Phone) {
         return Err(Rejection::DetailProtected.into());
     }
-    let current = decrypt_field(&*gateway.details_keys()?, &view, person, DetailField::Phone);
+    let keys = gateway.details_keys()?;
+    let current = decrypt_field(&keys, &view, person, DetailField::Phone);
     let stored = view.details(person).and_then(|details| details.get(DetailField::Phone));
     if current.as_deref() != Some(phone) {
         return Err(Rejection::PhoneChanged.into());
     }
-    let phone = stored.ok_or(Rejection::PhoneChanged)?.clone();
+    let mut phone = stored.ok_or(Rejection::PhoneChanged)?.clone();
     let mut attestation = AddedField(None);
     if view.level().supports(Feature::CodeSignIn) {
         attestation.0 = Some(attest(&viewer, &call.caller, person)?);
     }
+
+    // The phone is that of the citizen who verifies it. A session that staff vouched for cannot
+    // make it the person's own, because a representative's phone may have opened that session.
+    let tag = representative_tag(call, &viewer, person);
+    let is_own_account =
+        viewer.author.role == Role::Citizen && viewer.vouching_institution().is_none();
+    if (tag.is_some() || is_own_account)
+        && let Some(change) = retag(&keys, &view, person, DetailField::Phone, tag)
+    {
+        phone = change.new.clone();
+        gateway.apply_idempotent(call, viewer.author, [Operation::RewrapDetail(change)]).await?;
+    }
+
     let operation = Operation::VerifyPhone(VerifyPhone { person, phone, attestation });
     let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::PersonResponse {

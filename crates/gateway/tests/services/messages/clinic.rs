@@ -214,8 +214,9 @@ impl Clinic {
     pub async fn represent(&self, person: PersonId, representative: PersonId) {
         let until = Day::from_moment(in_days(60));
         let kind = RepresentationKind::Guardian;
-        self.apply(Operation::Represent(Representation { person, representative, kind, until }))
-            .await;
+        let witnesses = AddedField(None);
+        let entry = Representation { person, representative, kind, until, witnesses };
+        self.apply(Operation::Represent(entry)).await;
     }
 
     pub async fn set_phone(&self, person: PersonId, phone: &str) {

@@ -2,6 +2,7 @@
 //! but whose institution does not cover that patient.
 
 mod ages;
+mod authority;
 mod contacts;
 mod details;
 mod incidents;

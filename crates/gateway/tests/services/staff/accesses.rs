@@ -153,6 +153,16 @@ async fn finding_stays_reviewed_until_reopened_or_its_count_grows() {
         let rejected = review(client, name, note, false).await.expect_err(name);
         assert_eq!(rejected.code(), Code::InvalidArgument, "{rejected:?}");
     }
+    let in_another_role = v1::ReviewFindingRequest {
+        name: name.clone(),
+        note: "Aclarado".into(),
+        author: auditor(5),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let rejected = client.review_finding(in_another_role).await.expect_err("their own finding");
+    assert_eq!(rejected.code(), Code::InvalidArgument);
+
     for (note, reopen) in [("Capacitación", false), ("", true), ("Aclarado", false)] {
         review(client, name, note, reopen).await.expect("record the review");
         let found = newest_finding(client).await.expect("the finding stays");

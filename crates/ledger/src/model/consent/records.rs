@@ -9,7 +9,9 @@ use crate::model::cluster::author::Author;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
+use crate::model::people::representation::ConsentProxy;
 use crate::model::text::Text;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The scope of a consent or judicial order.
@@ -89,6 +91,8 @@ pub struct Consent {
     pub attestation: AddedField<Attestation>,
     /// The person's report that they did not give this consent, if they made one.
     pub dispute: AddedField<ConsentDispute>,
+    /// The representative who gave it, if any; unset below feature level 11.
+    pub proxy: AddedField<Arc<ConsentProxy>>,
 }
 
 impl Consent {
@@ -97,6 +101,14 @@ impl Consent {
     #[must_use]
     pub fn is_lone_staff_statement(&self) -> bool {
         self.attestation.0.is_some_and(|attestation| attestation.is_lone_staff_statement())
+    }
+
+    /// Returns the staff member on whose word alone the consent rests: they stated that the person
+    /// gave it, or recorded the unconfirmed representative who did.
+    #[must_use]
+    pub fn sole_witness(&self) -> Option<Author> {
+        let statement = self.attestation.0.filter(Attestation::is_lone_staff_statement);
+        statement.map(|it| it.recorded_by).or_else(|| self.proxy.0.as_ref()?.sole_witness)
     }
 
     /// Whether the consent rests only on one staff member's statement, and the single booking that

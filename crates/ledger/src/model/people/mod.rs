@@ -5,4 +5,5 @@ pub(crate) mod details;
 pub(crate) mod envelope;
 pub(crate) mod identification;
 pub(crate) mod person;
+pub(crate) mod proposal;
 pub(crate) mod representation;

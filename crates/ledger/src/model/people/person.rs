@@ -3,6 +3,7 @@
 
 use super::death::DeathEffects;
 use super::identification::Identification;
+use super::proposal::IdentityProposal;
 use super::representation::{Representation, Representatives};
 use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
@@ -62,6 +63,12 @@ impl PersonStatus {
     #[must_use]
     pub const fn is_temporary(self) -> bool {
         matches!(self, Self::Newborn | Self::Foreigner | Self::Unidentified)
+    }
+
+    /// Whether the record was made before the person's identity was established.
+    #[must_use]
+    pub const fn is_provisional(self) -> bool {
+        matches!(self, Self::Newborn | Self::Unidentified)
     }
 }
 
@@ -162,6 +169,10 @@ pub struct PersonExtras {
     pub links_revoked: AddedField<Moment>,
     /// For an unidentified patient's record that was merged, how to separate it again.
     pub identification: AddedField<Arc<Identification>>,
+    /// The latest change of identity that waits for a second staff member.
+    pub proposal: AddedField<Arc<IdentityProposal>>,
+    /// When this record, being provisional, was last merged or given a CURP.
+    pub identified: AddedField<Moment>,
 }
 
 impl Person {
@@ -215,6 +226,13 @@ impl Person {
     pub fn set_death(&mut self, died: Option<Moment>) {
         self.extras_mut().died = AddedField(died);
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
+    }
+
+    /// Discards the change of identity that waits for a second staff member, if any.
+    pub(crate) fn discard_proposal(&mut self) {
+        if self.extras.is_some() {
+            self.extras_mut().proposal.0 = None;
+        }
     }
 
     /// Removes and returns the note of what the person's death ended.

@@ -83,6 +83,7 @@ impl AnswerConsentRequest {
             revoked: Moment::ZERO,
             attestation: context.build_attestation(self.evidence),
             dispute: AddedField(None),
+            proxy: context.consent_proxy(),
         })?;
 
         context.close_consent_request(self.request);

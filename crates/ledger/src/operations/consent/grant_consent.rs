@@ -45,6 +45,7 @@ impl GrantConsent {
                 revoked: Moment::ZERO,
                 attestation: context.build_attestation(self.evidence),
                 dispute: AddedField(None),
+                proxy: context.consent_proxy(),
             })
             .map(Done::Consent)
     }

@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    BasisKind, CalendarOwner, CloseReason, CommitmentId, ConsentId, Feature, JudicialOrder, Moment,
-    OrderId, PersonId, PersonStatus,
+    BasisKind, CalendarOwner, CloseReason, CommitmentId, ConsentId, Day, Feature, JudicialOrder,
+    Moment, OrderId, PersonId, PersonStatus,
 };
 use crate::operations::consent::enter_order::has_ended;
 use crate::outcome::Done;
@@ -50,6 +50,11 @@ impl ErasePerson {
             return Err(Rejection::HasCommitments { count, named });
         }
 
+        let today = Day::from_moment(context.moment);
+        for entry in context.state.people.people_represented_by(id, today).collect::<Vec<_>>() {
+            context.revoke_consents_beyond(&entry, context.moment);
+        }
+
         context.state.people.remove_all_links(id);
         context.revoke_links_of_representative(id);
         context.retain_representations(id, |_| false);
@@ -90,6 +95,7 @@ impl ErasePerson {
         context.state.people.update(id, |person| {
             person.status = PersonStatus::Erased;
             person.affiliation = None;
+            person.discard_proposal();
             if person.extras.is_some() {
                 person.extras_mut().affiliations.clear();
             }

@@ -1,7 +1,7 @@
 //! Link another identifier to a person.
 
 use crate::events::EventKind;
-use crate::model::{Link, PersonId};
+use crate::model::{AddedField, IdentityChange, Link, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
@@ -14,9 +14,20 @@ pub struct LinkPerson {
     pub person: PersonId,
     /// The identifier token.
     pub link: Link,
+    /// Whether staff are giving the record a CURP, with which its holder could sign in to it.
+    #[level(WitnessedAuthority)]
+    pub grants_sign_in: AddedField<bool>,
 }
 
 impl LinkPerson {
+    /// Links a token that opens the record to nobody new.
+    #[must_use]
+    pub const fn new(person: PersonId, link: Link) -> Self {
+        Self { person, link, grants_sign_in: AddedField(None) }
+    }
+
+    /// Returns the person, or [`Done::Empty`] if a second staff member must repeat the request.
+    ///
     /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
     /// [`Rejection::PersonTaken`] if the token belongs to another person,
     /// [`Rejection::OutOfBounds`].
@@ -31,9 +42,31 @@ impl LinkPerson {
             None => People::check_link_capacity(person, 1)?,
         }
 
+        if self.grants_sign_in.0 == Some(true) {
+            if !context.confirm_or_propose(id, IdentityChange::AddCurp { link: self.link }) {
+                return Ok(Done::Empty);
+            }
+            context.state.people.update(id, Person::discard_proposal);
+            establish_identity(context, id);
+        }
+
         context.state.people.link(id, self.link);
         let version = self.link.version.get();
         context.emit(None, EventKind::PersonLinked { person: id, version });
         Ok(Done::Person(id))
     }
+}
+
+/// Turns a provisional record that gets a CURP into a registered one.
+fn establish_identity(context: &mut ApplyContext<'_>, person: PersonId) {
+    if !context.has_provisional_authority(person) {
+        return;
+    }
+
+    context.end_provisional_authority(person);
+    context.mark_identified(person);
+
+    let status = PersonStatus::Registered;
+    context.state.people.update(person, |record| record.status = status);
+    context.emit(None, EventKind::PersonRegistered { person, status });
 }

@@ -7,7 +7,8 @@ use crate::limits::{
     ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use crate::model::{
-    AddedField, Credential, CredentialStatus, Day, Feature, Person, PersonId, PersonStatus,
+    AddedField, Credential, CredentialStatus, Day, Feature, IdentityChange, Person, PersonId,
+    PersonStatus,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -26,35 +27,46 @@ pub struct MergePersons {
 }
 
 impl MergePersons {
+    /// Returns the surviving record, or [`Done::Empty`] if a second staff member must repeat the
+    /// request. One suffices for an unidentified patient, whose care cannot wait.
+    ///
     /// Rejections, in order: [`Rejection::UnknownPerson`] or [`Rejection::PersonErased`] for either
     /// record, [`Rejection::SamePerson`], [`Rejection::PersonDied`] or
     /// [`Rejection::IdentityInUse`] for an incident's patient, [`Rejection::PersonTemporary`] for
     /// merging a registered record into a temporary one, [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (from, _) = context.state.people.person(self.duplicate)?;
-        let (into, _) = context.state.people.person(self.into)?;
+        let (from, duplicate) = context.state.people.person(self.duplicate)?;
+        let (into, person) = context.state.people.person(self.into)?;
         if from != into {
             context.state.check_wristband_merge(from, into)?;
+        }
+        check_mergeable(context, (from, duplicate), (into, person))?;
+
+        if duplicate.status != PersonStatus::Unidentified
+            && !context.confirm_or_propose(from, IdentityChange::MergeInto { into })
+        {
+            return Ok(Done::Empty);
+        }
+
+        if context.has_provisional_authority(from) {
+            context.end_provisional_authority(from);
         }
         self.merge(context)
     }
 
-    /// Merges without checking wristbands, whose referrals are out of date during a replay.
+    /// Merges without checking witnesses or wristbands, which are out of date during a replay.
     pub(crate) fn merge(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (from, duplicate) = context.state.people.person(self.duplicate)?;
         let (into, person) = context.state.people.person(self.into)?;
-        if from == into {
-            return Err(Rejection::SamePerson);
-        }
-        if person.status.is_temporary() && !duplicate.status.is_temporary() {
-            return Err(Rejection::PersonTemporary);
-        }
-        check_limits(context, (from, duplicate), (into, person))?;
+        check_mergeable(context, (from, duplicate), (into, person))?;
         let duplicate = duplicate.clone();
         let credential = person.credential;
         let earlier = duplicate.merged_from().to_vec();
         let identification = context.describe_identification(from, into);
 
+        if context.has_provisional_authority(from) {
+            context.mark_identified(from);
+        }
         if context.state.level.supports(Feature::DependentRecords) {
             match (duplicate.has_died(), person.has_died()) {
                 (true, false) => context.on_death(into),
@@ -87,6 +99,7 @@ impl MergePersons {
         context.state.people.update(from, |person| {
             person.status = PersonStatus::Merged;
             person.affiliation = None;
+            person.discard_proposal();
             let extras = person.extras_mut();
             extras.affiliations.clear();
             extras.merged_from.clear();
@@ -117,11 +130,18 @@ fn same_institution(one: &crate::model::Affiliation, other: &crate::model::Affil
     one.institution == other.institution
 }
 
-fn check_limits(
+fn check_mergeable(
     context: &ApplyContext<'_>,
     (from, duplicate): (PersonId, &Person),
     (into, person): (PersonId, &Person),
 ) -> Result<(), Rejection> {
+    if from == into {
+        return Err(Rejection::SamePerson);
+    }
+    if person.status.is_temporary() && !duplicate.status.is_temporary() {
+        return Err(Rejection::PersonTemporary);
+    }
+
     People::check_link_capacity(person, duplicate.links().count())?;
     let affiliations = person.affiliations().count() + duplicate.affiliations().count();
     let merged = person.merged_from().len() + duplicate.merged_from().len();

@@ -105,8 +105,8 @@ impl VerifyPhone {
     }
 }
 
-/// Replaces a detail with the same value encrypted under a newer key. The value does not change, so
-/// there is no event, a phone stays verified, and the retention period does not restart.
+/// Replaces a detail with the same value encrypted anew: under a newer key, or with another note of
+/// whose it is. There is no event, a phone stays verified, and the retention does not restart.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct RewrapDetail {
     /// The person.

@@ -1,7 +1,10 @@
 //! Add and end representatives, and authorise their requests.
 
 use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_PEOPLE_MAX};
-use crate::model::{Day, Moment, PersonId, Representation, RepresentationKind, Role};
+use crate::model::{
+    AddedField, ConsentId, Day, Feature, Moment, PersonId, Representation, RepresentationKind,
+    Role, Witnesses,
+};
 use crate::operations::{AnswerConsentRequest, ConsentAnswer};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Operation, Rejection};
@@ -12,6 +15,39 @@ impl Representation {
     /// [`Rejection::PersonErased`], [`Rejection::SamePerson`], [`Rejection::PersonDied`],
     /// [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        self.witnessed(context).record(context)
+    }
+
+    /// Adds the caller as a witness. A confirmation covers only what both witnesses stated, so
+    /// another kind or a later end needs two witnesses again.
+    fn witnessed(&self, context: &ApplyContext<'_>) -> Self {
+        let state = &*context.state;
+        let author = context.author.filter(|_| state.level.supports(Feature::WitnessedAuthority));
+        let Some(author) = author else { return *self };
+        let signed = |recorded_by, confirmed_by| Self {
+            witnesses: AddedField(Some(Witnesses { recorded_by, confirmed_by })),
+            ..*self
+        };
+        if author.role == Role::Operator {
+            return signed(author, Some(author));
+        }
+
+        let today = Day::from_moment(context.moment);
+        let earlier = state.people.representation(self.person, self.representative, today);
+        let Some(earlier) = earlier.filter(|earlier| earlier.kind == self.kind) else {
+            return signed(author, None);
+        };
+        match earlier.sole_witness() {
+            None if self.until <= earlier.until => Self { witnesses: earlier.witnesses, ..*self },
+            Some(first) if !state.may_be_same_person(first, author) => {
+                Self { until: self.until.min(earlier.until), ..signed(first, Some(author)) }
+            }
+            _ => signed(author, None),
+        }
+    }
+
+    /// Stores the representation with the witnesses that it names.
+    pub(crate) fn record(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let people = &context.state.people;
         let today = Day::from_moment(context.moment);
         let (person, one) = people.person(self.person)?;
@@ -36,14 +72,21 @@ impl Representation {
             context.retain_representations(one, is_other);
         }
         let recorded = Self { person, representative, ..*self };
+        let is_helper = self.kind == RepresentationKind::Helper;
+        let consents_end = if is_helper { context.moment } else { self.until.start() };
+        context.revoke_consents_beyond(&recorded, consents_end);
+        if recorded.is_confirmed() {
+            context.confirm_consents_of(&recorded);
+        }
+
         context.state.people.add_representation(recorded);
         context.emit(None, EventKind::Represented(recorded));
         Ok(Done::Person(person))
     }
 }
 
-/// Ends one person's authority to act for another. The bookings and consents that the
-/// representative made remain valid.
+/// Ends one person's authority to act for another, and revokes the consents that they gave. The
+/// person keeps their bookings.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct EndRepresentation {
     /// The represented person.
@@ -67,10 +110,7 @@ impl EndRepresentation {
         let ended = people.representation(both[0], both[1], today);
         let ended = ended.ok_or(Rejection::NotRepresented)?;
 
-        let is_other = |one: &Representation| [one.person, one.representative] != both;
-        context.retain_representations(ended.person, is_other);
-        context.revoke_links_about(ended.person);
-        context.emit(None, EventKind::RepresentationEnded(ended));
+        context.end_representation(ended);
         Ok(Done::Person(ended.person))
     }
 }
@@ -80,17 +120,20 @@ impl ApplyContext<'_> {
     /// [`Rejection::NotRepresented`], [`Rejection::OnlyThePerson`].
     pub(crate) fn check_representative(&self, operation: &Operation) -> Result<(), Rejection> {
         let Some(representative) = self.caller.representative.0 else { return Ok(()) };
-        let people = &self.state.people;
-        let today = Day::from_moment(self.moment);
-        let representation = |person| people.representation(person, representative, today);
-        let representation =
-            self.caller.person.0.and_then(representation).ok_or(Rejection::NotRepresented)?;
+        let representation = self.caller_representation().ok_or(Rejection::NotRepresented)?;
+        let may_withdraw = |id: ConsentId| {
+            let consent = self.state.legal_bases.consents.get(id.0);
+            representation.is_confirmed()
+                || consent.is_some_and(|consent| self.state.was_given_by(consent, representative))
+        };
         let binds_until = match operation {
             // A representative may never request these operations, because their effect would
             // outlast the representation. For example, a calendar feed's URL would keep working.
             Operation::ErasePerson(_)
             | Operation::EndRepresentation(_)
             | Operation::PutCalendar(_) => Moment::MAX,
+            Operation::RevokeConsent(it) if !may_withdraw(it.consent) => Moment::MAX,
+            Operation::DisputeConsent(it) if !may_withdraw(it.consent) => Moment::MAX,
             Operation::GrantConsent(operation) => operation.scope.until,
             Operation::AnswerConsentRequest(AnswerConsentRequest {
                 answer: ConsentAnswer::Yes { until },

@@ -1,15 +1,10 @@
 //! Record who an incident's patient is.
 
-use crate::model::{
-    AddedField, AgeGroup, BasisKind, CalendarOwner, Day, DetailField, Disposition, Feature, Link,
-    Moment, PersonId, PersonStatus, ReferralId,
-};
-use crate::operations::{EndRepresentation, LinkPerson, MergePersons, RegisterPerson};
+use crate::model::{AddedField, AgeGroup, Link, PersonId, PersonStatus, ReferralId};
+use crate::operations::{LinkPerson, MergePersons, RegisterPerson};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
-use crate::{EventKind, ReadEvent};
-use alloc::vec::Vec;
 
 /// Identifies a patient who has only a wristband. It succeeds once, so two conflicting
 /// identifications cannot merge two known people.
@@ -71,11 +66,6 @@ impl IdentifyPatient {
         let status = PersonStatus::Registered;
         match (self.identity, self.register_as.0) {
             (PatientIdentity::Known(into), _) => {
-                if context.state.level.supports(Feature::IdentificationUndo)
-                    && context.outsider_to(into).is_some()
-                {
-                    end_access_to(context, patient);
-                }
                 MergePersons { duplicate: patient, into }.apply(context)
             }
             (PatientIdentity::Unregistered(link), Some(into)) => {
@@ -89,36 +79,9 @@ impl IdentifyPatient {
                 Ok(done)
             }
             (PatientIdentity::Unregistered(link), None) => {
-                LinkPerson { person: patient, link }.apply(context)?;
+                LinkPerson::new(patient, link).apply(context)?;
                 RegisterPerson { person: patient, status, link: Some(link) }.apply(context)
             }
         }
-    }
-}
-
-/// Ends a patient's consents, representations, contacts and calendar. An outsider could otherwise
-/// record them for a wristband, and pass them to any person. The patient keeps their bookings.
-fn end_access_to(context: &mut ApplyContext<'_>, patient: PersonId) {
-    let consents = context.state.legal_bases.consents_of(patient);
-    let active = consents.filter(|(_, consent)| consent.revoked == Moment::ZERO);
-    for id in active.map(|(id, _)| id).collect::<Vec<_>>() {
-        context.revoke_consent(id);
-        context.on_basis_lost(BasisKind::Consent, id.0, Some(Disposition::Keep));
-    }
-
-    context.remove_details(patient, &DetailField::CONTACTS);
-    let today = Day::from_moment(context.moment);
-    let representatives = context.state.people.representatives(patient, today);
-    for entry in representatives.collect::<Vec<_>>() {
-        drop(
-            EndRepresentation { person: patient, representative: entry.representative }
-                .apply(context),
-        );
-    }
-
-    let owner = CalendarOwner::OfPerson { person: patient };
-    if context.state.calendars.contains(owner) {
-        context.state.calendars.put(owner, None);
-        context.emit(None, EventKind::Read(ReadEvent::CalendarPut { owner, calendar: None }));
     }
 }

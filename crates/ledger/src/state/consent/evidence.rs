@@ -1,7 +1,7 @@
 //! Decides whether a consent has enough evidence for an action. A consent backed only by one staff
 //! member's statement permits a single booking.
 
-use crate::model::{Action, Basis, BasisKind, Consent, ConsentId, Ending, EvidenceRules};
+use crate::model::{Action, Basis, BasisKind, Consent, ConsentId, Ending, EvidenceRules, Purpose};
 use crate::state::{AccessRequest, State};
 
 impl State {
@@ -12,6 +12,13 @@ impl State {
         request: &AccessRequest,
         rules: EvidenceRules,
     ) -> bool {
+        // An unconfirmed representative only books, whatever the policy allows staff to state.
+        if consent.proxy.0.as_ref().is_some_and(|proxy| proxy.sole_witness.is_some())
+            && !matches!(request.purpose, Purpose::Booking | Purpose::Teleconsultation)
+        {
+            return false;
+        }
+
         let Some(attestation) = &consent.attestation.0 else { return true };
         if !rules.accepts(attestation, request.purpose) {
             return false;

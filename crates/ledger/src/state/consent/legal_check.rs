@@ -424,7 +424,7 @@ impl<'a> Patient<'a> {
     }
 
     /// Finds the newest consent that covers the action and has enough evidence. Consents that rest
-    /// only on one staff member's statement are the last resort; among those, the one that the
+    /// only on one staff member's word are the last resort; among those, the one that the
     /// commitment already uses is preferred.
     fn find_consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
@@ -439,7 +439,7 @@ impl<'a> Patient<'a> {
                 self.now,
             )
         };
-        newest(&|_, consent| !consent.is_lone_staff_statement())
+        newest(&|_, consent| consent.sole_witness().is_none())
             .or_else(|| newest(&|id, _| request.already_relies_on_consent(id)))
             .or_else(|| newest(&|_, _| true))
     }

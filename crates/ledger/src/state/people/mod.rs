@@ -1,5 +1,6 @@
 //! The register of people: their identifier tokens, affiliations and credentials.
 
+mod authority;
 pub(crate) mod deaths;
 pub(crate) mod details;
 mod identifications;

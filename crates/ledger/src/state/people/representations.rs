@@ -5,6 +5,7 @@
 use crate::model::{Day, PersonId, Representation};
 use crate::state::People;
 use alloc::vec::Vec;
+use core::cmp::Reverse;
 use core::num::NonZeroU128;
 
 impl People {
@@ -25,8 +26,8 @@ impl People {
     }
 
     /// Returns the representation that lets `representative` act for `person` on `day`. If merging
-    /// duplicate records left several, returns the one with the most authority: parent, then
-    /// guardian, then helper.
+    /// duplicate records left several, returns the one with the most authority: a confirmed one
+    /// first, and among those parent, then guardian, then helper.
     pub fn representation(
         &self,
         person: PersonId,
@@ -36,7 +37,9 @@ impl People {
         let (representative, _) = self.person(representative).ok()?;
         let all = self.representatives(person, day);
         let matching = all.filter(|entry| entry.representative == representative);
-        matching.min_by_key(|entry| (entry.kind as u8, core::cmp::Reverse(entry.until)))
+        matching.min_by_key(|entry| {
+            (!entry.is_confirmed(), entry.kind as u8, Reverse(entry.until), entry.witnesses.0)
+        })
     }
 
     /// Adds a representation. None may exist yet for the same pair.

@@ -1,6 +1,7 @@
 //! Tests of people, their credentials and their envelopes.
 
 pub(crate) mod affiliations;
+mod authority;
 pub(crate) mod credentials;
 pub(crate) mod details;
 mod envelopes;

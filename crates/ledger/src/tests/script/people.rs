@@ -48,9 +48,11 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             },
             link: options.get("link").map(|token| link(token)),
         }),
-        "link" => {
-            Operation::LinkPerson(LinkPerson { person: person(words[1]), link: link(words[2]) })
-        }
+        "link" => Operation::LinkPerson(LinkPerson {
+            person: person(words[1]),
+            link: link(words[2]),
+            grants_sign_in: AddedField(words.contains(&"curp").then_some(true)),
+        }),
         "unlink" => Operation::UnlinkPerson(UnlinkPerson {
             person: person(words[1]),
             links: words[2..].iter().map(|token| link(token)).collect(),
@@ -71,6 +73,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
                 _ => RepresentationKind::Helper,
             },
             until: day(words[4]),
+            witnesses: AddedField(None),
         }),
         "dismiss" => Operation::EndRepresentation(EndRepresentation {
             representative: person(words[1]),
