@@ -339,7 +339,8 @@ impl Scenario {
         let registered = self.json(&[&register[..], &another, &DESK_ARGS].concat()).await;
         assert_ne!(registered["number"], ana, "the identifier belongs to a different person now");
         let merge = ["person", "merge", "--number", newborn, "--into", ana, "-o", "json"];
-        let merge = [&merge[..], &DESK_ARGS].concat();
+        self.assert_rejected(&[&merge[..], &DESK_ARGS].concat(), 5, "COLLEAGUE_NEEDED").await;
+        let merge = [&merge[..], &["--author", "desk:8", "--on-behalf-of", "IMS"]].concat();
         assert_eq!(self.json(&merge).await["number"], ana);
         let show = ["person", "show", "--number", newborn, "-o", "json"];
         let shown = self.json(&[&show[..], &DESK_ARGS].concat()).await;
