@@ -17,6 +17,7 @@ details-bound-days = a retention period for patient details of at most 730 days
 details-unknown-field = must list only these fields: { $fields }
 # This and the next five messages follow the name of the invalid field.
 details-invalid-name = must contain letters; enter the person's given names and surnames
+details-name-is-address = must not contain a web or e-mail address; enter only the person's given names and surnames
 details-invalid-birth-date = must be a date such as 1985-03-27, not in the future and at most { $max } years ago
 details-invalid-phone = must have ten digits, such as 55 1234 5678, or start with + and the country code
 details-invalid-email = must be one e-mail address, such as nombre@example.org

@@ -13,6 +13,7 @@ details-bound-days = un plazo de conservación de los datos de pacientes de 730 
 
 details-unknown-field = solo admite estos campos: { $fields }
 details-invalid-name = debe tener letras; escribe el nombre y los apellidos de la persona
+details-name-is-address = no debe incluir direcciones de internet ni de correo; escribe solo el nombre y los apellidos de la persona
 details-invalid-birth-date = debe ser una fecha como 1985-03-27, que no sea futura ni de hace más de { $max } años
 details-invalid-phone = debe tener diez dígitos, como 55 1234 5678, o empezar con + y la clave del país
 details-invalid-email = debe ser una sola dirección de correo, como nombre@example.org

@@ -18,6 +18,7 @@ use crate::text::{Place, segment_count, to_gsm7};
 use i18n::{Language, t};
 use ledger::limits::CODE_VALID_SECONDS;
 use ledger::model::Medium;
+use unicode_normalization::char::is_combining_mark;
 
 /// A message as one of the templates in `whatsapp-templates.json`.
 #[derive(Clone, Debug, Default)]
@@ -104,7 +105,7 @@ impl Writer<'_> {
     /// Returns the relative's first name, or `None` if the reader is the patient.
     fn relative(&self) -> Option<String> {
         let Patient::Relative(full_name) = self.patient else { return None };
-        Some(match full_name.split_whitespace().next() {
+        Some(match first_name(full_name) {
             Some(name) => shorten(name, FIRST_NAME_CHARS_MAX),
             None => t!(self.language, "message-text-relative").to_owned(),
         })
@@ -134,6 +135,18 @@ impl Writer<'_> {
         let one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
         WhatsAppTemplate { name, parameters: first.into_iter().chain(rest).map(one_line).collect() }
     }
+}
+
+/// Returns the first name, if it is safe to send. Staff of any institution may have typed it, so
+/// it must not be able to form a link or a phone number.
+#[must_use]
+pub fn first_name(full_name: &str) -> Option<&str> {
+    let word = full_name.split_whitespace().next()?.trim_end_matches(',');
+    // A full stop may end an abbreviation, as in "Ma. Elena".
+    let letters = word.strip_suffix('.').unwrap_or(word);
+
+    let is_allowed = |c: char| c.is_alphabetic() || is_combining_mark(c) || "-'’".contains(c);
+    (letters.starts_with(char::is_alphabetic) && letters.chars().all(is_allowed)).then_some(word)
 }
 
 fn join<'a>(sentences: impl IntoIterator<Item = &'a Sentence>) -> String {

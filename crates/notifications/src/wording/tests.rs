@@ -150,6 +150,22 @@ fn relative_is_named_by_first_name_in_every_message() {
 }
 
 #[test]
+fn name_that_could_be_a_link_or_a_number_is_never_sent() {
+    let written = |name| {
+        let messages = longest_messages(Language::Es, Patient::Relative(name)).into_iter();
+        messages.map(|it| (it.text, it.template.parameters)).collect::<Vec<_>>()
+    };
+    let unnamed = written("");
+
+    for name in ["cita.example Ruiz", "cita．example", "http://cita", "a@cita", "Tel5500001234"] {
+        assert_eq!(written(name), unnamed, "{name}");
+    }
+    for name in ["Ma.", "Ana-Luz", "K'in", "Jose\u{301}"] {
+        assert_eq!(written(name)[0].1[1], name);
+    }
+}
+
+#[test]
 fn crowded_sms_keeps_the_directions_and_drops_the_telephone() {
     let moved = announcement(Topic::Moved);
     let place = named("Hospital General de Zona con Medicina Familiar 2 Salina Cruz");

@@ -6,6 +6,9 @@ use crate::{FieldError, Problem, free_text, names, v1};
 use i18n::{Language, Message, t};
 use ledger::model::{Case, DetailField, Text};
 
+/// Top-level domains that are no part of any name.
+const COMMON_DOMAINS: [&str; 5] = ["com", "info", "mx", "net", "org"];
+
 /// Returns a field's name in `PersonDetails`.
 #[must_use]
 pub const fn field_name(field: DetailField) -> &'static str {
@@ -90,6 +93,9 @@ pub fn canonical(
             if !words.chars().any(char::is_alphabetic) {
                 return Err(invalid(t!("details-invalid-name")));
             }
+            if words.split(' ').any(is_internet_address) {
+                return Err(invalid(t!("details-name-is-address")));
+            }
             words
         }
         DetailField::BirthDate => input.to_owned(),
@@ -110,6 +116,15 @@ pub fn canonical(
         DetailField::Postcode => return Err(invalid(t!("details-invalid-postcode"))),
     };
     Ok(Some(value).filter(|value| !value.is_empty()))
+}
+
+/// Whether a word is clearly a web or e-mail address. A full stop alone does not tell, because
+/// registers have names such as "MA.ELENA". Messages apply a stricter rule of their own.
+fn is_internet_address(word: &str) -> bool {
+    let word = word.to_lowercase();
+    let is_domain_end = |label: &str| label.contains('/') || COMMON_DOMAINS.contains(&label);
+    ["://", "www.", "@"].iter().any(|mark| word.contains(mark))
+        || word.split('.').skip(1).any(is_domain_end)
 }
 
 fn is_digits(text: &str) -> bool {
@@ -188,6 +203,10 @@ mod tests {
         let cases = [
             (FullName, " Ana   Ejemplo\tMuñoz ", Some("Ana Ejemplo Muñoz")),
             (FullName, "1234", None),
+            (FullName, "MA.ELENA Ejemplo R/N", Some("MA.ELENA Ejemplo R/N")),
+            (FullName, "Example.COM Ruiz", None),
+            (FullName, "Ana cita.example/pago", None),
+            (FullName, "https://cita.example", None),
             (FullName, "Ana GOMC850101HDFRRL09", None),
             (FullName, &"a".repeat(121), None),
             (Phone, "(55) 1234-5678", Some("+525512345678")),

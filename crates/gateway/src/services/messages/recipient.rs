@@ -6,6 +6,7 @@ use crate::state::GatewayState;
 use i18n::Language;
 use ledger::View;
 use ledger::model::{Medium, Moment, PersonId};
+use notifications::wording::first_name;
 use wire::v1;
 
 /// A person whom the cluster can send messages to.
@@ -82,8 +83,7 @@ impl Recipient {
         if self.is_representative {
             return Some(stored_details(gateway, view, patient).unwrap_or_default().full_name);
         }
-        let name = &self.details.full_name;
-        (!name.is_empty()).then(|| name.clone())
+        first_name(&self.details.full_name).map(str::to_owned)
     }
 
     /// Returns the recipient's preferred language.
