@@ -7,7 +7,7 @@ use input::policy::example_pathways;
 use tonic::Status;
 use wire::v1;
 
-async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> Result<(), Status> {
+pub(crate) async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> Result<(), Status> {
     let request = v1::PutPolicyRequest {
         policy: Some(v1::Policy { pathways, ..policy() }),
         author: Some(v1::Author { principal: 1, role: v1::Role::Operator.into() }),
@@ -17,7 +17,7 @@ async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> Result<(), 
     world.policies().await.put_policy(request).await.map(drop)
 }
 
-fn heart_attack() -> v1::CreateReferralRequest {
+pub(crate) fn heart_attack() -> v1::CreateReferralRequest {
     let pathway = v1::Pathway::HeartAttack.into();
     v1::CreateReferralRequest {
         need: create().need.map(|need| v1::Need { pathway, ..need }),

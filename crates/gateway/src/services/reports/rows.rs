@@ -1,7 +1,7 @@
 //! Converts totals to messages. Their counts are exact until they pass through `suppression`.
 
 use super::period::Period;
-use super::suppression::{self, is_small};
+use super::suppression::{self, is_small, may_be_named};
 use figures::{Share, Totals, Wait, WaitSummary};
 use ledger::model::{DeclineReason, Pathway, Specialty};
 use wire::time;
@@ -34,7 +34,8 @@ pub(super) fn hospital(totals: &Totals, period: Period) -> [Figure; 3] {
 }
 
 /// Returns the figures by specialty, reason and pathway, already suppressed. Their order reveals
-/// nothing about counts.
+/// nothing about counts. A specialty or pathway suggests a diagnosis, so one with few patients has
+/// no row.
 pub(super) fn breakdown(totals: &Totals, period: Period) -> Vec<Figure> {
     let mut rows = Vec::new();
     for (kind, wait) in WAITS {
@@ -44,8 +45,12 @@ pub(super) fn breakdown(totals: &Totals, period: Period) -> Vec<Figure> {
             rows.push(wait_row(kind, period, beds));
         }
         for specialty in totals.specialties(wait) {
-            let row = wait_row(kind, period, totals.wait(wait, Some(specialty)));
-            rows.push(Figure { specialty: specialty.0.into(), ..row });
+            let summary = totals.wait(wait, Some(specialty));
+            let mut row = wait_row(kind, period, summary);
+            if may_be_named(summary.count + summary.unserved) {
+                row.specialty = specialty.0.into();
+            }
+            rows.push(row);
         }
     }
     for reason in DeclineReason::ALL {
@@ -58,10 +63,15 @@ pub(super) fn breakdown(totals: &Totals, period: Period) -> Vec<Figure> {
     for pathway in Pathway::ALL {
         let share = totals.pathways(Some(pathway));
         if share.total > 0 {
-            let row = share_row(FigureKind::PathwaysInTime, period, share);
-            rows.push(Figure { pathway: pathway as i32, ..row });
+            let mut row = share_row(FigureKind::PathwaysInTime, period, share);
+            if may_be_named(share.total) {
+                row.pathway = pathway as i32;
+            }
+            rows.push(row);
         }
     }
+
+    // The unnamed rows take part in suppression, because they are part of the published totals.
     let mut rows = suppression::parts(rows);
     rows.retain(|row| row.specialty != 0 || row.refusal != 0 || row.pathway != 0);
     rows

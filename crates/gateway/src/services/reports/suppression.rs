@@ -19,6 +19,11 @@ pub(super) fn is_small(count: u64) -> bool {
     (1..COUNT_MIN).contains(&count)
 }
 
+/// Whether a group has enough patients for a report to say what they have in common.
+pub(super) const fn may_be_named(patients: u64) -> bool {
+    patients >= COUNT_MIN
+}
+
 fn value(count: Option<FigureCount>) -> u64 {
     count.map_or(0, |count| count.value)
 }

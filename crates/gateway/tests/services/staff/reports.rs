@@ -2,6 +2,8 @@
 
 use super::staff;
 use crate::callers::{AuthenticatedNode, HOSPITAL};
+use crate::pathways::{heart_attack, put_table};
+use crate::people::consent::from_now;
 use crate::world::{hospital, reason, request_id};
 use ledger::model::Role;
 use tonic::Code;
@@ -32,6 +34,43 @@ async fn waiting_patients_are_suppressed_until_there_are_five() {
     }
     let elsewhere = reports.get_report(request("DF")).await.expect("report").into_inner();
     assert_eq!(elsewhere.figures[0].count, Some(v1::FigureCount::default()));
+}
+
+#[tokio::test]
+async fn pathway_and_specialty_are_named_only_from_five_patients() {
+    let (world, mut referrals) = crate::referrals::set_up().await;
+    world.upgrade_to_newest().await;
+    put_table(&world, input::policy::example_pathways()).await.expect("put the policy");
+    let mut reports = ReportServiceClient::new(world.channel(0).await);
+
+    // This stroke is past its limit, so it counts without an arrival.
+    let mut onset = from_now(0);
+    onset.seconds -= 2 * 86_400;
+    let mut stroke = heart_attack();
+    let need = stroke.need.as_mut().expect("the need");
+    need.set_pathway(v1::Pathway::Stroke);
+    need.onset_time = Some(onset);
+
+    let mut visit =
+        v1::CreateReferralRequest { person: Default::default(), ..crate::referrals::create() };
+    let slot = v1::SlotNeed { specialty: 8, ..Default::default() };
+    visit.need.as_mut().expect("the need").kind = Some(v1::need::Kind::Outpatient(slot));
+
+    for patients in 1..=5 {
+        for referral in [&stroke, &visit] {
+            let referral =
+                v1::CreateReferralRequest { request_id: request_id(), ..referral.clone() };
+            referrals.create_referral(referral).await.expect("refer");
+        }
+
+        let rows = reports.get_report(request("OC")).await.expect("report").into_inner().breakdown;
+        assert_eq!(rows.iter().any(|row| row.pathway != 0), patients == 5, "{patients}: {rows:?}");
+        assert_eq!(
+            rows.iter().any(|row| row.specialty != 0),
+            patients == 5,
+            "{patients}: {rows:?}"
+        );
+    }
 }
 
 #[tokio::test]
