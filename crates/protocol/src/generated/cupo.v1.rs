@@ -9472,6 +9472,8 @@ pub struct PersonChange {
     pub representation: ::core::option::Option<Representation>,
     #[prost(enumeration = "Evidence", tag = "20")]
     pub evidence: i32,
+    #[prost(string, tag = "25")]
+    pub reason: ::prost::alloc::string::String,
 }
 /// Nested message and enum types in `PersonChange`.
 pub mod person_change {
