@@ -3,4 +3,5 @@
 mod dependencies;
 mod layers;
 mod modules;
+mod stored_text;
 mod tidy;

@@ -27,6 +27,7 @@ mod document_store;
 mod drain;
 mod errors;
 mod figure_feed;
+mod free_text;
 mod identify;
 mod index_wait;
 mod integrity_scan;

@@ -5,6 +5,7 @@ use crate::admission::{Admission, Admitted, CallContext, CallerIdentity, Quotas}
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
 use crate::errors::ApiError;
+use crate::free_text;
 use crate::integrity_scan::IntegrityScan;
 use crate::monitoring::Monitor;
 use crate::ownership::check::Resource;
@@ -12,7 +13,7 @@ use crate::ownership::resources;
 use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
 use ledger::model::{
-    AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision,
+    AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
 };
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Priority, Replica, Role};
@@ -22,6 +23,7 @@ use tokio::sync::watch;
 use tonic::metadata::MetadataMap;
 use tonic::{Extensions, Request, Response, Status};
 use wire::convert::request;
+use wire::free_text::Decryptor;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
 use workers::{Executor, ServiceIndexCache};
@@ -146,6 +148,9 @@ impl GatewayState {
         priority: Option<Priority>,
         deadline: Instant,
     ) -> Result<Vec<Result<Applied, ApiError>>, ApiError> {
+        let keys = &self.settings.identity_keys;
+        free_text::encrypt(&self.replica, keys, &mut commands, deadline).await?;
+
         let mut errors = Vec::new();
         if caller.own_resources_only {
             let quotas = &self.admission.quotas;
@@ -374,6 +379,12 @@ impl GatewayState {
         let fresh = status.staleness.is_some_and(|age| age <= self.settings.staleness_default);
         let accepting = !status.disk_full && !status.diverged && status.role != Role::Stopped;
         status.leader.is_some() && fresh && accepting && !*self.closing.borrow()
+    }
+}
+
+impl Decryptor for GatewayState {
+    fn decrypt_text(&self, ciphertext: &str) -> Option<(Option<PersonId>, String)> {
+        self.settings.identity_keys.get()?.decrypt_text(ciphertext)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Encryption of patient details and case summaries with the identity keys.
+//! Encryption of patient details, case summaries and free text with the identity keys.
 //!
 //! Each value is encrypted with ChaCha20-Poly1305, under a key that is derived from an identity key
 //! and from the value's [`Binding`], so it cannot be moved to another person, field or case. The
@@ -6,11 +6,14 @@
 //! same command on any node. Equal values have equal ciphertexts only if their binding is the same.
 
 use crate::token::Keys;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use chacha20poly1305::aead::{Aead, KeyInit};
 use chacha20poly1305::{ChaCha20Poly1305, Nonce};
 use hmac::{Hmac, Mac};
-use ledger::model::{Author, Case, DetailField, Encrypted, PersonId, ReferralId, Sealed};
+use ledger::model::{Author, Case, DetailField, Encrypted, PersonId, ReferralId, Sealed, Text};
 use sha2::Sha256;
+use std::num::NonZeroU128;
 use zeroize::Zeroizing;
 
 /// Domain separator for deriving the key of a value.
@@ -35,6 +38,8 @@ pub enum Binding {
     Summary(Case),
     /// The summary in the request with this ID, which creates its case.
     InitialSummary(u128),
+    /// Free text, and the person whose erasure hides it.
+    FreeText(Option<PersonId>),
     /// The list of phone numbers that have opted out of messages.
     OptOut,
     /// The key of the stored file with this ID.
@@ -54,6 +59,7 @@ impl Binding {
             Self::Summary(Case::OfCommitment { commitment }) => ([2, 0], commitment.0.into()),
             Self::Summary(Case::OfReferral { referral }) => ([3, 0], referral.0.into()),
             Self::InitialSummary(request) => ([2, 1], request),
+            Self::FreeText(person) => ([10, 0], person.map_or(0, PersonId::key)),
             Self::OptOut => ([4, 0], 0),
             Self::FileKey(id) => ([20, 0], u128::from_be_bytes(id)),
             Self::Upload(author) => ([21, author.role as u8], author.principal.into()),
@@ -97,6 +103,32 @@ impl Keys {
         )?)
     }
 
+    /// Encrypts free text with the key `version`. The result carries `person`, because the ledger
+    /// copies texts to events that name nobody, and to other patients' bookings. Returns `None` if
+    /// the key is missing or the text is too long.
+    #[must_use]
+    pub fn encrypt_text<const MAX: usize>(
+        &self,
+        version: u8,
+        person: Option<PersonId>,
+        text: &Text<MAX>,
+    ) -> Option<Text<MAX>> {
+        let mut bytes = person.map_or(0, PersonId::key).to_be_bytes().to_vec();
+        bytes.extend(self.encrypt_bytes(version, Binding::FreeText(person), text.as_bytes())?);
+        Text::encrypted(&STANDARD.encode(bytes))
+    }
+
+    /// Like [`Keys::decrypt`], for a [`Text::ciphertext`]. Also returns the text's person.
+    #[must_use]
+    pub fn decrypt_text(&self, ciphertext: &str) -> Option<(Option<PersonId>, String)> {
+        let bytes = STANDARD.decode(ciphertext).ok()?;
+        let (person, value) = bytes.split_first_chunk()?;
+        let person = NonZeroU128::new(u128::from_be_bytes(*person)).map(PersonId);
+
+        let plaintext = self.decrypt_bytes(Binding::FreeText(person), value)?;
+        Some((person, String::from_utf8(plaintext).ok()?))
+    }
+
     fn encrypt_bytes(&self, version: u8, binding: Binding, plaintext: &[u8]) -> Option<Vec<u8>> {
         let key = self.key(version)?;
         let mut padded =
@@ -136,7 +168,6 @@ impl Keys {
 mod tests {
     use super::*;
     use ledger::model::CommitmentId;
-    use std::num::NonZeroU128;
 
     const NAME_BINDING: Binding =
         Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::FullName);
@@ -166,6 +197,8 @@ mod tests {
         let keys = keys(1, &[1]);
         let bindings = [
             Binding::OptOut,
+            Binding::FreeText(None),
+            Binding::FreeText(Some(PersonId(NonZeroU128::MIN))),
             NAME_BINDING,
             Binding::Detail(PersonId(NonZeroU128::MAX), DetailField::FullName),
             Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::Phone),

@@ -1,6 +1,6 @@
 //! The ledger's entry point: it turns commands and a timestamp into outcomes and events.
 
-use crate::digest::{Digest, record_hash};
+use crate::digest::Digest;
 use crate::events::Event;
 use crate::invariants::{self, Violation};
 use crate::limits::COMMANDS_PER_ENTRY_MAX;
@@ -428,7 +428,7 @@ impl ApplyContext<'_> {
         let revision = self.revision;
         let fingerprint = match command.request {
             RequestId::Natural => 0,
-            _ => record_hash(0, &(&command.operation, command.author)),
+            _ => command.fingerprint(),
         };
         match self.state.requests.lookup(&command.request, fingerprint, self.moment) {
             Ok(CacheLookup::Hit(CachedOutcome { revision, outcome, .. })) => {

@@ -1,8 +1,14 @@
-//! Validation of free text. It is retained for years, so it must not contain personal identifiers.
+//! Validation and display of free text. It is retained for years, so it must not contain personal
+//! identifiers, and it is hidden once its patient is erased.
 
 use crate::input::{FieldError, Problem};
 use i18n::t;
-use ledger::model::Text;
+use ledger::model::{PersonId, Text};
+use ledger::{Rejection, View};
+
+/// Replaces a text that can no longer be read. It is not empty, because clients take an empty
+/// reason to mean that a booking is not disputed, or not over capacity.
+pub const REDACTED: &str = "***";
 
 /// The kind of character at each position of a CURP, following the 2018 rule of Mexico's population
 /// registry (RENAPO): `A` is a letter, `0` a digit, and `X` either.
@@ -13,6 +19,35 @@ const CURP_STATES: &[u8] = b"ASBCBSCCCLCMCSCHDFDGGTGRHGJCMCMNMSNTNLOCPLQTQRSPSLS
 const NSS_DIGITS: usize = 11;
 /// The lengths of the digit groups in a printed NSS, such as 12-34-56-7890-1.
 const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
+
+/// Decrypts stored free text.
+pub trait Decryptor {
+    /// Returns the person that a text was written about, and the text; `None` without its key.
+    fn decrypt_text(&self, ciphertext: &str) -> Option<(Option<PersonId>, String)>;
+}
+
+/// Returns stored free text for a response. It is [`REDACTED`] if its key is missing, or after the
+/// erasure of the person that it was written about, or of the `patient` whose record holds it.
+pub fn reveal<const MAX: usize>(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    patient: Option<PersonId>,
+    text: &Text<MAX>,
+) -> String {
+    if text.is_empty() {
+        return String::new();
+    }
+
+    let is_erased = |id| matches!(view.person(id), Err(Rejection::PersonErased));
+    let decrypted = match text.ciphertext() {
+        Some(ciphertext) => decryptor.decrypt_text(ciphertext),
+        None => Some((None, text.to_string())),
+    };
+    match decrypted {
+        Some((subject, text)) if !subject.into_iter().chain(patient).any(is_erased) => text,
+        _ => REDACTED.to_owned(),
+    }
+}
 
 /// Parses free text, which may be empty.
 ///

@@ -62,9 +62,10 @@ pub(super) async fn exchange_places(
         .await
         .unwrap_or_else(|| gateway.replica.view());
     let to_message = |id: CommitmentId| match view.commitment(id) {
-        Some(record) => {
-            v1::Commitment { person: Bytes::new(), ..commitment::message(&view, id, record) }
-        }
+        Some(record) => v1::Commitment {
+            person: Bytes::new(),
+            ..commitment::message(gateway, &view, id, record)
+        },
         None => v1::Commitment { name: names::booking_name(id), id: id.0, ..Default::default() },
     };
     Ok(v1::ChangeResponse {
@@ -132,7 +133,7 @@ pub(super) async fn waiting_list(
     gateway.record_listed_people(call, entries.iter().map(|(_, entry)| entry.person));
     let now = gateway.now(&view);
     let date = |moment| zone.to_local(moment).date.to_string();
-    let offer = |hold| Some(commitment::message(&view, hold, view.commitment(hold)?));
+    let offer = |hold| Some(commitment::message(gateway, &view, hold, view.commitment(hold)?));
     let to_message = |(position, entry): (u32, &WaitingEntry)| v1::Waiter {
         position,
         person: request::person_bytes(Some(entry.person)),

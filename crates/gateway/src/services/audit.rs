@@ -114,7 +114,11 @@ async fn search(
     let view = gateway.replica.view();
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::SearchEventsResponse {
-        events: page.events.iter().map(|record| event::message(&view, record)).collect(),
+        events: page
+            .events
+            .iter()
+            .map(|record| event::message(&**gateway, &view, record))
+            .collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
         first_revision: page.first_retained.0,
@@ -144,7 +148,11 @@ async fn who_saw(
     let view = gateway.replica.view();
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::WhoSawResponse {
-        events: page.events.iter().map(|record| event::message(&view, record)).collect(),
+        events: page
+            .events
+            .iter()
+            .map(|record| event::message(&**gateway, &view, record))
+            .collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
         first_revision: page.first_retained.0,

@@ -27,12 +27,16 @@ pub(super) struct EventFilter {
     /// If set, only this facility's events.
     pub facility: Option<FacilityId>,
     /// Converts an event to its message, or returns `None` to skip it.
-    pub to_message: fn(&View, &Event) -> Option<v1::Event>,
+    pub to_message: fn(&GatewayState, &View, &Event) -> Option<v1::Event>,
 }
 
 /// Converts any event to its message.
-pub(super) fn any_event_message(view: &View, event: &Event) -> Option<v1::Event> {
-    Some(event::message(view, event))
+pub(super) fn any_event_message(
+    gateway: &GatewayState,
+    view: &View,
+    event: &Event,
+) -> Option<v1::Event> {
+    Some(event::message(gateway, view, event))
 }
 
 impl GatewayState {
@@ -136,7 +140,7 @@ impl Watcher {
         let message_at = |index: usize| {
             let event = events.get(index)?;
             let is_match = facility.is_none() || event.facility == facility;
-            is_match.then(|| to_message(&view, event)).flatten()
+            is_match.then(|| to_message(&self.gateway, &view, event)).flatten()
         };
         let mut part = Vec::new();
         while next < events.len() && part.len() < EVENTS_PER_MESSAGE_MAX {

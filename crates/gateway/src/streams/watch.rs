@@ -128,7 +128,11 @@ fn current_capacities(
 
 /// Converts an event that changes bed or slot capacity to a message, with its personal data
 /// removed. Returns `None` for all other events.
-fn capacity_event_message(view: &View, event_record: &Event) -> Option<v1::Event> {
+fn capacity_event_message(
+    gateway: &GatewayState,
+    view: &View,
+    event_record: &Event,
+) -> Option<v1::Event> {
     let changes_capacity = matches!(
         event_record.kind,
         EventKind::CapacityProposed { .. }
@@ -150,7 +154,7 @@ fn capacity_event_message(view: &View, event_record: &Event) -> Option<v1::Event
     if !changes_capacity {
         return None;
     }
-    let mut message = event::message(view, event_record);
+    let mut message = event::message(gateway, view, event_record);
     message.author = None;
     if let Some(v1::event::Happening::Commitment(commitment)) = &mut message.happening {
         commitment.person.clear();

@@ -25,6 +25,10 @@ pub const SERVICE_CODE_BYTES_MAX: usize = 48;
 /// Maximum bytes of a free-text reason: enough for a sentence, but not for a clinical note.
 pub const REASON_BYTES_MAX: usize = 200;
 
+/// Maximum bytes of an encrypted text: the longest reason, padded, with its patient's ID, a nonce
+/// and a tag, in base64.
+pub const ENCRYPTED_TEXT_BYTES_MAX: usize = 340;
+
 /// Maximum number of institutions. The CLUES catalogue has about twenty.
 pub const INSTITUTIONS_MAX: usize = 256;
 

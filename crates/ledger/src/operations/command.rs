@@ -1,5 +1,6 @@
 //! Commands, which the log carries: an operation with its caller, deadline and request ID.
 
+use crate::digest::record_hash;
 use crate::model::{
     Author, CallerContext, FeatureLevel, Moment, PolicyVersion, RequestId, RequiredLevel,
 };
@@ -35,6 +36,12 @@ impl Command {
             policy: None,
             operation,
         }
+    }
+
+    /// Returns the hash that distinguishes a retry from another command with the same request ID.
+    #[must_use]
+    pub fn fingerprint(&self) -> u64 {
+        record_hash(0, &(&self.operation, self.author))
     }
 
     /// Returns the feature level needed to decode this command: the higher of the levels that its

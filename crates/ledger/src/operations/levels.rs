@@ -18,11 +18,11 @@ impl Operation {
 // Not derived, because `Ending::Cancelled` is older than the ability to undo it.
 impl RequiredLevel for Correct {
     fn required_level(&self) -> FeatureLevel {
-        let Self { commitment: _, ended, reason: _ } = self;
+        let Self { commitment: _, ended, reason } = self;
         if *ended == Some(Ending::Cancelled) {
-            Feature::CancellationUndo.level()
+            Feature::CancellationUndo.level().max(reason.required_level())
         } else {
-            FeatureLevel::FIRST
+            reason.required_level()
         }
     }
 }

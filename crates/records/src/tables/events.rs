@@ -93,6 +93,7 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             ..EventCells::default()
         },
         Some(Happening::Person(change)) => EventCells {
+            reason: Cell::text(&change.reason),
             kind: labels::person_change(change.kind),
             name: Cell::text(subject(change)),
             person: bookings::person(&change.person),

@@ -409,7 +409,7 @@ macro_rules! texts {
 }
 
 texts! {
-    @MAX Text<MAX>: Deref::deref, |text| Self::new(text).ok();
+    @MAX Text<MAX>: Deref::deref, Self::from_stored;
     ServiceCode: ServiceCode::as_str, ServiceCode::parse;
     InstitutionCode: InstitutionCode::as_str, InstitutionCode::parse;
     Clues: Clues::as_str, |text| Clues::parse(text).ok();

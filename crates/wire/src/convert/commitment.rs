@@ -1,6 +1,7 @@
 //! Conversion of holds and bookings to messages.
 
 use crate::convert::request;
+use crate::free_text::{Decryptor, reveal};
 use crate::input::{FieldError, Problem};
 use crate::{names, time, v1};
 use ledger::View;
@@ -51,7 +52,12 @@ pub fn parse_correctable_status(field: &str, actual: i32) -> Result<Option<Endin
 
 /// Converts a hold or booking to a message.
 #[must_use]
-pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Commitment {
+pub fn message(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    id: CommitmentId,
+    commitment: &Commitment,
+) -> v1::Commitment {
     let extras = commitment.extras.as_deref();
     let service = view.service_of_commitment(commitment);
     let slot = slot_times(view, commitment.place);
@@ -62,7 +68,9 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
     let study = view.study_of(id);
     let window = if study.is_some() { view.result_window(id) } else { Default::default() };
     let modality = modality_and_contact(view, id).map(|(modality, _)| modality);
-    let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
+    let text = |text: Option<_>| {
+        text.map_or_else(String::new, |text| reveal(decryptor, view, commitment.person, text))
+    };
     v1::Commitment {
         name: names::commitment_name(commitment.status, id),
         id: id.0,
@@ -89,8 +97,8 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         person: request::person_bytes(commitment.person),
         author: commitment.author.map(request::author_message),
         basis: commitment.basis().map(request::basis_message),
-        overcapacity_reason: text(extras.and_then(|extras| extras.overcapacity.as_deref())),
-        dispute_reason: text(extras.and_then(|extras| extras.dispute.as_deref())),
+        overcapacity_reason: text(extras.and_then(|extras| extras.overcapacity.as_ref())),
+        dispute_reason: text(extras.and_then(|extras| extras.dispute.as_ref())),
         transferred_from: from.map_or_else(String::new, names::booking_name),
         undecided_time: extras
             .and_then(|extras| extras.decision_deadline)

@@ -3,6 +3,7 @@
 use crate::convert::{
     agenda, care, commitment, diversion, person_change, referral_change, request, staff,
 };
+use crate::free_text::{Decryptor, reveal};
 use crate::{names, time, v1};
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, ExportKind, Moment, Place, ServiceId, Status,
@@ -14,9 +15,9 @@ use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commi
 /// Converts an event to a message with resource names. The view may be newer than the event; it
 /// supplies the names of the resources that still exist.
 #[must_use]
-pub fn message(view: &View, event: &Event) -> v1::Event {
+pub fn message(decryptor: &dyn Decryptor, view: &View, event: &Event) -> v1::Event {
     let facility = event.facility;
-    let happening = payload(view, &event.kind);
+    let happening = payload(decryptor, view, &event.kind);
     debug_assert!(happening.is_some(), "no message conversion for {event:?}");
     v1::Event {
         revision: event.revision.0,
@@ -35,7 +36,7 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
 
 /// Passes an event to its payload's converter. Returns `None` only if that has no arm for it.
 #[deny(clippy::wildcard_enum_match_arm)]
-fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
+fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<EventPayload> {
     match event {
         EventKind::Staff(StaffEvent::ServiceAdded { .. })
         | EventKind::InstitutionPut { .. }
@@ -59,7 +60,9 @@ fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
         | EventKind::Staff(_)
         | EventKind::LevelRaised { .. }
         | EventKind::TokensRevoked { .. }
-        | EventKind::Exported { .. } => to_cluster_change(view, event).map(EventPayload::Cluster),
+        | EventKind::Exported { .. } => {
+            to_cluster_change(decryptor, view, event).map(EventPayload::Cluster)
+        }
         EventKind::CapacityProposed { .. }
         | EventKind::CapacityConfirmed { .. }
         | EventKind::ClaimHeld { .. }
@@ -105,7 +108,9 @@ fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
         | EventKind::EnvelopeReleased { .. }
         | EventKind::EnvelopeShredded { .. }
         | EventKind::Disclosed { .. }
-        | EventKind::Details(_) => person_change::message(event).map(EventPayload::Person),
+        | EventKind::Details(_) => {
+            person_change::message(decryptor, view, event).map(EventPayload::Person)
+        }
         EventKind::Granted { .. }
         | EventKind::Booked { .. }
         | EventKind::Extended { .. }
@@ -115,9 +120,9 @@ fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
         | EventKind::Ended { .. }
         | EventKind::Corrected { .. }
         | EventKind::Exchanged { .. } => {
-            Some(EventPayload::Commitment(commitment_change(view, event)))
+            Some(EventPayload::Commitment(commitment_change(decryptor, view, event)))
         }
-        EventKind::Schedule(change) => schedule_payload(view, event, change),
+        EventKind::Schedule(change) => schedule_payload(decryptor, view, event, change),
         EventKind::Care(change) => Some(EventPayload::Care(care::change_message(change))),
         EventKind::Referral { .. } => {
             referral_change::message(view, event).map(EventPayload::Referral)
@@ -127,6 +132,7 @@ fn payload(view: &View, event: &EventKind) -> Option<EventPayload> {
 
 #[deny(clippy::wildcard_enum_match_arm)]
 fn schedule_payload(
+    decryptor: &dyn Decryptor,
     view: &View,
     event: &EventKind,
     change: &ScheduleEvent,
@@ -150,19 +156,23 @@ fn schedule_payload(
         | ScheduleEvent::Replaced { .. }
         | ScheduleEvent::Called { .. }
         | ScheduleEvent::LinkAnswered { .. } => {
-            Some(EventPayload::Commitment(commitment_change(view, event)))
+            Some(EventPayload::Commitment(commitment_change(decryptor, view, event)))
         }
     }
 }
 
-fn to_cluster_change(view: &View, event: &EventKind) -> Option<v1::ClusterChange> {
+fn to_cluster_change(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    event: &EventKind,
+) -> Option<v1::ClusterChange> {
     use cluster_change::Kind;
     let change = |kind: Kind| v1::ClusterChange { kind: kind.into(), ..Default::default() };
     Some(match event {
         EventKind::LevelRaised { level } => {
             v1::ClusterChange { level: level.0.into(), ..change(Kind::LevelRaised) }
         }
-        EventKind::Staff(event) => staff::cluster_change(view, event)?,
+        EventKind::Staff(event) => staff::cluster_change(decryptor, view, event)?,
         EventKind::TokensRevoked { of } => v1::ClusterChange {
             logins_of: Some(request::author_message(*of)),
             ..change(Kind::LoginsEnded)
@@ -350,8 +360,16 @@ fn to_agenda_change(view: &View, event: &EventKind) -> Option<v1::AgendaChange> 
     })
 }
 
-fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
+fn commitment_change(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    event: &EventKind,
+) -> v1::CommitmentChange {
     use commitment_change::Kind;
+    let reason_text = |id: &CommitmentId, reason| {
+        reveal(decryptor, view, view.commitment(*id).and_then(|entry| entry.person), reason)
+    };
+
     match event {
         EventKind::Booked { commitment, deadline, crossing } => {
             let booked =
@@ -388,6 +406,7 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
             change_from_view(view, Kind::Overdue, *commitment, Status::Booked, Moment::MAX)
         }
         EventKind::Disputed { commitment, reason } => {
+            let reason = reason.as_ref().map(|reason| reason_text(commitment, reason));
             dispute_change(view, *commitment, reason.as_deref())
         }
         EventKind::Schedule(ScheduleEvent::Called { commitment, reached }) => {
@@ -399,7 +418,8 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
         }
         EventKind::Corrected { commitment, ended, number, deadline, reason } => {
             let corrected = correction_change(view, *commitment, *ended, *deadline);
-            v1::CommitmentChange { number: *number, reason: reason.to_string(), ..corrected }
+            let reason = reason_text(commitment, reason);
+            v1::CommitmentChange { number: *number, reason, ..corrected }
         }
         EventKind::Exchanged { commitment, person, place, number, .. } => v1::CommitmentChange {
             number: *number,
@@ -414,7 +434,7 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
                 ..change_at_place(view, Kind::Ended, *commitment, Status::Ended(*ending), *place)
             }
         }
-        granted => grant_change(view, granted),
+        granted => grant_change(decryptor, view, granted),
     }
 }
 
@@ -449,7 +469,7 @@ fn non_status_change(
     change_from_view(view, kind, id, status, Moment::MAX)
 }
 
-fn grant_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
+fn grant_change(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> v1::CommitmentChange {
     let EventKind::Granted {
         commitment,
         place,
@@ -481,7 +501,7 @@ fn grant_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
         transferred_from: from.unwrap_or_default(),
         overcapacity: *overcapacity,
         agreed_time: agreed.0.and_then(time::timestamp),
-        reason: reason.as_deref().unwrap_or_default().to_owned(),
+        reason: reason.as_ref().map_or_else(String::new, |it| reveal(decryptor, view, *person, it)),
         joint_index: group.index.into(),
         joint_count: group.count.into(),
         ..change_at_place(view, commitment_change::Kind::Granted, *commitment, status, *place)

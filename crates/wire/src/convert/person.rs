@@ -1,6 +1,7 @@
 //! Conversions for people, their consents and consent requests.
 
 use crate::convert::{commitment, request};
+use crate::free_text::{Decryptor, reveal};
 use crate::input::{FieldError, Problem};
 use crate::validate::{check_max_count, parse_enum};
 use crate::{names, time, v1};
@@ -303,13 +304,18 @@ fn dependent_commitments(view: &View, kind: BasisKind, reference: u64) -> Vec<St
 
 /// Converts a judicial order to a message.
 #[must_use]
-pub fn order_message(id: OrderId, order: &JudicialOrder) -> v1::Order {
+pub fn order_message(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    id: OrderId,
+    order: &JudicialOrder,
+) -> v1::Order {
     v1::Order {
         id: id.0,
         person: request::person_bytes(Some(order.person)),
         scope: Some(scope_message(&order.scope)),
-        issuer: order.issuer.to_string(),
-        case_number: order.case.to_string(),
+        issuer: reveal(decryptor, view, None, &order.issuer),
+        case_number: reveal(decryptor, view, None, &order.case),
         entered_by: Some(request::author_message(order.entered_by)),
         countersigned_by: order.countersigned_by.map(request::author_message),
         end_time: time::timestamp(order.ended),

@@ -1,14 +1,19 @@
 //! Conversion of events about people and legal bases to messages.
 
 use crate::convert::{person, request};
+use crate::free_text::{Decryptor, reveal};
 use crate::{time, v1};
 use ledger::model::{Case, ConsentReview, Credential, PersonId};
-use ledger::{Denial, DetailsEvent, EventKind, ReadEvent};
+use ledger::{Denial, DetailsEvent, EventKind, ReadEvent, View};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
 /// Converts an event about a person or a legal basis. Returns `None` for other events.
-pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
+pub(crate) fn message(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    event: &EventKind,
+) -> Option<v1::PersonChange> {
     let base_change = |kind: Kind| base_message(event, kind);
     let numbered = |kind, number| v1::PersonChange { number, ..base_change(kind) };
     let with_representation = |kind, representation| v1::PersonChange {
@@ -24,7 +29,10 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
             numbered(Kind::PersonUnlinked, (*version).into())
         }
         EventKind::PersonDied { mistake: None, .. } => base_change(Kind::PersonDied),
-        EventKind::PersonDied { mistake: Some(_), .. } => base_change(Kind::PersonLives),
+        EventKind::PersonDied { person, mistake: Some(mistake) } => v1::PersonChange {
+            reason: reveal(decryptor, view, Some(*person), mistake),
+            ..base_change(Kind::PersonLives)
+        },
         EventKind::Represented(representation) => {
             with_representation(Kind::RepresentativeAdded, representation)
         }

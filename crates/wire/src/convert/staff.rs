@@ -1,5 +1,6 @@
 //! Conversions for staff display names and for findings of unusual access to personal data.
 
+use crate::free_text::{Decryptor, reveal};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;
@@ -128,7 +129,11 @@ pub fn parse_finding(field: &str, name: &str) -> Result<FindingId, FieldError> {
 }
 
 /// Converts an event about a display name, an account or a finding to a message.
-pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::ClusterChange> {
+pub(super) fn cluster_change(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    event: &StaffEvent,
+) -> Option<v1::ClusterChange> {
     let (kind, name, text) = match event {
         StaffEvent::NamePut { member, name: Some(DisplayName { text, room }) } => {
             let parts = [&**text, &**room].into_iter().filter(|part| !part.is_empty());
@@ -139,7 +144,7 @@ pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::Clus
         }
         StaffEvent::FindingReviewed { finding, note, reopened } => {
             let kind = if *reopened { Kind::FindingReopened } else { Kind::FindingReviewed };
-            (kind, finding_name(*finding), note.to_string())
+            (kind, finding_name(*finding), reveal(decryptor, view, None, note))
         }
         StaffEvent::AccountChanged { account, profile, change } => {
             let kind = match change {

@@ -95,7 +95,8 @@ pub(crate) async fn get(
     let until_now = JournalRange { last: view.revision(), ..range };
     let (reviews, of_reviews) =
         scan::scan(gateway, AuditTrailKey::Reviews, until_now, reviews).await?;
-    let message = |finding: &Finding| finding_message(&view, finding, &reviews.0[&finding.id]);
+    let message =
+        |finding: &Finding| finding_message(gateway, &view, finding, &reviews.0[&finding.id]);
     let mut findings: Vec<_> = findings.iter().map(message).collect();
     findings.sort_by_cached_key(|it| Reverse((it.open, it.day.clone(), it.count / it.threshold)));
     let open = findings.iter().filter(|finding| finding.open).count();
@@ -114,13 +115,18 @@ pub(crate) async fn get(
     })
 }
 
-fn finding_message(view: &View, finding: &Finding, events: &[Event]) -> v1::Finding {
+fn finding_message(
+    gateway: &GatewayState,
+    view: &View,
+    finding: &Finding,
+    events: &[Event],
+) -> v1::Finding {
     let review = |event: &Event| match &event.kind {
         EventKind::Staff(StaffEvent::FindingReviewed { note, reopened, .. }) => {
             Some(v1::FindingReview {
                 auditor: event.author.map(|login| viewer_message(view, login, None)),
                 time: time::timestamp(event.moment),
-                note: note.to_string(),
+                note: free_text::reveal(gateway, view, None, note),
                 reopened: *reopened,
             })
         }

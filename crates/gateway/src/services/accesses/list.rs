@@ -52,7 +52,7 @@ pub(crate) async fn list(
         Some((author.to_string(), name.text.to_string()))
     });
     Ok(v1::ListAccessesResponse {
-        events: page.events.iter().map(|record| event::message(&view, record)).collect(),
+        events: page.events.iter().map(|record| event::message(gateway, &view, record)).collect(),
         next_page_token: next.map(PageToken::text).unwrap_or_default(),
         revision: revision.0,
         coverage: Some(range.coverage(&filter, None)),

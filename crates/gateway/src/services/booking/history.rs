@@ -71,7 +71,7 @@ pub(crate) async fn page(
     }
     let mut histories = Vec::new();
     for entry in &page.entries {
-        let mut history = history_message(&view, entry);
+        let mut history = history_message(gateway, &view, entry);
         if input.include_appointments {
             history.appointment = past_appointments::current_state(gateway, &view, entry).await?;
         }
@@ -106,13 +106,17 @@ fn parse_subject(
     })
 }
 
-fn history_message(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
+fn history_message(
+    gateway: &GatewayState,
+    view: &View,
+    entry: &HistoryEntry,
+) -> v1::BookingHistory {
     v1::BookingHistory {
         name: names::booking_name(entry.commitment),
         id: entry.commitment.0,
         appointment: None,
         stranded: view.is_stranded(entry.commitment),
-        events: entry.events.iter().map(|record| event::message(view, record)).collect(),
+        events: entry.events.iter().map(|record| event::message(gateway, view, record)).collect(),
     }
 }
 

@@ -42,7 +42,7 @@ pub(super) fn read_booking(
     let care = CareParties::for_booking(view, booking).with_readers(view, referral);
     gateway.check_ownership(call, view, &Resource::CareParties(care))?;
     gateway.record_disclosure_async(call, booking.person, None, Purpose::Booking);
-    let commitment = Some(commitment::message(view, id, booking));
+    let commitment = Some(commitment::message(gateway, view, id, booking));
     let teleconsultation = teleconsultation_message(gateway, view, call, id);
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
 }
@@ -97,7 +97,7 @@ pub(crate) async fn list_at_facility(
     for key in keys {
         let id = CommitmentId(key[1]);
         let Some(booking) = view.commitment(id) else { continue };
-        let message = commitment::message(&view, id, booking);
+        let message = commitment::message(gateway, &view, id, booking);
         if !capacity.try_add(&message) {
             next = Some(key);
             break;
@@ -183,7 +183,7 @@ pub(crate) async fn list_practitioner_day(
     );
     Ok(v1::GetPractitionerDayResponse {
         bookings: booking_records()
-            .map(|(id, booking)| commitment::message(&view, id, booking))
+            .map(|(id, booking)| commitment::message(gateway, &view, id, booking))
             .collect(),
         date: time::day_text(day),
         revision: view.revision().0,

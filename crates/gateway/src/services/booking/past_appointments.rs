@@ -18,7 +18,7 @@ pub(super) async fn current_state(
     let id = entry.commitment;
     // A cancelled booking can outlive its agenda. Only its events then describe its slots.
     let record = view.commitment(id).filter(|record| view.service_of(record.place).is_some());
-    let retained = record.map(|record| commitment::message(view, id, record));
+    let retained = record.map(|record| commitment::message(gateway, view, id, record));
     if let Some(appointment) = retained.filter(|it| it.slot_start_time.is_some()) {
         return Ok(Some(appointment));
     }

@@ -85,7 +85,7 @@ pub(super) async fn cancel(
     let ended_at = |id| view.commitment(id).map(|visit| visit.deadline);
     let mut cancelled = cancelled_visits_from(&view, commitment);
     cancelled.retain(|id| ended_at(*id) == ended_at(commitment));
-    let bookings = visit_messages(&view, cancelled);
+    let bookings = visit_messages(gateway, &view, cancelled);
     Ok(v1::SeriesResponse { bookings, revision: changed.revision.0, in_the_way: Vec::new() })
 }
 
@@ -122,7 +122,7 @@ pub(super) async fn transfer(
         .await
         .unwrap_or_else(|| gateway.replica.view());
     Ok(v1::SeriesResponse {
-        bookings: visit_messages(&after, moved.clone().collect()),
+        bookings: visit_messages(gateway, &after, moved.clone().collect()),
         revision: changed.revision.0,
         in_the_way: gateway.find_conflicts(call, &changed, moved).await,
     })
@@ -150,11 +150,15 @@ fn resolve_slot(view: &View, name: &str) -> Result<Place, ApiError> {
 
 /// Converts visits to messages, sorted by time. The patient id is omitted, because returning it
 /// would need an audit record.
-fn visit_messages(view: &View, mut ids: Vec<CommitmentId>) -> Vec<v1::Commitment> {
+fn visit_messages(
+    gateway: &GatewayState,
+    view: &View,
+    mut ids: Vec<CommitmentId>,
+) -> Vec<v1::Commitment> {
     ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.slot_start_of(visit.place)));
     let message = |id: CommitmentId| match view.commitment(id) {
         Some(visit) => {
-            v1::Commitment { person: Bytes::new(), ..commitment::message(view, id, visit) }
+            v1::Commitment { person: Bytes::new(), ..commitment::message(gateway, view, id, visit) }
         }
         None => v1::Commitment { name: names::booking_name(id), id: id.0, ..Default::default() },
     };

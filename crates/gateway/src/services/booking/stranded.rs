@@ -133,7 +133,7 @@ fn commitments_in_blocks(
         booking_record().filter_map(|(_, booking_record)| booking_record.person),
     );
     booking_record()
-        .map(|(id, booking_record)| commitment::message(view, id, booking_record))
+        .map(|(id, booking_record)| commitment::message(gateway, view, id, booking_record))
         .collect()
 }
 
@@ -175,7 +175,7 @@ pub(crate) async fn list(
         };
         people.extend(booking_record.person);
         bookings.push(v1::StrandedBooking {
-            booking: Some(commitment::message(&view, id, booking_record)),
+            booking: Some(commitment::message(gateway, &view, id, booking_record)),
             places: places.iter().filter_map(slot).collect(),
         });
     }

@@ -53,7 +53,7 @@ pub(super) async fn book(
     let changed = gateway.change(call, input, operation).await?;
     let (view, id) = view_after(gateway, call, None, &changed).await?;
     let record = view.studies().get(id).ok_or(Rejection::UnknownStudy)?;
-    let study = Some(study::message(&view, id, record, gateway.now(&view)));
+    let study = Some(study::message(gateway, &view, id, record, gateway.now(&view)));
     Ok(v1::StudyResponse { study, revision: changed.revision.0 })
 }
 
@@ -90,7 +90,7 @@ pub(super) async fn get(
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let record = authorized(gateway, call, &view, id)?;
     gateway.record_listed_people(call, (!is_citizen(call)).then_some(record.person));
-    let study = Some(study::message(&view, id, record, gateway.now(&view)));
+    let study = Some(study::message(gateway, &view, id, record, gateway.now(&view)));
     Ok(v1::StudyResponse { study, revision: view.revision().0 })
 }
 
@@ -113,7 +113,7 @@ pub(super) async fn list(
     let (studies, next_page_token) = listing.page(gateway, call, view.studies(), |id, record| {
         let is_shown = is_wanted(&input.statuses, view.study_status(record, now) as i32)
             && gateway.check_ownership(call, view, &study_parties(record)).is_ok();
-        is_shown.then(|| study::message(view, id, record, now))
+        is_shown.then(|| study::message(gateway, view, id, record, now))
     });
     Ok(v1::ListStudiesResponse { studies, next_page_token, revision: view.revision().0 })
 }

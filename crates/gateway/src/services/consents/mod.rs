@@ -212,7 +212,8 @@ async fn list(
     let (id, _) = view.person(subject.find("person", &view)?)?;
     let consents = view.consents_of(id);
     let requests = view.consent_requests_of(id);
-    let to_message = |id| view.commitment(id).map(|record| commitment::message(&view, id, record));
+    let to_message =
+        |id| view.commitment(id).map(|record| commitment::message(gateway, &view, id, record));
     if call.caller.is_unverified() {
         let is_visible =
             |id: &_| view.commitment(*id).is_some_and(|entry| call.caller.may_see(entry.author));
@@ -250,7 +251,10 @@ async fn list(
             .take(PAGE_SIZE_MAX)
             .map(|id| names::service_name(&view, id))
             .collect(),
-        orders: view.orders_of(id).map(|(id, record)| person::order_message(id, record)).collect(),
+        orders: view
+            .orders_of(id)
+            .map(|(id, record)| person::order_message(gateway, &view, id, record))
+            .collect(),
         revision: view.revision().0,
     })
 }

@@ -60,7 +60,7 @@ pub(super) async fn get(
 ) -> Result<v1::GetLinkedBookingResponse, ApiError> {
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let visit = resolve(gateway, &view, &input.token)?;
-    let full = commitment::message(&view, visit.id, visit.booking);
+    let full = commitment::message(gateway, &view, visit.id, visit.booking);
     let commitment = v1::Commitment {
         name: full.name,
         id: full.id,

@@ -50,7 +50,11 @@ pub(crate) async fn page(
     gateway.record_listed_people(call, page.events.iter().filter_map(|event| event.kind.person()));
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::ListReferralHistoryResponse {
-        events: page.events.iter().map(|record_event| event_message(&view, record_event)).collect(),
+        events: page
+            .events
+            .iter()
+            .map(|record_event| event_message(gateway, &view, record_event))
+            .collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
         first_revision: page.first_retained.0,
@@ -59,8 +63,8 @@ pub(crate) async fn page(
 
 /// Converts an event for its referral's readers, who also get the whole need and decision, and the
 /// recomputed cost of each candidate.
-fn event_message(view: &View, record_event: &Event) -> v1::Event {
-    let mut message = event::message(view, record_event);
+fn event_message(gateway: &GatewayState, view: &View, record_event: &Event) -> v1::Event {
+    let mut message = event::message(gateway, view, record_event);
     if let EventKind::Referral { event, .. } = &record_event.kind
         && let Some(EventPayload::Referral(change)) = &mut message.happening
     {

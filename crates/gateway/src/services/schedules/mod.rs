@@ -413,7 +413,7 @@ fn affected_bookings(
     items.truncate(AFFECTED_APPOINTMENTS_MAX);
     gateway.record_listed_people(call, items.iter().filter_map(|(_, existing)| existing.person));
     let messages = items.iter().map(|(id, existing)| v1::AffectedBooking {
-        booking: Some(commitment::message(view, *id, existing)),
+        booking: Some(commitment::message(gateway, view, *id, existing)),
         same_clock_time: shifted_appointments.get(id).copied().and_then(time::timestamp),
     });
     (messages.collect(), total)

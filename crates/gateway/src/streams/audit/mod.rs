@@ -191,7 +191,7 @@ impl EventReader {
                 let is_local = event.facility == facility || ends_booking(event, &events, facility);
                 event.revision >= from && (facility.is_none() || is_local)
             });
-            let messages = selected.map(|record| event::message(&view, record));
+            let messages = selected.map(|record| event::message(&*self.gateway, &view, record));
             matching.extend(messages.filter(|message| self.filter.covers(message)));
             self.last_sent = last;
         }

@@ -127,8 +127,9 @@ impl StreamStart {
                     facility,
                     people.filter_map(|id| view.commitment(id)?.person),
                 );
-                initial_messages
-                    .extend(live_commitment_messages(&view, facility).into_iter().map(Down::Live));
+                initial_messages.extend(
+                    live_commitment_messages(&gateway, &view, facility).into_iter().map(Down::Live),
+                );
                 (gateway.replica.watch(view.revision())?, view.revision())
             }
         };
@@ -226,12 +227,18 @@ fn opened_message(
 }
 
 /// Returns a facility's live commitments, split into messages.
-fn live_commitment_messages(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
+fn live_commitment_messages(
+    gateway: &GatewayState,
+    view: &View,
+    facility: FacilityId,
+) -> Vec<v1::LiveCommitments> {
     let ids = live_commitments(view, facility);
     let part = |ids: &[_]| v1::LiveCommitments {
         commitments: ids
             .iter()
-            .filter_map(|id| view.commitment(*id).map(|c| commitment::message(view, *id, c)))
+            .filter_map(|id| {
+                view.commitment(*id).map(|c| commitment::message(gateway, view, *id, c))
+            })
             .collect(),
         revision: view.revision().0,
         complete: false,

@@ -5,6 +5,7 @@ mod code_sign_in;
 pub(crate) mod consent;
 pub(crate) mod consent_terms;
 pub(crate) mod envelopes;
+mod free_text;
 pub(crate) mod phone;
 pub(crate) mod registry;
 pub(crate) mod representatives;

@@ -222,6 +222,8 @@ features! {
     WholeVisits = 11,
     /// A hold, booking or referral is stored with its summary in one command.
     InitialSummaries = 11,
+    /// Free text about a patient, such as the reason for a correction, is stored encrypted.
+    EncryptedText = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
     /// For reports, the journal records that a waiting patient already has a visit, that a patient

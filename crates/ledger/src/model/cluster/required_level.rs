@@ -44,6 +44,12 @@ impl RequiredLevel for Purposes {
     }
 }
 
+impl<const MAX: usize> RequiredLevel for Text<MAX> {
+    fn required_level(&self) -> FeatureLevel {
+        self.ciphertext().map_or(FeatureLevel::FIRST, |_| Feature::EncryptedText.level())
+    }
+}
+
 fn highest_level<'a, T: RequiredLevel + 'a>(items: impl Iterator<Item = &'a T>) -> FeatureLevel {
     items.map(T::required_level).fold(FeatureLevel::FIRST, Ord::max)
 }
@@ -64,7 +70,7 @@ macro_rules! implement {
 implement! {
     [] bool, [] u8, [] u16, [] u32, [] u64, [] u128, [] i32, [] NonZeroU8, [] NonZeroU128,
     [] Encrypted, [] Sealed,
-    [const N: usize] Text<N>, [const N: usize] [u8; N], [const N: usize] [u32; N]
+    [const N: usize] [u8; N], [const N: usize] [u32; N]
         => |_| FeatureLevel::FIRST
 }
 

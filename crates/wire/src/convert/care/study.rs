@@ -2,6 +2,7 @@
 
 use super::facility_summary;
 use crate::convert::{commitment, request, service};
+use crate::free_text::Decryptor;
 use crate::input::{FieldError, Problem};
 use crate::names::numbered_name;
 use crate::{time, v1};
@@ -37,7 +38,13 @@ pub fn parse_result_seconds(
 
 /// Converts a study to a message.
 #[must_use]
-pub fn message(view: &View, id: StudyId, study: &Study, now: Moment) -> v1::Study {
+pub fn message(
+    decryptor: &dyn Decryptor,
+    view: &View,
+    id: StudyId,
+    study: &Study,
+    now: Moment,
+) -> v1::Study {
     let status = view.study_status(study, now);
     let booking = view.commitment(study.booking);
     let visit = view.commitment(study.visit);
@@ -51,8 +58,8 @@ pub fn message(view: &View, id: StudyId, study: &Study, now: Moment) -> v1::Stud
         specialty: study.specialty.0.into(),
         status: status as i32,
         needs_rebooking: view.study_needs_rebooking(study, now),
-        booking: booking.map(|it| commitment::message(view, study.booking, it)),
-        visit: visit.map(|it| commitment::message(view, study.visit, it)),
+        booking: booking.map(|it| commitment::message(decryptor, view, study.booking, it)),
+        visit: visit.map(|it| commitment::message(decryptor, view, study.visit, it)),
         performer: facility_summary(view, study.performer),
         orderer: facility_summary(view, study.orderer),
         due_time: owed.map(|request| request.due).or(planned).and_then(time::timestamp),

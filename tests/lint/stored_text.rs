@@ -1,0 +1,48 @@
+//! Checks that every stored string is either encrypted or known not to describe a patient.
+
+use super::tidy::root;
+use std::collections::BTreeSet;
+
+/// The fields that `gateway/src/free_text.rs` encrypts, and those that the ledger copies them to.
+const ENCRYPTED: &str = "
+    Correct.reason Corrected.reason Dispute.reason Disputed.reason Rare.dispute
+    Hold.overcapacity OfferReply.overcapacity Granted.reason Rare.overcapacity
+    RecordDeath.mistake UndoReferralDeath.mistake PersonDied.mistake
+    EnterOrder.issuer EnterOrder.case Order.issuer Order.case
+    ReviewFinding.note FindingReviewed.note";
+
+/// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
+const IMPERSONAL: &str = "
+    Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
+    FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name
+    Timetable.zone_data CodesDisagree.one CodesDisagree.other HandOut.to HandedOut.to
+    Policy.source Policy.unaffiliated Overcapacity.reason MakeOffers.overcapacity
+    Offering.overcapacity DisplayName.text DisplayName.room IncidentProfile.title";
+
+/// A prescription's serial number, which the ledger compares. Erasure removes it.
+const FOLIOS: &str = "EnterLine.folio Line.folio";
+
+/// Fields with these names hold validated codes.
+const CODES: [&str; 6] = ["clues", "code", "institution", "institutions", "username", "zone"];
+
+#[test]
+fn every_stored_string_is_classified() {
+    let path = root().join("proto/cupo/internal/v1/stored.proto");
+    let schema = std::fs::read_to_string(path).expect("the stored schema is readable");
+    let mut stored = BTreeSet::new();
+    let mut message = "";
+    for line in schema.lines() {
+        match line.split_whitespace().collect::<Vec<_>>()[..] {
+            ["message", name, ..] => message = name,
+            [.., "string", field, "=", _] if !CODES.contains(&field) => {
+                stored.insert(format!("{message}.{field}"));
+            }
+            _ => {}
+        }
+    }
+
+    let listed = [ENCRYPTED, IMPERSONAL, FOLIOS].into_iter().flat_map(str::split_whitespace);
+    let listed: BTreeSet<_> = listed.map(str::to_owned).collect();
+    let differences: Vec<_> = stored.symmetric_difference(&listed).collect();
+    assert!(differences.is_empty(), "list these here, and encrypt free text: {differences:?}");
+}
