@@ -153,7 +153,11 @@ impl ReleasedData {
                 text.split_once('\n').expect("a command line followed by its output");
             let args: Vec<_> = command_line.split(' ').chain(["-o", "ndjson"]).collect();
             let now = parse_json_rows(&self.run(&args).expect_success());
-            let before = parse_json_rows(before);
+            let mut before = parse_json_rows(before);
+            // 1.0.0 stored the reason that `emergencies.sh` gives, but did not print it.
+            for row in before.iter_mut().filter(|row| row["kind"] == "person_lives") {
+                row["reason"] = "otro paciente".into();
+            }
             assert!(!before.is_empty(), "the recorded output of {command_line} is empty");
             if let Err(missing) = check_contains(&Value::Array(before), &Value::Array(now)) {
                 panic!("cupo {command_line}: {missing}");
