@@ -444,7 +444,9 @@ impl ApplyContext<'_> {
             Rejection::TooLate.into()
         } else if let Some(level) = command.missing_level(self.state.level) {
             Rejection::UpgradeUnfinished { level }.into()
-        } else if !command.operation.roles(self.state.level).allows(command.author) {
+        } else if !command.operation.roles(self.state.level).allows(command.author)
+            || command.operation.required_permission().is_some_and(|it| self.lacks_permission(it))
+        {
             Rejection::RoleMissing.into()
         } else if let Err(rejection) = self.check_representative(&command.operation) {
             rejection.into()

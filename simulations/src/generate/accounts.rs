@@ -3,12 +3,12 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::model::{
-    AccountId, AccountProfile, AddedField, DisplayName, Encrypted, Job, Revision, Role, Text,
-    Username,
+    AccountId, AccountProfile, AddedField, DisplayName, Encrypted, Job, Permission,
+    PermissionReason, Permissions, Revision, Role, Text, Username,
 };
 use ledger::operations::{
-    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount,
-    SetAccountJob, SignIn,
+    AcceptInvitation, EndTakenPermission, InviteAccount, RecordSignInFailure, ReinviteAccount,
+    RevokeAccount, SetAccountJob, SetAccountPermissions, SignIn, TakePermission,
 };
 
 /// The IDs of accounts. Generated commands have the authors 0 to 2, so account 2 is also the author
@@ -25,7 +25,7 @@ impl CommandDraft<'_> {
         };
         let step = self.now.seconds() / 30 + u64::from(self.rng.below(2));
         let secrets = Encrypted::new(&self.rng.bits().to_le_bytes()).expect("eight bytes fit");
-        match self.rng.below(18) {
+        match self.rng.below(23) {
             0..4 => self.invite_account(account),
             4..6 => {
                 let role = self.rng.once_in(3).then(|| self.account_role());
@@ -45,7 +45,25 @@ impl CommandDraft<'_> {
                 let job = self.account_job();
                 Operation::SetAccountJob(SetAccountJob { username: self.username(), job })
             }
+            14..19 => self.permission_operation(),
             _ => Operation::RecordSignInFailure(RecordSignInFailure { account, invitation }),
+        }
+    }
+
+    fn permission_operation(&mut self) -> Operation {
+        let username = self.username();
+        let permission = self.rng.one_of([Permission::Deaths, Permission::Evacuation]);
+        match self.rng.below(3) {
+            0 => {
+                let one = Permissions::from_iter([permission]);
+                let permissions = self.rng.one_of([None, Some(Permissions(0)), Some(one)]);
+                Operation::SetAccountPermissions(SetAccountPermissions { username, permissions })
+            }
+            1 => Operation::EndTakenPermission(EndTakenPermission { username, permission }),
+            _ => {
+                let reason = self.rng.one_of(PermissionReason::ALL);
+                Operation::TakePermission(TakePermission { permission, reason })
+            }
         }
     }
 

@@ -193,11 +193,14 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::InviteAccount(_)
         | Operation::ReinviteAccount(_)
         | Operation::SetAccountJob(_)
+        | Operation::SetAccountPermissions(_)
+        | Operation::EndTakenPermission(_)
         | Operation::RevokeAccount(_)
         | Operation::PutCalendar(_)
         | Operation::EnterOrder(_)
         | Operation::CountersignOrder(_)
         | Operation::EndOrder(_) => Some(Role::Operator),
+        Operation::TakePermission(_) => Some(Role::Facility),
         Operation::CloseConsentDispute(_) | Operation::ReviewFinding(_) => Some(Role::Auditor),
         Operation::GrantConsent(_)
         | Operation::DisputeConsent(_)

@@ -56,6 +56,9 @@ impl CommandDraft<'_> {
                 policy.details_days =
                     AddedField(Some(self.rng.one_of([0, DETAILS_RETENTION_DAYS_MAX + 1])));
             }
+            roll @ 21..45 if self.model.level.supports(Feature::JobPermissions) => {
+                policy.enforce_jobs = AddedField(Some(roll < 40));
+            }
             14..17 => policy.referral = self.invalid_referral_times().into(),
             _ => {}
         }
@@ -117,6 +120,7 @@ impl CommandDraft<'_> {
             journal_days: JournalDays(0),
             capabilities: AddedField(None),
             pathways: self.pathway_table(),
+            enforce_jobs: AddedField(None),
             ended_consent_days: AddedField(evicts_consents.then_some(1)),
             overdue_seconds: AddedField(self.rng.once_in(2).then_some(60)),
             evidence: AddedField(evidence),

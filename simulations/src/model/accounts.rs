@@ -3,17 +3,19 @@
 use super::Model;
 use ledger::limits::{
     INVITATION_SECONDS, INVITERS_MAX, LOCK_SECONDS_MAX, LOCK_SECONDS_MIN,
-    SIGN_IN_FAILURES_BEFORE_LOCK, SIGN_IN_FAILURES_MAX,
+    SIGN_IN_FAILURES_BEFORE_LOCK, SIGN_IN_FAILURES_MAX, TAKEN_PERMISSION_SECONDS,
 };
 use ledger::model::{
-    Account, AccountId, AccountProfile, Author, FacilityId, Moment, Revision, Role, StaffMember,
+    Account, AccountId, AccountProfile, AddedField, Author, FacilityId, Job, Moment, Permission,
+    Permissions, ReturnReason, Revision, Role, StaffMember, TakenPermission, TakenPermissions,
     Username,
 };
 use ledger::operations::{
-    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount,
-    SetAccountJob, SignIn,
+    AcceptInvitation, EarlyCloseReason, EndTakenPermission, IncidentTarget, InviteAccount,
+    RecordSignInFailure, ReinviteAccount, Return, RevokeAccount, SetAccountJob,
+    SetAccountPermissions, SignIn, TakePermission,
 };
-use ledger::{Done, Rejection};
+use ledger::{Done, Operation, Rejection};
 
 impl Model {
     pub(super) fn invite_account(&mut self, invite: &InviteAccount) -> Result<Done, Rejection> {
@@ -22,6 +24,8 @@ impl Model {
         self.require_open_facility(profile.facility)?;
         let existing = self.find_account_by_name(&profile.username);
         let id = existing.as_ref().map_or(invite.account, |(id, _)| *id);
+        let job = profile.job.0.or(existing.as_ref().and_then(|(_, it)| it.profile.job.0));
+        let profile = &AccountProfile { job: AddedField(job), ..profile.clone() };
         self.check_may_invite(caller, id, profile)?;
         let Some((_, existing)) = existing else {
             if self.accounts.contains_key(&invite.account) {
@@ -45,14 +49,111 @@ impl Model {
             self.issue_invitation(caller, id, profile);
         }
         if let Some(account) = self.accounts.get_mut(&id) {
-            account.profile.job.0 = profile.job.0.or(existing.profile.job.0);
+            account.permissions.0 = adjustment_for_job(account, job);
+            account.profile.job.0 = job;
         }
         Ok(Done::Empty)
     }
 
     pub(super) fn set_account_job(&mut self, change: &SetAccountJob) -> Result<Done, Rejection> {
-        let (_, id, mut account) = self.managed_account(&change.username)?;
+        let (caller, id, mut account) = self.managed_account(&change.username)?;
+        account.permissions.0 = adjustment_for_job(&account, change.job);
         account.profile.job.0 = change.job;
+        self.store_grant(caller, id, account)
+    }
+
+    pub(super) fn set_account_permissions(
+        &mut self,
+        change: &SetAccountPermissions,
+    ) -> Result<Done, Rejection> {
+        let (caller, id, mut account) = self.managed_account(&change.username)?;
+        account.permissions.0 = change.permissions;
+        self.store_grant(caller, id, account)
+    }
+
+    pub(super) fn take_permission(&mut self, take: &TakePermission) -> Result<Done, Rejection> {
+        let TakePermission { permission, reason } = *take;
+        let caller = self.staff_caller()?;
+        let account = self.account_for_login(caller).filter(|it| it.secrets.is_some());
+        let mut account = account.ok_or(Rejection::UnknownAccount)?.clone();
+        if account.granted_permissions().has(permission) {
+            return Ok(Done::Empty);
+        }
+        if let Some(taken) = self.unexpired_permission(&account, permission) {
+            return if taken.ended {
+                Err(Rejection::TakenPermissionEnded)
+            } else {
+                Ok(Done::Empty)
+            };
+        }
+
+        let until = self.moment.plus_seconds(TAKEN_PERMISSION_SECONDS);
+        let taken = account.taken.0.get_or_insert(TakenPermissions { all: Vec::new() });
+        taken.all.retain(|it| it.permission != permission);
+        taken.all.push(TakenPermission { permission, reason, until, ended: false });
+        self.accounts.insert(AccountId(caller.principal), account);
+        Ok(Done::Empty)
+    }
+
+    pub(super) fn end_taken_permission(
+        &mut self,
+        end: &EndTakenPermission,
+    ) -> Result<Done, Rejection> {
+        let (_, id, mut account) = self.managed_account(&end.username)?;
+        let mut all = account.taken.0.iter_mut().flat_map(|taken| &mut taken.all);
+        if let Some(taken) = all.find(|it| it.permission == end.permission) {
+            taken.ended = true;
+        }
+        self.accounts.insert(id, account);
+        Ok(Done::Empty)
+    }
+
+    /// Rejects a death or an evacuation from an account without the permission.
+    pub(super) fn check_account_permission(&self, operation: &Operation) -> Result<(), Rejection> {
+        let permission = match operation {
+            Operation::RecordDeath(_) | Operation::UndoReferralDeath(_) => Permission::Deaths,
+            Operation::CloseReferral(it) if it.exit == EarlyCloseReason::Died => Permission::Deaths,
+            Operation::ReturnReferral(it) if it.method == Return::Waived(ReturnReason::Died) => {
+                Permission::Deaths
+            }
+            Operation::AddIncidentPatients(it) => match &it.target {
+                IncidentTarget::Opening(new) if new.evacuated.is_some() => Permission::Evacuation,
+                _ => return Ok(()),
+            },
+            _ => return Ok(()),
+        };
+        let is_enforced = self.policies.last().is_some_and(|it| it.enforce_jobs.0 == Some(true));
+        let account = self.author.and_then(|login| self.account_for_login(login));
+        let is_missing = account.is_some_and(|account| {
+            !account.granted_permissions().has(permission)
+                && self.unexpired_permission(account, permission).is_none_or(|it| it.ended)
+        });
+        if is_enforced && is_missing { Err(Rejection::RoleMissing) } else { Ok(()) }
+    }
+
+    fn unexpired_permission(
+        &self,
+        account: &Account,
+        permission: Permission,
+    ) -> Option<TakenPermission> {
+        let all = &account.taken.0.as_ref()?.all;
+        all.iter().copied().find(|it| it.permission == permission && self.moment < it.until)
+    }
+
+    fn grantable_bits(&self, caller: Author) -> u8 {
+        self.account_for_login(caller).map_or(u8::MAX, |own| own.granted_permissions().0)
+    }
+
+    fn store_grant(
+        &mut self,
+        caller: Author,
+        id: AccountId,
+        account: Account,
+    ) -> Result<Done, Rejection> {
+        let allowed = self.grantable_bits(caller) | self.accounts[&id].granted_permissions().0;
+        if account.granted_permissions().0 & !allowed != 0 {
+            return Err(Rejection::NotAccountManager);
+        }
         self.accounts.insert(id, account);
         Ok(Done::Empty)
     }
@@ -191,8 +292,11 @@ impl Model {
         profile: &AccountProfile,
     ) -> Result<(), Rejection> {
         let feeders = self.policy().map_or(&[][..], |(_, policy)| policy.feed_senders());
+        let adjusted = self.accounts.get(&id).and_then(|it| adjustment_for_job(it, profile.job.0));
+        let permissions = adjusted.unwrap_or_else(|| profile.default_permissions());
         let is_allowed = match caller.role {
             Role::Operator => matches!(profile.role, Role::Desk | Role::Facility),
+            _ if permissions.0 & !self.grantable_bits(caller) != 0 => false,
             _ if feeders.contains(&profile.login(id)) => false,
             own => {
                 own == profile.role
@@ -233,7 +337,14 @@ impl Model {
         if inviters.len() > INVITERS_MAX {
             inviters.remove(0);
         }
+        let permissions = former.as_ref().and_then(|it| adjustment_for_job(it, profile.job.0));
+        let mut taken = former.as_ref().and_then(|it| it.taken.0.clone());
+        for taken in taken.iter_mut().flat_map(|taken| &mut taken.all) {
+            taken.until = taken.until.min(self.moment);
+        }
         let account = Account {
+            permissions: AddedField(permissions),
+            taken: AddedField(taken),
             profile: profile.clone(),
             inviters,
             invitation: self.revision,
@@ -247,6 +358,15 @@ impl Model {
             locked_until: Moment::ZERO,
         };
         self.accounts.insert(id, account);
+    }
+}
+
+/// Returns the adjusted permissions that an account keeps when it is given this job.
+fn adjustment_for_job(account: &Account, job: Option<Job>) -> Option<Permissions> {
+    if account.profile.manager || account.profile.job.0 == job {
+        account.permissions.0
+    } else {
+        None
     }
 }
 

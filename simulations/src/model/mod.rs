@@ -251,6 +251,7 @@ impl Model {
         if self.level < level && !matches!(operation, Operation::RaiseLevel(_)) {
             return Err(Rejection::UpgradeUnfinished { level });
         }
+        self.check_account_permission(operation)?;
         self.check_representative(operation)?;
         let done = self.execute(operation);
         self.offer_freed_stock();
@@ -265,7 +266,8 @@ impl Model {
             AddService add_service, PutDisplayName put_display_name, ReviewFinding review_finding,
             InviteAccount invite_account, ReinviteAccount reinvite_account,
             RevokeAccount revoke_account, AcceptInvitation accept_account_invitation,
-            SignIn sign_in, SetAccountJob set_account_job,
+            SignIn sign_in, SetAccountJob set_account_job, TakePermission take_permission,
+            SetAccountPermissions set_account_permissions, EndTakenPermission end_taken_permission,
             RecordSignInFailure record_sign_in_failure,
             ConfirmCapacity confirm_capacity, Report report, Heartbeat heartbeat,
             Acknowledge acknowledge_freed_bed, CountBeds count_beds, PublishAgenda publish_agenda,
@@ -386,6 +388,9 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetPathway(_) => 11,
+        Operation::PutPolicy(it) if it.policy.enforce_jobs.0.is_some() => 11,
+        Operation::SetAccountPermissions(_) => 11,
+        Operation::TakePermission(_) | Operation::EndTakenPermission(_) => 11,
         Operation::Arrive(it) if it.time.0.is_some() => 11,
         Operation::PutPolicy(it)
             if it.policy.pathways.0.as_deref().is_some_and(has_onset_limit) =>

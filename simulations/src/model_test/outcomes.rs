@@ -96,6 +96,9 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("ReinviteAccount", &["Empty UpgradeUnfinished RoleMissing UnknownAccount NotAccountManager"]),
     ("RevokeAccount", &["Empty UpgradeUnfinished RoleMissing UnknownAccount"]),
     ("SetAccountJob", &["Empty UpgradeUnfinished RoleMissing UnknownAccount"]),
+    ("SetAccountPermissions", &["Empty UpgradeUnfinished UnknownAccount"]),
+    ("TakePermission", &["UpgradeUnfinished UnknownAccount"]),
+    ("EndTakenPermission", &["Empty UpgradeUnfinished UnknownAccount"]),
     ("AcceptInvitation", &["Empty UpgradeUnfinished InvitationInvalid"]),
     ("SignIn", &["Empty UpgradeUnfinished SignInRejected"]),
     ("RecordSignInFailure", &["Empty UpgradeUnfinished SignInRejected"]),
@@ -432,6 +435,10 @@ pub const UNREACHABLE_OUTCOMES: &[(&str, &str, &str)] = &[
 /// visits fulfilled days early.
 const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("AddService", "CatalogueFull:Services"),
+    ("SetAccountJob", "NotAccountManager"),
+    ("SetAccountPermissions", "RoleMissing NotAccountManager"),
+    ("TakePermission", "Empty RoleMissing TakenPermissionEnded"),
+    ("EndTakenPermission", "RoleMissing"),
     ("CloseFacility", "HasWaitingPatients"),
     ("CloseService", "HasWaitingPatients"),
     ("MergeFacility", "HasWaitingPatients"),

@@ -3,8 +3,9 @@
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{
-    AccountChange, AccountId, AccountProfile, DisplayName, FacilityId, FindingId, ServiceCode,
-    ServiceId, ServiceProfile, StaffMember, Text,
+    AccountChange, AccountId, AccountProfile, Author, DisplayName, FacilityId, FindingId,
+    Permission, PermissionReason, Permissions, ServiceCode, ServiceId, ServiceProfile, StaffMember,
+    Text,
 };
 
 /// A change to a display name or an account, an added service, or an auditor's review.
@@ -45,5 +46,28 @@ pub enum StaffEvent {
         profile: AccountProfile,
         /// The change.
         change: AccountChange,
+    },
+    /// A manager set an account's permissions.
+    PermissionsSet {
+        /// The account's login.
+        login: Author,
+        /// The permissions; `None` for the defaults.
+        permissions: Option<Permissions>,
+    },
+    /// An account's holder took a permission for a limited time.
+    PermissionTaken {
+        /// The account's login.
+        login: Author,
+        /// The permission.
+        permission: Permission,
+        /// Why they took it.
+        reason: PermissionReason,
+    },
+    /// A manager ended a taken permission.
+    PermissionEnded {
+        /// The account's login.
+        login: Author,
+        /// The permission.
+        permission: Permission,
     },
 }

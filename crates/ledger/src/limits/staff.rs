@@ -53,3 +53,6 @@ pub const AUTHENTICATOR_STEP_SECONDS: u64 = 30;
 /// Maximum cancelled appointments that are retained only for the call lists: about thirty for each
 /// of the country's facilities.
 pub const UNTOLD_CANCELLATIONS_MAX: usize = 1 << 20;
+
+/// How long a staff member keeps a permission that they took: one day shift.
+pub const TAKEN_PERMISSION_SECONDS: u64 = 8 * 3_600;

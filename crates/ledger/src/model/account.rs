@@ -7,6 +7,7 @@ use crate::model::ids::FacilityId;
 use crate::model::moment::{Moment, Revision};
 use crate::model::numbered::numbered;
 use crate::model::people::details::Encrypted;
+use crate::model::permission::{Permission, Permissions, TakenPermission, TakenPermissions};
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
@@ -18,7 +19,7 @@ pub struct AccountId(pub u64);
 /// The name with which an account's holder signs in. It is unique in the cluster.
 pub type Username = Text<USERNAME_BYTES_MAX>;
 
-/// What a staff member does. It selects their pages in the web UI, and grants no permission.
+/// What a staff member does. It selects their pages in the web UI, and their default permissions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 #[repr(u8)]
 pub enum Job {
@@ -45,6 +46,26 @@ numbered!(
     Director
 );
 
+impl Job {
+    const fn permissions(self) -> &'static [Permission] {
+        use Permission::*;
+        match self {
+            Self::Nurse => &[Booking, Beds, Clinical, Referring],
+            Self::WardDoctor => &[Booking, Beds, Clinical, Referring, Deaths],
+            Self::ClinicDoctor => &[Booking, Clinical, Referring, Deaths],
+            Self::Receptionist => &[Booking],
+            Self::Pharmacist => &[Dispensing],
+            Self::Laboratory => &[Booking, Clinical],
+            Self::Administrator => &[Booking, Administration],
+            Self::Director => &[Booking, Beds, Referring, Evacuation, Administration],
+        }
+    }
+}
+
+/// What the work of a referral desk needs, whatever the job of the person who does it.
+const DESK_PERMISSIONS: &[Permission] =
+    &[Permission::Booking, Permission::Clinical, Permission::Referring, Permission::Deaths];
+
 /// An account's username, facility and permissions.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct AccountProfile {
@@ -67,6 +88,19 @@ impl AccountProfile {
     #[must_use]
     pub const fn supports_role(role: Role) -> bool {
         matches!(role, Role::Desk | Role::Facility)
+    }
+
+    /// Returns the permissions of an account that nobody has adjusted. A manager has all of them,
+    /// because they invite staff of every job, and could use any of those invitations.
+    #[must_use]
+    pub fn default_permissions(&self) -> Permissions {
+        match self.job.0 {
+            Some(job) if !self.manager => {
+                let of_role = if self.role == Role::Desk { DESK_PERMISSIONS } else { &[] };
+                job.permissions().iter().chain(of_role).copied().collect()
+            }
+            _ => Permissions::ALL,
+        }
     }
 
     /// Returns the caller identity (ID and role) with which the holder of this account acts.
@@ -106,6 +140,10 @@ pub struct Account {
     /// Sign-ins are rejected before this time. [`Moment::MAX`] means that the account stays locked
     /// until it is invited again.
     pub locked_until: Moment,
+    /// The permissions that a manager set in place of the defaults.
+    pub permissions: AddedField<Permissions>,
+    /// The permissions that the holder took for a limited time.
+    pub taken: AddedField<TakenPermissions>,
 }
 
 impl Account {
@@ -119,6 +157,43 @@ impl Account {
             None if now < self.invitation_expires => AccountStatus::Invited,
             None => AccountStatus::Expired,
         }
+    }
+
+    /// Returns the account's permissions, without those that its holder took.
+    #[must_use]
+    pub fn granted_permissions(&self) -> Permissions {
+        self.permissions.0.unwrap_or_else(|| self.profile.default_permissions())
+    }
+
+    /// Iterates over the taken permissions that no manager has ended, including expired ones.
+    pub fn unreviewed_permissions(&self) -> impl Iterator<Item = &TakenPermission> {
+        self.taken_permissions().filter(|taken| !taken.ended)
+    }
+
+    /// Whether the account was granted a permission, or has taken it and still holds it.
+    #[must_use]
+    pub fn has_permission(&self, permission: Permission, now: Moment) -> bool {
+        self.granted_permissions().has(permission)
+            || self.unreviewed_permissions().any(|it| it.permission == permission && now < it.until)
+    }
+
+    pub(crate) fn taken_permissions(&self) -> impl Iterator<Item = &TakenPermission> {
+        self.taken.0.iter().flat_map(|taken| &taken.all)
+    }
+
+    pub(crate) fn taken_permissions_mut(&mut self) -> impl Iterator<Item = &mut TakenPermission> {
+        self.taken.0.iter_mut().flat_map(|taken| &mut taken.all)
+    }
+
+    /// Returns the account with this job. A new job brings its own permissions, except that a
+    /// manager's do not depend on the job.
+    pub(crate) fn with_job(&self, job: Option<Job>) -> Self {
+        let mut account = self.clone();
+        account.profile.job.0 = job;
+        if job != self.profile.job.0 && !self.profile.manager {
+            account.permissions.0 = None;
+        }
+        account
     }
 
     /// Returns the login that issued the latest invitation.

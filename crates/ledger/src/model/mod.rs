@@ -14,6 +14,7 @@ mod messages;
 mod moment;
 pub(crate) mod numbered;
 pub(crate) mod people;
+mod permission;
 mod prehashed;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
@@ -93,6 +94,9 @@ pub use people::person::{
     PersonStatus,
 };
 pub use people::representation::{Representation, RepresentationKind, Representatives};
+pub use permission::{
+    Permission, PermissionReason, Permissions, TakenPermission, TakenPermissions,
+};
 pub use prehashed::Prehashed;
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};

@@ -132,6 +132,7 @@ pub use schedules::put_schedule::PutSchedule;
 pub use schedules::roll_schedule::RollSchedule;
 pub use schedules::withdraw_agenda::WithdrawAgenda;
 pub use staff::manage_account::{InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob};
+pub use staff::permissions::{EndTakenPermission, SetAccountPermissions, TakePermission};
 pub use staff::put_display_name::PutDisplayName;
 pub use staff::review_finding::ReviewFinding;
 pub use staff::sign_in::{AcceptInvitation, RecordSignInFailure, SignIn};

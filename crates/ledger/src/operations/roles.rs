@@ -3,8 +3,8 @@
 //! The caller's relationship to a specific booking or patient is checked where that record is
 //! looked up, in `state/bookings/commitments.rs` and `state/people/ownership.rs`.
 
-use super::Progress;
-use crate::model::{CalendarOwner, Feature, FeatureLevel, Role, Roles};
+use super::{EarlyCloseReason, IncidentTarget, Progress, Return};
+use crate::model::{CalendarOwner, Feature, FeatureLevel, Permission, ReturnReason, Role, Roles};
 use crate::operations::command::Operation;
 
 pub(super) const OPERATORS: Roles = Roles::from_slice(&[Role::Operator]);
@@ -32,6 +32,26 @@ pub(super) const ANY_AUTHENTICATED: Roles =
 pub(super) const ANY: Roles = Roles::ANY;
 
 impl Operation {
+    /// Returns the permission that the ledger itself requires of a staff account. The gateway
+    /// checks it too, and all the others.
+    #[must_use]
+    pub fn required_permission(&self) -> Option<Permission> {
+        match self {
+            Self::RecordDeath(_) | Self::UndoReferralDeath(_) => Some(Permission::Deaths),
+            Self::CloseReferral(it) if it.exit == EarlyCloseReason::Died => {
+                Some(Permission::Deaths)
+            }
+            Self::ReturnReferral(it) if it.method == Return::Waived(ReturnReason::Died) => {
+                Some(Permission::Deaths)
+            }
+            Self::AddIncidentPatients(it) => match &it.target {
+                IncidentTarget::Opening(new) => new.evacuated.map(|_| Permission::Evacuation),
+                IncidentTarget::Ongoing(_) => None,
+            },
+            _ => None,
+        }
+    }
+
     /// Returns the roles that may request this operation at a feature level.
     #[must_use]
     pub const fn roles(&self, level: FeatureLevel) -> Roles {

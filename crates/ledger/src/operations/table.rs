@@ -154,6 +154,12 @@ macro_rules! each_operation {
     165 RevokeAccount: STAFF, StaffAccounts;
     /// Set or clear an account's job.
     690 SetAccountJob: STAFF, StaffJobs;
+    /// Set an account's permissions.
+    691 SetAccountPermissions: STAFF, JobPermissions;
+    /// Take a permission for a limited time.
+    692 TakePermission: STAFF, JobPermissions;
+    /// End a permission that a staff member took.
+    693 EndTakenPermission: STAFF, JobPermissions;
     /// Register an account's password and authenticator.
     166 AcceptInvitation: ANY, StaffAccounts;
     /// Sign in to an account.

@@ -24,6 +24,18 @@ impl Ledger {
         self.state().accounts.by_login(login)
     }
 
+    /// Returns a login's account, if the policy limits accounts to their permissions.
+    #[must_use]
+    pub fn restricted_account(&self, login: Author) -> Option<&Account> {
+        self.state().restricted_account(login)
+    }
+
+    /// Whether a facility's staff took permissions that no manager has ended.
+    #[must_use]
+    pub fn has_unreviewed_permissions(&self, facility: FacilityId) -> bool {
+        self.state().accounts.unreviewed().any(|(at, _)| self.surviving_facility(*at) == facility)
+    }
+
     /// Iterates over all accounts in ID order.
     pub fn accounts(&self) -> impl Iterator<Item = (AccountId, &Account)> {
         self.state().accounts.iter()

@@ -31,6 +31,15 @@ impl ApplyContext<'_> {
             StaffEvent::AccountChanged { account, profile, change } => {
                 self.replay_account_change(account, profile, change)
             }
+            StaffEvent::PermissionsSet { login, permissions } => {
+                self.set_permissions(login, permissions)
+            }
+            StaffEvent::PermissionTaken { login, permission, reason } => {
+                self.take_permission(login, permission, reason)
+            }
+            StaffEvent::PermissionEnded { login, permission } => {
+                self.end_permission(login, permission)
+            }
             // There is nothing to replay, because reviews are stored only in the journal.
             StaffEvent::FindingReviewed { .. } => true,
         }

@@ -26,7 +26,7 @@ pub enum Withdrawal {
     /// A judicial order was ended.
     Order,
     /// A caller's tokens were revoked, or a staff account's invitation link, password or
-    /// authenticator app became invalid.
+    /// authenticator app became invalid, or its job or permissions changed.
     Login,
     /// A person's authority to act for another was ended, shortened or changed to another kind.
     Representation,
@@ -139,17 +139,19 @@ impl Withdrawal {
     const fn from_staff_event(event: &StaffEvent) -> Option<Self> {
         match event {
             StaffEvent::AccountChanged { change, .. } => match change {
-                AccountChange::Registered | AccountChange::Reinvited | AccountChange::Revoked => {
-                    Some(Self::Login)
-                }
-                AccountChange::Invited
-                | AccountChange::SignedIn
-                | AccountChange::Locked
-                | AccountChange::JobSet => None,
+                AccountChange::Registered
+                | AccountChange::Reinvited
+                | AccountChange::Revoked
+                | AccountChange::JobSet => Some(Self::Login),
+                AccountChange::Invited | AccountChange::SignedIn | AccountChange::Locked => None,
             },
+            StaffEvent::PermissionsSet { .. } | StaffEvent::PermissionEnded { .. } => {
+                Some(Self::Login)
+            }
             StaffEvent::NamePut { name: None, .. } => Some(Self::PersonalData),
             StaffEvent::NamePut { name: Some(_), .. }
             | StaffEvent::ServiceAdded { .. }
+            | StaffEvent::PermissionTaken { .. }
             | StaffEvent::FindingReviewed { .. } => None,
         }
     }
@@ -273,6 +275,10 @@ impl ApplyContext<'_> {
             EventKind::Staff(StaffEvent::AccountChanged { account, .. }) => {
                 self.copy_account(*account, latest);
             }
+            EventKind::Staff(
+                StaffEvent::PermissionsSet { login, .. }
+                | StaffEvent::PermissionEnded { login, .. },
+            ) => self.copy_account(AccountId(login.principal), latest),
             EventKind::RepresentationEnded(ended) => {
                 self.end_representation_of(ended);
                 self.copy_link_revocations(ended.person, latest);

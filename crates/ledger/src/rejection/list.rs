@@ -450,6 +450,8 @@ pub enum Rejection {
     177 UsernameTaken,
     /// The caller may not manage this account.
     178 NotAccountManager,
+    /// A manager ended this permission, so it cannot be taken again before it would have expired.
+    59 TakenPermissionEnded,
     /// The invitation is unknown, or was used, replaced or revoked, or has expired.
     179 InvitationInvalid,
     /// The sign-in failed. The cause is withheld, because it would help an attacker.

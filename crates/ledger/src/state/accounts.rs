@@ -7,8 +7,8 @@ use crate::limits::{
     INVITERS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
 };
 use crate::model::{
-    Account, AccountChange, AccountId, AccountProfile, Author, FacilityId, Job, Moment, Role,
-    Username,
+    Account, AccountChange, AccountId, AccountProfile, AddedField, Author, FacilityId, Job, Moment,
+    Role, Username,
 };
 use crate::{EventKind, Limit, Rejection, StaffEvent};
 use imbl::{OrdMap, OrdSet};
@@ -25,6 +25,8 @@ pub(crate) struct Accounts {
     by_username: OrdMap<Username, AccountId>,
     /// Derived from `by_id`.
     by_facility: OrdSet<(FacilityId, AccountId)>,
+    /// The accounts with taken permissions that no manager has ended. Derived from `by_id`.
+    unreviewed: OrdSet<(FacilityId, AccountId)>,
     /// The sum of the record hashes. Derived from `by_id`.
     digest: Digest,
 }
@@ -50,6 +52,11 @@ impl Accounts {
 
     pub fn iter(&self) -> impl Iterator<Item = (AccountId, &Account)> {
         self.by_id.iter().map(|(id, account)| (*id, account))
+    }
+
+    /// Iterates over the accounts with taken permissions that no manager has ended.
+    pub fn unreviewed(&self) -> impl Iterator<Item = &(FacilityId, AccountId)> {
+        self.unreviewed.iter()
     }
 
     /// Iterates over the accounts in order of facility and ID, starting at `first`.
@@ -98,12 +105,16 @@ impl Accounts {
         self.digest = self.digest.plus(record_hash(DIGEST_TABLE_KEY, &(id, &account)));
         self.by_username.insert(account.profile.username.clone(), id);
         self.by_facility.insert((account.profile.facility, id));
+        if account.unreviewed_permissions().next().is_some() {
+            self.unreviewed.insert((account.profile.facility, id));
+        }
         self.by_id.insert(id, account);
     }
 
     fn remove(&mut self, id: AccountId) {
         if let Some(account) = self.by_id.remove(&id) {
             self.digest = self.digest.minus(record_hash(DIGEST_TABLE_KEY, &(id, &account)));
+            self.unreviewed.remove(&(account.profile.facility, id));
             self.by_username.remove(&account.profile.username);
             self.by_facility.remove(&(account.profile.facility, id));
         }
@@ -131,6 +142,8 @@ impl Accounts {
         let is_indexed = |(id, account): (AccountId, &Account)| {
             self.by_username.get(&account.profile.username) == Some(&id)
                 && self.by_facility.contains(&(account.profile.facility, id))
+                && self.unreviewed.contains(&(account.profile.facility, id))
+                    == account.unreviewed_permissions().next().is_some()
         };
         [self.by_username.len(), self.by_facility.len()] == [self.by_id.len(); 2]
             && self.iter().all(is_indexed)
@@ -179,7 +192,13 @@ impl State {
         let policy = self.legal_bases.policy();
         let is_feeder =
             policy.is_some_and(|(_, it)| it.feed_senders().contains(&profile.login(id)));
-        let is_within_own_access = profile.role == login.role && !profile.manager && !is_feeder;
+        let adjusted =
+            self.accounts.get(id).and_then(|it| it.with_job(profile.job.0).permissions.0);
+        let permissions = adjusted.unwrap_or_else(|| profile.default_permissions());
+        let is_within_own_access = profile.role == login.role
+            && !profile.manager
+            && !is_feeder
+            && self.may_grant(login, permissions);
         AccountProfile::supports_role(profile.role)
             && self.may_revoke_at(login, works_at, profile.facility)
             && (login.role == Role::Operator || is_within_own_access)
@@ -188,7 +207,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Gives an account a new invitation from the caller, and creates the account if necessary. An
-    /// existing account loses its secrets and sessions.
+    /// existing account loses its secrets and sessions, and its taken permissions expire.
     pub fn invite_account(&mut self, id: AccountId, profile: AccountProfile) {
         let former = self.state.accounts.get(id);
         let mut inviters = former.map(|former| former.inviters.clone()).unwrap_or_default();
@@ -196,7 +215,9 @@ impl ApplyContext<'_> {
         inviters.extend(self.author);
         inviters.drain(..inviters.len().saturating_sub(INVITERS_MAX));
         let change = former.map_or(AccountChange::Invited, |_| AccountChange::Reinvited);
-        let account = Account {
+        let mut account = Account {
+            permissions: AddedField(former.and_then(|it| it.with_job(profile.job.0).permissions.0)),
+            taken: AddedField(former.and_then(|former| former.taken.0.clone())),
             profile,
             inviters,
             invitation: self.revision,
@@ -209,6 +230,10 @@ impl ApplyContext<'_> {
             failures: 0,
             locked_until: Moment::ZERO,
         };
+        for taken in account.taken_permissions_mut() {
+            taken.until = taken.until.min(self.moment);
+        }
+
         self.state.accounts.insert(id, account);
         self.emit_account_change(id, change);
     }
@@ -230,7 +255,7 @@ impl ApplyContext<'_> {
     pub fn set_account_job(&mut self, id: AccountId, job: Option<Job>) -> bool {
         let Some(account) = self.state.accounts.get(id) else { return false };
         if account.profile.job.0 != job {
-            self.state.accounts.update(id, |account| account.profile.job.0 = job);
+            self.state.accounts.update(id, |account| *account = account.with_job(job));
             self.emit_account_change(id, AccountChange::JobSet);
         }
         true

@@ -1,5 +1,6 @@
 //! The ledger's records, and the primitives with which operations change them.
 
+mod account_permissions;
 mod accounts;
 mod availability;
 pub(crate) mod bookings;

@@ -2,21 +2,23 @@
 
 use crate::limits::{
     ACCOUNTS_PER_FACILITY_MAX, INVITATION_SECONDS, LOCK_SECONDS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
-    SIGN_IN_FAILURES_MAX,
+    SIGN_IN_FAILURES_MAX, TAKEN_PERMISSION_SECONDS,
 };
 use crate::model::{
     AccountId, AccountProfile, AccountStatus, AddedField, Author, CallerContext, DisplayName,
-    Encrypted, FacilityId, Job, Moment, Role, Text, Username,
+    Encrypted, FacilityId, Job, Moment, Permission, PermissionReason, Permissions, PersonId, Role,
+    Text, Username,
 };
 use crate::operations::{
-    AcceptInvitation, InviteAccount, RecordSignInFailure, ReinviteAccount, RevokeAccount,
-    SetAccountJob, SignIn,
+    AcceptInvitation, EndTakenPermission, InviteAccount, RecordDeath, RecordSignInFailure,
+    ReinviteAccount, RevokeAccount, SetAccountJob, SetAccountPermissions, SignIn, TakePermission,
 };
 use crate::tests::check;
 use crate::tests::recovery::withdrawals::check_rollback;
 use crate::tests::script::Script;
 use crate::{Command, Limit, Operation, Outcome, Rejection};
 use alloc::format;
+use core::num::NonZeroU128;
 
 const OPERATOR: Author = Author { principal: 1, role: Role::Operator };
 /// The login that belongs to facility 0 itself, rather than to a staff account.
@@ -294,5 +296,70 @@ fn job_change_is_limited_to_own_facility_and_replayed() {
         assert_eq!(script.account_job(10), job);
         assert!(restored.replay(&script.events[seen..], script.ledger.revision()).is_empty());
         assert_eq!(restored.account(AccountId(10)), script.ledger.account(AccountId(10)));
+    }
+}
+
+const PHARMACIST: Author = Author { principal: 10, role: Role::Facility };
+
+fn script_with_pharmacist() -> Script {
+    let mut script =
+        check("0 o1 level 11 => ok\n0 o1 policy consent:all:all jobs=true => policy 1");
+    script.send(OPERATOR, invitation_with_job(10, Job::Pharmacist)).unwrap();
+    script.accept(10).unwrap();
+    script
+}
+
+fn take_deaths() -> Operation {
+    let reason = PermissionReason::Covering;
+    Operation::TakePermission(TakePermission { permission: Permission::Deaths, reason })
+}
+
+#[test]
+fn taken_permission_ends_on_time_and_with_a_new_invitation() {
+    let mut script = script_with_pharmacist();
+    let death = || {
+        Operation::RecordDeath(RecordDeath { person: PersonId(NonZeroU128::MAX), mistake: None })
+    };
+    assert_eq!(script.send(PHARMACIST, death()), Err(Rejection::RoleMissing));
+
+    script.send(PHARMACIST, take_deaths()).unwrap();
+    script.skip_seconds(TAKEN_PERMISSION_SECONDS - 1);
+    assert_eq!(script.send(PHARMACIST, death()), Err(Rejection::UnknownPerson));
+    script.skip_seconds(1);
+    assert_eq!(script.send(PHARMACIST, death()), Err(Rejection::RoleMissing));
+
+    script.send(PHARMACIST, take_deaths()).unwrap();
+    script.send(HOSPITAL_LOGIN, reinvitation(10)).unwrap();
+    script.accept(10).unwrap();
+    assert_eq!(script.send(PHARMACIST, death()), Err(Rejection::RoleMissing));
+    assert!(script.ledger.has_unreviewed_permissions(FacilityId(0)));
+}
+
+#[test]
+fn permission_changes_are_replayed_and_survive_a_rollback() {
+    let mut script = script_with_pharmacist();
+    let end = EndTakenPermission { username: username(10), permission: Permission::Deaths };
+    let set = SetAccountPermissions { username: username(10), permissions: Some(Permissions(0)) };
+    for (author, operation) in [
+        (PHARMACIST, take_deaths()),
+        (OPERATOR, Operation::EndTakenPermission(end)),
+        (OPERATOR, Operation::SetAccountPermissions(set)),
+        (OPERATOR, job_change(10, Some(Job::Receptionist))),
+    ] {
+        let mut replayed = script.ledger.clone();
+        let mut rolled_back = script.ledger.clone();
+        let seen = script.events.len();
+        script.send(author, operation).unwrap();
+        let expected = script.ledger.account(AccountId(10));
+
+        assert!(replayed.replay(&script.events[seen..], script.ledger.revision()).is_empty());
+        assert_eq!(replayed.account(AccountId(10)), expected);
+        assert_eq!(replayed.find_violation(), None);
+
+        let event = &script.events[seen];
+        if crate::Withdrawal::from_event(&event.kind).is_some() {
+            rolled_back.reapply_withdrawal(event, &script.ledger, Moment::MAX);
+        }
+        assert_eq!(rolled_back.account(AccountId(10)) == expected, author == OPERATOR);
     }
 }

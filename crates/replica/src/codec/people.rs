@@ -70,7 +70,7 @@ messages! {
         10 one order_roles, 11 one credential_days, 12 many cohorts, 13 one journal_days,
         14 one routing, 15 one referral, 16 added overdue_seconds, 17 added evidence,
         18 added feeders, 19 added details_days, 30 added capabilities, 31 added pathways,
-        53 added ended_consent_days
+        53 added ended_consent_days, 54 added enforce_jobs
     }
     Routing {
         1 one detour_permille, 2 many detours, 3 one town_kmh, 4 one country_kmh, 5 one highway_kmh,

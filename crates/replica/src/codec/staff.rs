@@ -4,11 +4,13 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::StaffEvent;
 use ledger::model::{
-    Account, AccountChange, AccountProfile, DisplayName, FindingId, FindingRule, Job, StaffMember,
+    Account, AccountChange, AccountProfile, DisplayName, FindingId, FindingRule, Job, Permission,
+    PermissionReason, StaffMember, TakenPermission, TakenPermissions,
 };
 use ledger::operations::{
-    AcceptInvitation, AddService, InviteAccount, PutDisplayName, RecordSignInFailure,
-    ReinviteAccount, ReviewFinding, RevokeAccount, SetAccountJob, SignIn,
+    AcceptInvitation, AddService, EndTakenPermission, InviteAccount, PutDisplayName,
+    RecordSignInFailure, ReinviteAccount, ReviewFinding, RevokeAccount, SetAccountJob,
+    SetAccountPermissions, SignIn, TakePermission,
 };
 
 messages! {
@@ -21,12 +23,17 @@ messages! {
     Account {
         1 one profile, 2 many inviters, 3 one invitation, 4 one invitation_expires, 5 maybe secrets,
         6 one sessions_ended, 7 one revoked, 8 one last_step, 9 one last_sign_in, 10 one failures,
-        11 one locked_until
+        11 one locked_until, 12 added permissions, 13 added taken
     }
     InviteAccount { 1 one account, 2 one profile, 3 one name }
     ReinviteAccount { 1 one username, 2 maybe role, 3 maybe manager }
     RevokeAccount { 1 one username }
     SetAccountJob { 1 one username, 2 maybe job }
+    TakenPermission { 1 one permission, 2 one reason, 3 one until, 4 one ended }
+    TakenPermissions { 1 many all }
+    SetAccountPermissions { 1 one username, 2 maybe permissions }
+    TakePermission { 1 one permission, 2 one reason }
+    EndTakenPermission { 1 one username, 2 one permission }
     AcceptInvitation { 1 one account, 2 one invitation, 3 one secrets, 4 one step }
     SignIn { 1 one account, 2 one invitation, 3 one step, 4 maybe secrets }
     RecordSignInFailure { 1 one account, 2 one invitation }
@@ -42,8 +49,11 @@ choices! {
         2 ServiceAdded { 1 one facility, 2 one service, 3 one code, 4 one profile },
         3 FindingReviewed { 1 one finding, 2 one note, 3 one reopened },
         4 AccountChanged { 1 one account, 2 one profile, 3 one change },
+        5 PermissionsSet { 1 one login, 2 maybe permissions },
+        6 PermissionTaken { 1 one login, 2 one permission, 3 one reason },
+        7 PermissionEnded { 1 one login, 2 one permission },
     }
 }
 
 choice_messages!(StaffMember, StaffEvent);
-enum_values!(AccountChange, FindingRule, Job);
+enum_values!(AccountChange, FindingRule, Job, Permission, PermissionReason);

@@ -9,8 +9,8 @@ use ledger::model::{
     AccountId, Actions, AgendaId, AttachmentId, Capability, Clave, Clues, CommitmentId, ConsentId,
     ConsentRequestId, Day, DocumentId, DocumentRequestId, Encrypted, FacilityId, FeatureLevel,
     Fingerprint, IncidentId, InstitutionCode, JournalDays, JustificationId, LineId, MedicineId,
-    Moment, OrderId, PersonId, PolicyVersion, Prehashed, Purposes, ReferralId, Revision, Roles,
-    Sealed, ServiceCode, ServiceId, Specialty, StudyId, Text,
+    Moment, OrderId, Permissions, PersonId, PolicyVersion, Prehashed, Purposes, ReferralId,
+    Revision, Roles, Sealed, ServiceCode, ServiceId, Specialty, StudyId, Text,
 };
 use ledger::{Digest, Digestible};
 use prost::encoding::WireType;
@@ -96,6 +96,7 @@ numbers! {
     Day: n => u64::from(n.0), u16::try_from(n).ok().map(Day);
     Actions: n => u64::from(n.0), u8::try_from(n).ok().map(Actions);
     Purposes: n => u64::from(n.0), u8::try_from(n).ok().map(Purposes);
+    Permissions: n => u64::from(n.0), u8::try_from(n).ok().map(Permissions);
     Roles: n => u64::from(n.0), u8::try_from(n).ok().map(Roles);
     NonZeroU8: n => u64::from(n.get()), u8::try_from(n).ok().and_then(NonZeroU8::new);
     ConsentId: n => n.0, Some(ConsentId(n));

@@ -39,6 +39,7 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
         capabilities: AddedField(None),
         pathways: AddedField(None),
         ended_consent_days: AddedField(None),
+        enforce_jobs: AddedField(None),
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),

@@ -85,6 +85,7 @@ fn policy() -> Policy {
         capabilities: AddedField(None),
         pathways: AddedField(None),
         ended_consent_days: AddedField(None),
+        enforce_jobs: AddedField(None),
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),

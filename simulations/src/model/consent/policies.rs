@@ -32,7 +32,11 @@ impl Model {
             return Err(Rejection::PolicyMoved { current });
         }
 
-        self.policies.push(operation.policy.clone());
+        let mut policy = operation.policy.clone();
+        if policy.enforce_jobs.0.is_none() {
+            policy.enforce_jobs.0 = self.policies.last().and_then(|last| last.enforce_jobs.0);
+        }
+        self.policies.push(policy);
         Ok(Done::Policy(PolicyVersion(current.map_or(0, |version| version.0) + 1)))
     }
 

@@ -227,6 +227,8 @@ features! {
     /// For reports, the journal records that a waiting patient already has a visit, that a patient
     /// arrived at a hospital that could not treat them, and the lengths of a group's slots.
     ReportFacts = 11,
+    /// Staff accounts have permissions, which the policy can enforce.
+    JobPermissions = 11,
     /// A pathway's time limit can run from the first symptom or the diagnosis.
     PathwayOnset = 11,
     /// A closed building's slots are blocked, and its pharmacy neither offers nor reserves packs.

@@ -81,6 +81,10 @@ pub struct Policy {
     /// consent is evicted only to make room for another of its person.
     #[level(ConsentRetention)]
     pub ended_consent_days: AddedField<u16>,
+    /// Whether staff accounts are limited to their permissions. A new version without it inherits
+    /// the previous version's value.
+    #[level(JobPermissions)]
+    pub enforce_jobs: AddedField<bool>,
 }
 
 impl Policy {

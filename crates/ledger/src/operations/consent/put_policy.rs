@@ -41,8 +41,13 @@ impl PutPolicy {
             return Err(Rejection::CatalogueFull { bound: Limit::Policies });
         }
 
+        let mut policy = self.policy.clone();
+        if let Some((_, previous)) = context.state.legal_bases.policy() {
+            policy.enforce_jobs = policy.enforce_jobs.or(&previous.enforce_jobs);
+        }
+
         let version = next_version(context.state);
-        context.state.legal_bases.push_policy(version, self.policy.clone());
+        context.state.legal_bases.push_policy(version, policy);
         context.policy = Some(version);
         context.emit(None, EventKind::PolicyPut { version });
         Ok(Done::Policy(version))

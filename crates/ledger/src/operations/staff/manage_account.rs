@@ -1,8 +1,8 @@
 //! Invite, re-invite and revoke staff accounts, and set their jobs.
 
 use crate::model::{
-    AccountId, AccountProfile, AccountStatus, Author, DisplayName, FacilityId, Job, Moment, Role,
-    StaffMember, Username,
+    Account, AccountId, AccountProfile, AccountStatus, Author, DisplayName, FacilityId, Job,
+    Moment, Role, StaffMember, Username,
 };
 use crate::state::{ApplyContext, State};
 use crate::{Done, EventKind, Rejection, StaffEvent};
@@ -31,7 +31,11 @@ impl InviteAccount {
         state.require_open_facility(self.profile.facility)?;
         let existing = state.accounts.by_username(&self.profile.username);
         let id = existing.map_or(self.account, |(id, _)| id);
-        if !state.may_invite(caller, works_at, (id, &self.profile)) {
+        let mut profile = self.profile.clone();
+        if let Some((_, existing)) = existing {
+            profile.job = profile.job.or(&existing.profile.job);
+        }
+        if !state.may_invite(caller, works_at, (id, &profile)) {
             return Err(Rejection::NotAccountManager);
         }
         let Some((_, existing)) = existing else {
@@ -95,7 +99,8 @@ pub struct ReinviteAccount {
 impl ReinviteAccount {
     /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::NotAccountManager`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (caller, id, former) = find_managed_account(context, &self.username)?;
+        let (caller, id, Account { profile: former, .. }) =
+            find_managed_account(context, &self.username)?;
         let profile = AccountProfile {
             role: self.role.unwrap_or(former.role),
             manager: self.manager.unwrap_or(former.manager),
@@ -129,9 +134,9 @@ pub struct RevokeAccount {
 impl RevokeAccount {
     /// Rejections: [`Rejection::UnknownAccount`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (_, id, _) = find_managed_account(context, &self.username)?;
+        let (_, id, account) = find_managed_account(context, &self.username)?;
 
-        if context.state.accounts.get(id).is_some_and(|account| !account.revoked) {
+        if !account.revoked {
             context.revoke_account(id);
         }
         Ok(Done::Empty)
@@ -148,21 +153,23 @@ pub struct SetAccountJob {
 }
 
 impl SetAccountJob {
-    /// Rejections: [`Rejection::UnknownAccount`].
+    /// Rejections: [`Rejection::UnknownAccount`], [`Rejection::NotAccountManager`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (_, id, _) = find_managed_account(context, &self.username)?;
+        let (caller, id, account) = find_managed_account(context, &self.username)?;
+        let permissions = account.with_job(self.job).granted_permissions();
+        context.state.check_grant(caller, &account, permissions)?;
 
         context.set_account_job(id, self.job);
         Ok(Done::Empty)
     }
 }
 
-/// Returns the caller, and the ID and profile of an account. The accounts of facilities that the
+/// Returns the caller, and an account with its ID. The accounts of facilities that the
 /// caller does not manage are reported as unknown.
-fn find_managed_account(
+pub(super) fn find_managed_account(
     context: &ApplyContext<'_>,
     username: &Username,
-) -> Result<(Author, AccountId, AccountProfile), Rejection> {
+) -> Result<(Author, AccountId, Account), Rejection> {
     let caller = context.author.ok_or(Rejection::RoleMissing)?;
     let state = &*context.state;
     let works_at = context.caller.facility.0;
@@ -170,7 +177,7 @@ fn find_managed_account(
     let (id, account) = found
         .filter(|(_, account)| state.may_revoke_at(caller, works_at, account.profile.facility))
         .ok_or(Rejection::UnknownAccount)?;
-    Ok((caller, id, account.profile.clone()))
+    Ok((caller, id, account.clone()))
 }
 
 /// Sets a login's display name, unless the table of names is full.

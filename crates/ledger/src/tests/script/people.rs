@@ -345,6 +345,7 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
         journal_days: JournalDays(u16::try_from(small("journal", 0)).unwrap()),
         capabilities: AddedField(None),
         pathways: AddedField(None),
+        enforce_jobs: AddedField(options.get("jobs").map(|value| value.parse().unwrap())),
         ended_consent_days: AddedField(options.get("ended").map(|days| days.parse().unwrap())),
         overdue_seconds: AddedField(options.contains_key("overdue").then(|| small("overdue", 0))),
         evidence: AddedField(options.get("statement").map(|text| EvidenceRules {

@@ -1,0 +1,79 @@
+//! Set, take and end the permissions of staff accounts.
+
+use super::manage_account::find_managed_account;
+use crate::model::{Permission, PermissionReason, Permissions, Username};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection};
+
+/// Sets an account's permissions. Its sessions stay valid.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct SetAccountPermissions {
+    /// The account's username.
+    pub username: Username,
+    /// The new permissions; `None` for the defaults.
+    pub permissions: Option<Permissions>,
+}
+
+impl SetAccountPermissions {
+    /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::NotAccountManager`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (caller, id, account) = find_managed_account(context, &self.username)?;
+        let permissions = self.permissions.unwrap_or_else(|| account.profile.default_permissions());
+        context.state.check_grant(caller, &account, permissions)?;
+
+        if account.permissions.0 != self.permissions {
+            context.set_permissions(account.profile.login(id), self.permissions);
+        }
+        Ok(Done::Empty)
+    }
+}
+
+/// Gives the caller's account a permission for a limited time, unless it already has it.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct TakePermission {
+    /// The permission.
+    pub permission: Permission,
+    /// Why the caller needs it.
+    pub reason: PermissionReason,
+}
+
+impl TakePermission {
+    /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::TakenPermissionEnded`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let now = context.moment;
+        let login = context.author.ok_or(Rejection::RoleMissing)?;
+        let account = context.state.accounts.by_login(login).filter(|it| it.secrets.is_some());
+        let account = account.ok_or(Rejection::UnknownAccount)?;
+        if account.has_permission(self.permission, now) {
+            return Ok(Done::Empty);
+        }
+        if account.taken_permissions().any(|it| it.permission == self.permission && now < it.until)
+        {
+            return Err(Rejection::TakenPermissionEnded);
+        }
+
+        context.take_permission(login, self.permission, self.reason);
+        Ok(Done::Empty)
+    }
+}
+
+/// Ends a taken permission, or acknowledges one that has expired. Repeating it changes nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct EndTakenPermission {
+    /// The account's username.
+    pub username: Username,
+    /// The permission.
+    pub permission: Permission,
+}
+
+impl EndTakenPermission {
+    /// Rejections: [`Rejection::UnknownAccount`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (_, id, account) = find_managed_account(context, &self.username)?;
+
+        if account.unreviewed_permissions().any(|taken| taken.permission == self.permission) {
+            context.end_permission(account.profile.login(id), self.permission);
+        }
+        Ok(Done::Empty)
+    }
+}
