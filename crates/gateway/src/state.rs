@@ -1,7 +1,7 @@
 //! The state shared by all gRPC services, and the methods with which they propose commands and read
 //! the ledger.
 
-use crate::admission::{Admission, Admitted, CallContext, CallerIdentity, Quotas};
+use crate::admission::{Admission, Admitted, CallContext, CallerIdentity, Quotas, permissions};
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
 use crate::errors::ApiError;
@@ -156,8 +156,11 @@ impl GatewayState {
                 quotas.catch_up(&self.replica).await;
             }
             let validate = |view: &View| {
-                let mut errors: Vec<_> =
-                    commands.iter().map(|command| ownership_error(caller, view, command)).collect();
+                let now = self.clock.now();
+                let mut errors: Vec<_> = commands
+                    .iter()
+                    .map(|command| ownership_error(caller, view, now, command))
+                    .collect();
                 if let Some(author) = quota_owner {
                     quotas.enforce(view, author, &commands, &mut errors, deadline);
                 }
@@ -380,7 +383,16 @@ impl GatewayState {
 /// Returns an error if the caller may not access the resources that a command touches. A retry of
 /// an already applied request passes even if its resource no longer exists, so that the caller gets
 /// the cached response.
-fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
+fn ownership_error(
+    caller: &CallerIdentity,
+    view: &View,
+    now: Moment,
+    command: &Command,
+) -> Option<ApiError> {
+    if let Err(error) = permissions::check_operation(view, caller.author, now, &command.operation) {
+        return Some(error);
+    }
+
     match resources::accessed_resources(view, &command.operation) {
         Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),
         Err(_) if view.cached_outcome(&command.request).is_some() => None,

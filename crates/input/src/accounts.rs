@@ -36,7 +36,16 @@ impl table::Column for Column {
     const HEADING_STOP_WORDS: &'static [&'static str] = &["DE"];
 
     fn output_columns() -> Vec<&'static str> {
-        vec!["status", "login", "inviter", "last_sign_in_time", "expire_time", "link"]
+        vec![
+            "status",
+            "login",
+            "inviter",
+            "last_sign_in_time",
+            "expire_time",
+            "link",
+            "permissions",
+            "taken_permissions",
+        ]
     }
 }
 

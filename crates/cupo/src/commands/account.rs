@@ -10,6 +10,7 @@ use errors::Exit;
 use i18n::{localize, t};
 use input::accounts::{parse_job, parse_role};
 use input::values;
+use input::values::choices::{parse_permission, parse_permission_reason};
 use ledger::model::Clues;
 use output::tables::accounts::{ACCOUNT, INVITATION, account, invitation};
 use std::path::PathBuf;
@@ -69,6 +70,33 @@ pub enum AccountCommand {
         #[arg(value_parser = parse_job, value_name = "JOB",
             help = localize(t!("account-help-job")))]
         job: Job,
+    },
+    #[command(about = localize(t!("account-help-set-permissions")))]
+    SetPermissions {
+        #[arg(value_name = "USERNAME", help = localize(t!("account-help-username")))]
+        username: String,
+        #[arg(value_parser = parse_permission, value_name = "PERMISSION", value_delimiter = ',',
+            required_unless_present = "defaults", help = localize(t!("account-help-permission")))]
+        permissions: Vec<i32>,
+        #[arg(long, conflicts_with = "permissions", help = localize(t!("account-help-defaults")))]
+        defaults: bool,
+    },
+    #[command(about = localize(t!("account-help-take-permission")))]
+    TakePermission {
+        #[arg(value_parser = parse_permission, value_name = "PERMISSION",
+            help = localize(t!("account-help-permission")))]
+        permission: i32,
+        #[arg(long, value_parser = parse_permission_reason, value_name = "REASON",
+            help = localize(t!("account-help-permission-reason")))]
+        reason: i32,
+    },
+    #[command(about = localize(t!("account-help-end-permission")))]
+    EndPermission {
+        #[arg(value_name = "USERNAME", help = localize(t!("account-help-username")))]
+        username: String,
+        #[arg(value_parser = parse_permission, value_name = "PERMISSION",
+            help = localize(t!("account-help-permission")))]
+        permission: i32,
     },
     #[command(about = localize(t!("account-help-revoke")))]
     Revoke {
@@ -143,15 +171,58 @@ pub async fn run(context: &Context, command: AccountCommand) -> Result<Exit, Com
             let request =
                 v1::SetAccountJobRequest { username, job, policy_version, author, request_id };
             let done = request!(context, send, AccountServiceClient::set_account_job, request)?;
-            context.print_record(&ACCOUNT, &account(&done.account.unwrap_or_default()))?;
+            print_account(context, &done)?;
+        }
+        AccountCommand::SetPermissions { username, permissions, defaults } => {
+            let request = v1::SetAccountPermissionsRequest {
+                username,
+                permissions,
+                defaults,
+                policy_version,
+                author,
+                request_id,
+            };
+            let done =
+                request!(context, send, AccountServiceClient::set_account_permissions, request)?;
+            print_account(context, &done)?;
+        }
+        AccountCommand::TakePermission { permission, reason } => {
+            let request = v1::TakePermissionRequest {
+                permission,
+                reason,
+                policy_version,
+                author,
+                request_id,
+            };
+            let done = request!(context, send, AccountServiceClient::take_permission, request)?;
+            print_account(context, &done)?;
+        }
+        AccountCommand::EndPermission { username, permission } => {
+            let request = v1::EndTakenPermissionRequest {
+                username,
+                permission,
+                policy_version,
+                author,
+                request_id,
+            };
+            let done =
+                request!(context, send, AccountServiceClient::end_taken_permission, request)?;
+            print_account(context, &done)?;
         }
         AccountCommand::Revoke { username } => {
             let request = v1::RevokeAccountRequest { username, policy_version, author, request_id };
             let done = request!(context, send, AccountServiceClient::revoke_account, request)?;
-            context.print_record(&ACCOUNT, &account(&done.account.unwrap_or_default()))?;
+            print_account(context, &done)?;
         }
     }
     Ok(Exit::Success)
+}
+
+fn print_account(context: &Context, response: &v1::AccountResponse) -> Result<(), CommandError> {
+    if let Some(changed) = &response.account {
+        context.print_record(&ACCOUNT, &account(changed))?;
+    }
+    Ok(())
 }
 
 async fn invite(context: &Context, accounts: Vec<NewAccount>) -> Result<(), CommandError> {

@@ -5,6 +5,7 @@
 use super::Authentication;
 use super::admitted::Admitted;
 use super::authentication::{REVOKED_TOKEN_CODE, unauthenticated};
+use super::permissions::{self, Needs};
 use crate::admission::roles::AccessScope;
 use crate::errors::ApiError;
 use auth::AuthError;
@@ -41,6 +42,8 @@ pub(crate) struct CallerIdentity {
     pub authentication: Authentication,
     /// Whether the caller's role may use the called method only on the caller's own resources.
     pub own_resources_only: bool,
+    /// The permissions that a staff account needs for the called method.
+    pub needs: Needs,
 }
 
 impl CallerIdentity {
@@ -61,6 +64,7 @@ impl CallerIdentity {
         Ok(Self {
             own_resources_only: rule.scope(caller.author) == AccessScope::Own,
             allows_helpers: rule.allows_helpers,
+            needs: rule.needs,
             ..caller
         })
     }
@@ -175,7 +179,7 @@ impl CallerIdentity {
             {
                 Err(unauthenticated(REVOKED_TOKEN_CODE))
             }
-            _ => Ok(()),
+            _ => permissions::check(view, self.author, now, self.needs),
         }
     }
 

@@ -15,6 +15,7 @@ mod deadline;
 mod layer;
 mod low_priority;
 mod origin;
+pub(crate) mod permissions;
 mod queue;
 mod quotas;
 mod rate_limiter;

@@ -5,8 +5,12 @@
 //! decided in one place, `ownership`. The ledger additionally checks what it knows: who owns a
 //! booking, and the legal basis.
 
+use super::permissions::{ADMINISTRATION, BED_DECISIONS, CLOSURES, Needs, REFERRAL_RECORDS};
 use crate::errors::ApiError;
 use auth::Caller;
+use ledger::model::Permission::{
+    Administration, Beds, Booking, Clinical, Deaths, Dispensing, Evacuation, Referring,
+};
 use ledger::model::{Author, Role, Roles};
 use prost::Message;
 use prost_types::FileDescriptorSet;
@@ -44,6 +48,8 @@ pub(crate) struct AccessRule {
     /// Whether a representative of the kind `Helper` may call the method on behalf of the person
     /// they help.
     pub allows_helpers: bool,
+    /// The permissions that a staff account needs.
+    pub needs: Needs,
 }
 
 /// A group of methods with the same rule.
@@ -52,7 +58,13 @@ type Row = (AccessRule, &'static [&'static str]);
 use AccessScope::{All as A, Never as N, Own as O};
 
 const fn row(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
-    AccessRule { scope, claimable_roles: Roles::ANY, needs_verified: false, allows_helpers: true }
+    AccessRule {
+        scope,
+        claimable_roles: Roles::ANY,
+        needs_verified: false,
+        allows_helpers: true,
+        needs: Needs::Nothing,
+    }
 }
 
 /// Returns a rule for methods that change the membership or inspect a server.
@@ -94,21 +106,38 @@ const CLINICAL_STAFF: AccessRule = row([N, O, O, N, N, N]);
 /// The same, for the patient too.
 const CLINICAL: AccessRule = AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) };
 
+/// Identifying a patient and recording their consent, which all work with patients needs.
+const ATTENDING: Needs = Needs::AnyOf(&[Booking, Beds, Clinical, Referring, Dispensing, Deaths]);
+/// What appointments, beds and referrals have in common, including patients' registrations.
+const PLACES: Needs = Needs::AnyOf(&[Booking, Beds, Referring]);
+const BOOKING: Needs = Needs::AnyOf(&[Booking]);
+const STUDIES: Needs = Needs::AnyOf(&[Booking, Clinical]);
+const BEDS: Needs = Needs::AnyOf(&[Beds]);
+const INTAKE: Needs = Needs::AnyOf(&[Beds, Administration]);
+const DOCUMENTS: Needs = Needs::AnyOf(&[Clinical]);
+const REFERRING: Needs = Needs::AnyOf(&[Referring]);
+const INCIDENTS: Needs = Needs::AnyOf(&[Referring, Evacuation]);
+const DISPENSING: Needs = Needs::AnyOf(&[Dispensing]);
+const LINES: Needs = Needs::AnyOf(&[Dispensing, Clinical]);
+const STOCK: Needs = Needs::AnyOf(&[Dispensing, Administration]);
+const DEATHS: Needs = Needs::AnyOf(&[Deaths]);
+
 #[rustfmt::skip]
 const ACCESS_TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
         (PUBLIC, &["GetCaller", "GetSignInPage", "SendSignInCode", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
-        (VERIFIED_ACTIONS, &["ShareCalendar", "EndCalendar"]),
+        (VERIFIED_ACTIONS.needing(PLACES), &["ShareCalendar", "EndCalendar"]),
         // No authentication is needed, because the request carries the calendar's secret, which
         // grants access.
         (PUBLIC, &["GetCalendar"]),
-        (READ_RECORDS, &["GetCalendarEntry"]),
+        (READ_RECORDS.needing(PLACES), &["GetCalendarEntry"]),
     ]),
     ("AccountService", &[
         (STAFF_ACTIONS, &["InviteAccounts", "ReinviteAccount", "RevokeAccount"]),
-        (STAFF_ACTIONS, &["SetAccountJob"]),
+        (STAFF_ACTIONS, &["SetAccountJob", "SetAccountPermissions", "EndTakenPermission"]),
+        (row([N, O, O, N, N, N]), &["TakePermission"]),
         (STAFF_READS, &["ListAccounts"]),
         // These requests carry their own proof: an invitation's secret, or a password and a code.
         (PUBLIC, &["GetInvitation", "AcceptInvitation", "SignInToAccount"]),
@@ -118,7 +147,8 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (BULK_EXPORT, &["Export", "SearchEvents"]),
         (BULK_EXPORT, &["GetAccessSummary", "ListAccesses", "GetFindings"]),
         (row([N, N, N, N, N, A]), &["ReviewFinding"]),
-        (READ_HISTORY, &["TailEvents", "WhoSaw"]),
+        (READ_HISTORY.needing(PLACES), &["TailEvents"]),
+        (READ_HISTORY.needing(ATTENDING), &["WhoSaw"]),
     ]),
     ("BackupService", &[
         (cluster_admin_rule([N, N, N, N, A, A]), &[
@@ -128,29 +158,39 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
         (READ_RECORDS, &["LookUpRequest"]),
-        (PATIENT_ACTIONS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
-        (PATIENT_ACTIONS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
-        (PATIENT_ACTIONS, &["BookSeries", "ConfirmAttendance", "ResolveRequest"]),
+        (PATIENT_ACTIONS.needing(PLACES), &[
+            "CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold",
+        ]),
+        (PATIENT_ACTIONS.needing(PLACES), &[
+            "CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope",
+        ]),
+        (PATIENT_ACTIONS.needing(BOOKING), &["BookSeries", "ConfirmAttendance"]),
+        (PATIENT_ACTIONS, &["ResolveRequest"]),
         (row([N, N, N, O, A, N]), &["JoinVideoVisit"]),
-        (PATIENT_ACTIONS, &["JoinWaitingList", "LeaveWaitingList"]),
-        (PATIENT_ACTIONS, &["CancelSeries", "TransferSeries"]),
-        (READ_RECORDS, &["GetWaitingList"]),
-        (FACILITY_REPORTS, &["RecordArrival", "RecordDischarge"]),
-        (FACILITY_REPORTS, &["RecordFulfilment", "RecordNoShow"]),
-        (FACILITY_REPORTS, &["DisputeBooking"]),
-        (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
-        (STAFF_ACTIONS, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
-        (READ_RECORDS, &["GetBooking", "GetCurrentBooking", "GetStrandedBookings"]),
-        (READ_HISTORY, &["ListBookingHistory"]),
-        (STAFF_READS, &["ListBookings", "GetPractitionerDay"]),
+        (PATIENT_ACTIONS.needing(BOOKING), &["JoinWaitingList", "LeaveWaitingList"]),
+        (PATIENT_ACTIONS.needing(BOOKING), &["CancelSeries", "TransferSeries"]),
+        (READ_RECORDS.needing(BOOKING), &["GetWaitingList"]),
+        (FACILITY_REPORTS.needing(PLACES), &["RecordArrival"]),
+        (FACILITY_REPORTS.needing(BEDS), &["RecordDischarge"]),
+        (FACILITY_REPORTS.needing(PLACES), &["RecordFulfilment", "RecordNoShow"]),
+        (FACILITY_REPORTS.needing(PLACES), &["DisputeBooking"]),
+        (row([N, N, O, N, N, N]).needing(PLACES), &["ReleaseEnvelope"]),
+        (STAFF_ACTIONS.needing(PLACES), &[
+            "CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings",
+        ]),
+        (READ_RECORDS.needing(PLACES), &["GetBooking", "GetCurrentBooking", "GetStrandedBookings"]),
+        (READ_HISTORY.needing(PLACES), &["ListBookingHistory"]),
+        (STAFF_READS.needing(PLACES), &["ListBookings", "GetPractitionerDay"]),
     ]),
     ("CapacityService", &[
         (PUBLIC, &["GetCapacity", "ListCapacities", "ListSlots"]),
         (AUTHENTICATED, &["WatchCapacity"]),
-        (FACILITY_REPORTS, &["StreamCapacity", "ReportCapacity"]),
-        (FACILITY_REPORTS, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
-        (FACILITY_REPORTS, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
-        (FACILITY_REPORTS, &["ImportAbsences"]),
+        (FACILITY_REPORTS.needing(BEDS), &["StreamCapacity", "ReportCapacity"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishAgenda", "WithdrawAgenda"]),
+        (FACILITY_REPORTS.needing(CLOSURES), &["BlockSlots"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishSchedule", "RecomputeSchedule"]),
+        (FACILITY_REPORTS.needing(CLOSURES), &["ExceptSchedule"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["ImportAbsences"]),
         (PUBLIC, &["GetSchedules"]),
     ]),
     ("CatalogueService", &[
@@ -158,8 +198,8 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
         (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
         (OPERATORS, &["PutInstitution"]),
-        (FACILITY_REPORTS, &["PublishEnvelopeKey", "AddFacilityService"]),
-        (FACILITY_REPORTS, &["SuspendIntake", "ResumeIntake"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishEnvelopeKey", "AddFacilityService"]),
+        (FACILITY_REPORTS.needing(INTAKE), &["SuspendIntake", "ResumeIntake"]),
     ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
@@ -174,15 +214,17 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (cluster_admin_rule([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
         (BULK_EXPORT, &["CopySnapshot"]),
-        (row([N, N, O, N, A, A]), &["Watch"]),
+        (row([N, N, O, N, A, A]).needing(PLACES), &["Watch"]),
     ]),
     ("ConsentService", &[
-        (VERIFIED_ACTIONS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest"]),
-        (VERIFIED_ACTIONS, &["DecideBooking"]),
-        (READ_RECORDS, &["GetPermissions"]),
-        (READ_IDENTITY, &["GetConsent"]),
-        (STAFF_ACTIONS, &["CountersignConsent"]),
-        (VERIFIED_ACTIONS, &["DisputeConsent"]),
+        (VERIFIED_ACTIONS.needing(ATTENDING), &[
+            "GrantConsent", "RevokeConsent", "AnswerConsentRequest",
+        ]),
+        (VERIFIED_ACTIONS.needing(PLACES), &["DecideBooking"]),
+        (READ_RECORDS.needing(ATTENDING), &["GetPermissions"]),
+        (READ_IDENTITY.needing(ATTENDING), &["GetConsent"]),
+        (STAFF_ACTIONS.needing(ATTENDING), &["CountersignConsent"]),
+        (VERIFIED_ACTIONS.needing(ATTENDING), &["DisputeConsent"]),
         (BULK_EXPORT, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
@@ -190,64 +232,80 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (cluster_admin_rule([N, N, N, N, A, N]), &["GetLogLevel", "SetLogLevel", "GetDiagnostics"]),
     ]),
     ("DetailsService", &[
-        (VERIFIED_ACTIONS, &["PutPersonDetails"]),
-        (STAFF_ACTIONS, &["PutCaseSummary"]),
-        (CLINICAL_STAFF, &["AddReferralNote", "GetReferralNotes"]),
+        (VERIFIED_ACTIONS.needing(PLACES), &["PutPersonDetails"]),
+        (STAFF_ACTIONS.needing(PLACES), &["PutCaseSummary"]),
+        (CLINICAL_STAFF.needing(REFERRAL_RECORDS), &["AddReferralNote", "GetReferralNotes"]),
         // Operators and auditors do not treat patients, so they see no details.
-        (CLINICAL, &["GetPersonDetails"]),
-        (CLINICAL_STAFF, &["GetPatients", "SearchPatients"]),
+        (CLINICAL.needing(ATTENDING), &["GetPersonDetails"]),
+        (CLINICAL_STAFF.needing(ATTENDING), &["GetPatients"]),
+        (CLINICAL_STAFF.needing(PLACES), &["SearchPatients"]),
     ]),
     ("DocumentService", &[
-        (AccessRule { allows_helpers: false, ..CLINICAL }, &["GetDocuments", "RemoveDocument"]),
-        (CLINICAL_STAFF, &["PublishDocument", "RequestDocument", "CloseDocumentRequest"]),
-        (CLINICAL_STAFF, &["GetDocumentRequest", "ListDocumentRequests"]),
-        (CLINICAL_STAFF, &["SendDocument", "DeclineDocument", "FetchDocument"]),
-        (CLINICAL_STAFF, &["StartUpload", "UploadPart", "FinishUpload", "CancelUpload"]),
-        (CLINICAL_STAFF, &["ReleaseAttachment", "RemoveAttachment"]),
-        (AccessRule { allows_helpers: false, ..CLINICAL }, &["GetAttachment", "GetAttachments"]),
-        (AccessRule { allows_helpers: false, ..CLINICAL }, &["DownloadAttachment"]),
+        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+            "GetDocuments", "RemoveDocument",
+        ]),
+        (CLINICAL_STAFF.needing(DOCUMENTS), &[
+            "PublishDocument", "RequestDocument", "CloseDocumentRequest",
+        ]),
+        (CLINICAL_STAFF.needing(DOCUMENTS), &["GetDocumentRequest", "ListDocumentRequests"]),
+        (CLINICAL_STAFF.needing(DOCUMENTS), &["SendDocument", "DeclineDocument", "FetchDocument"]),
+        (CLINICAL_STAFF.needing(DOCUMENTS), &[
+            "StartUpload", "UploadPart", "FinishUpload", "CancelUpload",
+        ]),
+        (CLINICAL_STAFF.needing(DOCUMENTS), &["ReleaseAttachment", "RemoveAttachment"]),
+        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+            "GetAttachment", "GetAttachments",
+        ]),
+        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+            "DownloadAttachment",
+        ]),
     ]),
     ("HealthService", &[(cluster_admin_rule([N, N, N, N, A, A]), &["GetHealth", "GetMetrics"])]),
     ("MedicineService", &[
         (PUBLIC, &["ListMedicines", "GetShortages"]),
         (OPERATORS, &["ImportMedicines"]),
-        (FACILITY_REPORTS, &["ReportStock", "StreamStock"]),
+        (FACILITY_REPORTS.needing(STOCK), &["ReportStock", "StreamStock"]),
         // Beside the journal, changes of stock would reveal which medicine a patient got.
-        (CLINICAL_STAFF, &["ListStock"]),
-        (CLINICAL, &["GetLine", "ListLines", "SearchPharmacies", "ReserveLine", "ReleaseLine"]),
-        (CLINICAL_STAFF, &["EnterLine", "CancelLine"]),
-        (row([N, N, O, N, N, N]), &["DispenseLine", "UndoDispense"]),
+        (CLINICAL_STAFF.needing(STOCK), &["ListStock"]),
+        (CLINICAL.needing(LINES), &[
+            "GetLine", "ListLines", "SearchPharmacies", "ReserveLine", "ReleaseLine",
+        ]),
+        (CLINICAL_STAFF.needing(LINES), &["EnterLine", "CancelLine"]),
+        (row([N, N, O, N, N, N]).needing(DISPENSING), &["DispenseLine", "UndoDispense"]),
     ]),
     ("MessageService", &[
-        (STAFF_READS, &["ListDeliveries"]),
+        (STAFF_READS.needing(PLACES), &["ListDeliveries"]),
         (OPERATORS, &["SendTestMessage"]),
-        (STAFF_ACTIONS, &["RecordCall"]),
+        (STAFF_ACTIONS.needing(PLACES), &["RecordCall"]),
         // No authentication is needed, because the request carries the link's signature.
         (PUBLIC, &["GetLinkedBooking", "AnswerLink"]),
         (PUBLIC, &["GetLinkedTimes", "MoveLinkedBooking"]),
-        (VERIFIED_ACTIONS, &["SendCode", "ConfirmPhone"]),
+        (VERIFIED_ACTIONS.needing(ATTENDING), &["SendCode"]),
+        (VERIFIED_ACTIONS.needing(PLACES), &["ConfirmPhone"]),
     ]),
     ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
     ("PeopleService", &[
         (AUTHENTICATED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
-        (STAFF_ACTIONS, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
-        (STAFF_ACTIONS, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
-        (VERIFIED_ACTIONS, &["RemoveRepresentative"]),
+        (STAFF_ACTIONS.needing(ATTENDING), &["RegisterPerson"]),
+        (STAFF_ACTIONS.needing(PLACES), &["LinkPerson", "UnlinkPerson", "MergePersons"]),
+        (STAFF_ACTIONS.needing(PLACES), &["ChangeCredential", "AddRepresentative"]),
+        (STAFF_ACTIONS.needing(DEATHS), &["RecordDeath"]),
+        (VERIFIED_ACTIONS.needing(PLACES), &["RemoveRepresentative"]),
         // Operators get the scope `Own` here instead of `All`: they may upload affiliation records
         // only for their own institution.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
-        (READ_IDENTITY, &["GetPerson"]),
-        (STAFF_READS, &["Verify", "VerifyMany"]),
+        (READ_IDENTITY.needing(ATTENDING), &["GetPerson"]),
+        (STAFF_READS.needing(ATTENDING), &["Verify", "VerifyMany"]),
     ]),
     ("PolicyService", &[
         (PUBLIC, &["GetPolicy"]),
         (OPERATORS, &["PutPolicy"]),
         // The policy decides which roles may sign judicial orders. An auditor may countersign an
         // order, but never enter one.
-        (row([N, A, A, N, A, N]), &["EnterOrder"]),
-        (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
+        (row([N, A, A, N, A, N]).needing(ADMINISTRATION), &["EnterOrder"]),
+        (row([N, A, A, N, A, A]).needing(ADMINISTRATION), &["CountersignOrder", "EndOrder"]),
         (PATIENT_ACTIONS, &["Justify"]),
         (BULK_EXPORT, &["ListOrders"]),
         // Any authenticated caller may list justifications, but callers other than operators and
@@ -255,23 +313,31 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (AUTHENTICATED, &["ListJustifications"]),
     ]),
     ("IncidentService", &[
-        (STAFF_ACTIONS, &["CreateIncident", "AddIncidentPatients", "CancelIncident"]),
-        (STAFF_ACTIONS, &["IdentifyPatient", "UndoIdentification"]),
-        (STAFF_READS, &["GetIncident", "ListIncidents"]),
+        (STAFF_ACTIONS.needing(INCIDENTS), &[
+            "CreateIncident", "AddIncidentPatients", "CancelIncident",
+        ]),
+        (STAFF_ACTIONS.needing(REFERRING), &["IdentifyPatient", "UndoIdentification"]),
+        (STAFF_READS.needing(INCIDENTS), &["GetIncident", "ListIncidents"]),
     ]),
     ("ReferralService", &[
         (PUBLIC, &["SuggestTriage"]),
-        (PATIENT_ACTIONS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
-        (STAFF_ACTIONS, &["TriageReferral", "RedirectReferral", "ReturnReferral"]),
-        (STAFF_ACTIONS, &["AcknowledgeReferral", "SetReferralPathway", "UndoReferralDeath"]),
-        (FACILITY_REPORTS, &["AnswerOffer", "SetIntake"]),
-        (READ_RECORDS, &["GetReferral", "ListReferrals"]),
-        (READ_HISTORY, &["ListReferralHistory"]),
-        (STAFF_READS, &["ListOffers", "ListReturns"]),
-        (STAFF_READS, &["GetEmergencyQueue"]),
-        (FACILITY_REPORTS, &["SetEmergencyRate"]),
+        (PATIENT_ACTIONS.needing(REFERRING), &["CreateReferral", "CloseReferral"]),
+        (PATIENT_ACTIONS.needing(BED_DECISIONS), &["AdvanceReferral"]),
+        (STAFF_ACTIONS.needing(REFERRING), &[
+            "TriageReferral", "RedirectReferral", "ReturnReferral",
+        ]),
+        (STAFF_ACTIONS.needing(BED_DECISIONS), &["AcknowledgeReferral"]),
+        (STAFF_ACTIONS.needing(REFERRING), &["SetReferralPathway"]),
+        (STAFF_ACTIONS.needing(DEATHS), &["UndoReferralDeath"]),
+        (FACILITY_REPORTS.needing(PLACES), &["AnswerOffer"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["SetIntake"]),
+        (READ_RECORDS.needing(PLACES), &["GetReferral", "ListReferrals"]),
+        (READ_HISTORY.needing(PLACES), &["ListReferralHistory"]),
+        (STAFF_READS.needing(PLACES), &["ListOffers", "ListReturns"]),
+        (STAFF_READS.needing(PLACES), &["GetEmergencyQueue"]),
+        (FACILITY_REPORTS.needing(INTAKE), &["SetEmergencyRate"]),
     ]),
-    ("ReportService", &[(STAFF_READS, &["GetReport"])]),
+    ("ReportService", &[(STAFF_READS.needing(ADMINISTRATION), &["GetReport"])]),
     ("SettingsService", &[
         (cluster_admin_rule([N, N, N, N, A, A]), &["GetSettings", "GetIdentityKeys"]),
         (
@@ -284,12 +350,16 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (AUTHENTICATED, &["GetDisplayNames"]),
     ]),
     ("StudyService", &[
-        (PATIENT_ACTIONS, &["SearchStudySlots", "BookStudy", "CancelStudy"]),
-        (READ_RECORDS, &["GetStudy", "ListStudies"]),
+        (PATIENT_ACTIONS.needing(BOOKING), &["SearchStudySlots", "BookStudy", "CancelStudy"]),
+        (READ_RECORDS.needing(STUDIES), &["GetStudy", "ListStudies"]),
     ]),
 ];
 
 impl AccessRule {
+    const fn needing(self, needs: Needs) -> Self {
+        Self { needs, ..self }
+    }
+
     /// Returns the rule for a gRPC path such as `/cupo.v1.PeopleService/Verify`.
     pub fn for_path(path: &str) -> Option<Self> {
         let (service, method) = path.strip_prefix("/cupo.v1.")?.split_once('/')?;
@@ -371,6 +441,25 @@ mod tests {
         assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), served_methods);
         assert_eq!(listed.len(), served_methods.len(), "no method has two rows");
         assert_eq!(AccessRule::for_path("/cupo.v1.PeopleService/Everything"), None);
+    }
+
+    #[test]
+    fn methods_on_own_resources_need_a_permission() {
+        // These concern only the caller, or a manager or the policy names who may call them.
+        let exempt = [
+            "EndLogins",
+            "LookUpRequest",
+            "ResolveRequest",
+            "FeedAffiliations",
+            "Justify",
+            "PutDisplayName",
+        ];
+        let services = ACCESS_TABLE.iter().filter(|(service, _)| *service != "AccountService");
+        let rows = services.flat_map(|(_, rows)| *rows);
+        let open = rows.filter(|(rule, _)| {
+            rule.scope[Role::Facility as usize] == O && rule.needs == Needs::Nothing
+        });
+        assert_eq!(open.flat_map(|(_, methods)| *methods).copied().collect::<Vec<_>>(), exempt);
     }
 
     #[test]

@@ -135,7 +135,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         // The ledger itself checks who may sign a judicial order, and who manages an account.
         Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_)
         | Operation::InviteAccount(_) | Operation::ReinviteAccount(_)
-        | Operation::SetAccountJob(_)
+        | Operation::SetAccountJob(_) | Operation::SetAccountPermissions(_)
+        | Operation::TakePermission(_) | Operation::EndTakenPermission(_)
         | Operation::RevokeAccount(_) => Vec::new(),
         unowned_operation!() => vec![Resource::AllPeople],
     ))

@@ -114,6 +114,9 @@ fn caller(
     });
     let accounts_enabled = staff_accounts(gateway).is_ok();
     let manager = gateway.replica.with_latest_view(|it| AccountManager::from_caller(context, it));
+    let permissions_to_review = manager.and_then(|it| it.facility).is_some_and(|facility| {
+        gateway.replica.with_latest_view(|view| view.has_unreviewed_permissions(facility))
+    });
     let job = context.author.and_then(|login| {
         gateway.replica.with_latest_view(|view| view.account_by_login(login).map(job_number))
     });
@@ -125,6 +128,7 @@ fn caller(
         accounts_enabled,
         code_sign_in_enabled: sign_in_codes::is_offered(gateway),
         manages_accounts: accounts_enabled && manager.is_some(),
+        permissions_to_review,
         job: job.unwrap_or_default(),
         author: context.author.map(request::author_message),
         facility: context.facility.map_or_else(String::new, |clues| format!("facilities/{clues}")),

@@ -79,8 +79,8 @@ async fn put_policy(
     let operation = |view: &View, input: &v1::PutPolicyRequest| {
         let mut policy = policy::read(input.policy.as_ref())?;
         // The policy file shipped with cupo states the default evidence rules, retention of
-        // details and purposes. Drop them if the feature level does not support them, so
-        // that the file loads at every level.
+        // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
+        // them, so that the file loads at every level.
         if !view.level().supports(Feature::ConsentEvidence) {
             policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
         }
@@ -89,6 +89,9 @@ async fn put_policy(
         }
         if !view.level().supports(Feature::Care) {
             policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
+        }
+        if !view.level().supports(Feature::JobPermissions) {
+            policy.enforce_jobs.0 = None;
         }
         let replaces = input.policy_version.map(PolicyVersion);
         Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))

@@ -94,6 +94,7 @@ async fn set_retention_policy(replica: &Replica) {
         capabilities: AddedField(None),
         pathways: AddedField(None),
         ended_consent_days: AddedField(None),
+        enforce_jobs: AddedField(None),
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),

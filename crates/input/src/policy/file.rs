@@ -66,6 +66,8 @@ struct PolicyFile {
     details_days: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     ended_consent_days: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    enforce_jobs: Option<bool>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     capabilities: Vec<String>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -190,6 +192,7 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
         credential_days: file.credential_days,
         journal_days: file.journal_days,
         details_days: file.details_days.unwrap_or(0),
+        enforce_jobs: file.enforce_jobs,
         ended_consent_days: file.ended_consent_days.unwrap_or(0),
         capabilities: file.capabilities.clone(),
         pathways: file.pathways.iter().map(parse_pathway_rule).collect::<Result<_, _>>()?,
@@ -336,6 +339,7 @@ pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
         capabilities: policy.capabilities.clone(),
         pathways: policy.pathways.iter().map(pathway_rule_to_file).collect(),
         details_days: Some(policy.details_days).filter(|days| *days > 0),
+        enforce_jobs: policy.enforce_jobs,
         ended_consent_days: Some(policy.ended_consent_days).filter(|days| *days > 0),
         overdue_within: policy
             .overdue_within

@@ -5,7 +5,7 @@ use super::error::{ValueError, invalid};
 use crate::normalize::normalize;
 use i18n::{Texts, t};
 use records::Cell;
-use records::tables::labels;
+use records::tables::{accounts, labels};
 use wire::v1;
 
 /// Defines a parser for each enum. The unspecified value is never accepted. If cupo displays labels
@@ -145,6 +145,12 @@ pub fn parse_consent_term(text: &str) -> Result<v1::ConsentTerm, ValueError> {
 }
 
 enum_parsers! {
+    /// Parses a staff account's permission.
+    parse_permission(v1::Permission, "PERMISSION", accounts::permission;
+        t!("account-permission-format"));
+    /// Parses a reason for taking a permission.
+    parse_permission_reason(v1::PermissionReason, "PERMISSION_REASON", accounts::permission_reason;
+        t!("account-permission-reason-format"));
     /// Parses the reason for a suspension.
     suspension_reason(v1::SuspensionReason, "SUSPENSION_REASON", records::tables::diversion::reason;
         t!("diversion-reason-invalid"));

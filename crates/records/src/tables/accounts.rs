@@ -1,6 +1,6 @@
 //! The tables of staff accounts, for the CLI and the web UI.
 
-use super::cells::optional_label;
+use super::cells::{list, optional_label};
 use super::consents::author;
 use super::labels::enum_labels;
 use super::times::{NO_FACILITY, moment};
@@ -33,6 +33,27 @@ enum_labels! {
         Administrator: "administrator", t!("account-job-administrator");
         Director: "director", t!("account-job-director");
     }
+
+    /// Returns the label of a permission.
+    permission(v1::Permission) {
+        Unspecified: "unspecified", t!("account-state-unspecified");
+        Booking: "booking", t!("account-permission-booking");
+        Beds: "beds", t!("account-permission-beds");
+        Clinical: "clinical", t!("account-permission-clinical");
+        Referring: "referring", t!("account-permission-referring");
+        Dispensing: "dispensing", t!("account-permission-dispensing");
+        Deaths: "deaths", t!("account-permission-deaths");
+        Evacuation: "evacuation", t!("account-permission-evacuation");
+        Administration: "administration", t!("account-permission-administration");
+    }
+
+    /// Returns the label of a reason for taking a permission.
+    permission_reason(v1::PermissionReason) {
+        Unspecified: "unspecified", t!("account-state-unspecified");
+        Emergency: "emergency", t!("account-permission-reason-emergency");
+        Covering: "covering", t!("account-permission-reason-covering");
+        NewDuty: "new_duty", t!("account-permission-reason-new-duty");
+    }
 }
 
 /// Iterates over all jobs, starting with the unspecified one.
@@ -64,6 +85,10 @@ sheet! {
         "last_sign_in_time" t!("account-column-last-sign-in") =>
             moment(account.last_sign_in_time.as_ref(), NO_FACILITY);
         "job" t!("account-column-job") => optional_label(account.job, job);
+        "permissions" t!("account-column-permissions") =>
+            list(account.permissions.iter().copied().map(permission).collect());
+        "taken_permissions" t!("account-column-taken-permissions") =>
+            list(account.taken_permissions.iter().map(|it| permission(it.permission)).collect());
     }
 }
 

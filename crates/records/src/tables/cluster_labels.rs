@@ -26,6 +26,9 @@ enum_labels! {
         AccountLocked: "account_locked", t!("account-event-locked");
         AccountRevoked: "account_revoked", t!("account-event-revoked");
         AccountJobSet: "account_job_set", t!("account-event-job-set");
+        AccountPermissionsSet: "account_permissions_set", t!("account-event-permissions-set");
+        AccountPermissionTaken: "account_permission_taken", t!("account-event-permission-taken");
+        AccountPermissionEnded: "account_permission_ended", t!("account-event-permission-ended");
         ListRead: "list_read", t!("word-cluster-change-list-read");
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");

@@ -8,8 +8,8 @@ use i18n::t;
 use ledger::View;
 use ledger::limits::USERNAME_BYTES_MAX;
 use ledger::model::{
-    Account, AccountId, AccountProfile, AccountStatus, DisplayName, Job, Moment, Role, StaffMember,
-    Text, Username,
+    Account, AccountId, AccountProfile, AccountStatus, DisplayName, Job, Moment, Permission,
+    PermissionReason, Role, StaffMember, TakenPermission, Text, Username,
 };
 use v1::account::State;
 
@@ -69,6 +69,27 @@ pub fn job_number(account: &Account) -> i32 {
     account.profile.job.0.map_or(0, |job| job as i32)
 }
 
+/// Returns a permission's name in error metadata and events, such as `DEATHS`.
+#[must_use]
+pub fn permission_name(permission: Permission) -> &'static str {
+    let value = v1::Permission::try_from(permission as i32).expect("the numbers are the same");
+    value.as_str_name().trim_start_matches("PERMISSION_")
+}
+
+/// Returns a reason's name in events, such as `EMERGENCY`.
+pub(super) fn reason_name(reason: PermissionReason) -> &'static str {
+    let value = v1::PermissionReason::try_from(reason as i32).expect("the numbers are the same");
+    value.as_str_name().trim_start_matches("PERMISSION_REASON_")
+}
+
+fn taken_permission_message(taken: &TakenPermission) -> v1::TakenPermission {
+    v1::TakenPermission {
+        permission: taken.permission as i32,
+        reason: taken.reason as i32,
+        expire_time: time::timestamp(taken.until),
+    }
+}
+
 /// Converts an account to a message, without its invitation link.
 #[must_use]
 pub fn account_message(view: &View, id: AccountId, account: &Account, now: Moment) -> v1::Account {
@@ -89,6 +110,8 @@ pub fn account_message(view: &View, id: AccountId, account: &Account, now: Momen
         facility: names::facility_name(view, view.surviving_facility(profile.facility)),
         manager: profile.manager,
         job: job_number(account),
+        permissions: account.granted_permissions().iter().map(|it| it as i32).collect(),
+        taken_permissions: account.unreviewed_permissions().map(taken_permission_message).collect(),
         state: state.into(),
         inviter: account.inviter().map(request::author_message),
         invitation_expire_time: if status == AccountStatus::Invited {

@@ -74,6 +74,7 @@ fn parse_policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         feeders: parse_feeders(&input.affiliation_feeders)?,
         capabilities: diversion::parse_added(&input.capabilities)?,
         pathways: pathway::parse_table(input)?,
+        enforce_jobs: AddedField(input.enforce_jobs),
         ended_consent_days: AddedField(
             Some(narrow::<u16>("ended_consent_days", input.ended_consent_days)?)
                 .filter(|days| *days > 0),
@@ -231,6 +232,7 @@ pub fn message(policy: &Policy) -> v1::Policy {
             .map(ToString::to_string)
             .collect(),
         pathways: pathway::rule_messages(policy),
+        enforce_jobs: policy.enforce_jobs.0,
         ended_consent_days: policy.ended_consent_days.0.map_or(0, u32::from),
         routing: Some(routing_message(&policy.routing)),
         referral: Some(referral_times::message(&policy.referral)),

@@ -1,5 +1,6 @@
 //! Conversions for staff display names and for findings of unusual access to personal data.
 
+use super::account::{permission_name, reason_name};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;
@@ -155,6 +156,21 @@ pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::Clus
             let manager = if profile.manager { ", manager" } else { "" };
             let text = format!("{}, {}{manager}", profile.username, names::last_segment(&facility));
             (kind, login_name(profile.login(*account)), text)
+        }
+        StaffEvent::PermissionsSet { login, permissions } => {
+            let text = match permissions {
+                Some(set) => Vec::from_iter(set.iter().map(permission_name)).join(", "),
+                None => "DEFAULTS".to_owned(),
+            };
+            (Kind::AccountPermissionsSet, login_name(*login), text)
+        }
+        StaffEvent::PermissionTaken { login, permission, reason } => {
+            let text = format!("{}, {}", permission_name(*permission), reason_name(*reason));
+            (Kind::AccountPermissionTaken, login_name(*login), text)
+        }
+        StaffEvent::PermissionEnded { login, permission } => {
+            let text = permission_name(*permission).to_owned();
+            (Kind::AccountPermissionEnded, login_name(*login), text)
         }
         StaffEvent::ServiceAdded { .. } => return None,
     };

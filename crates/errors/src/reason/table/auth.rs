@@ -48,6 +48,12 @@ rows! {
     178 NOT_ACCOUNT_MANAGER: PermissionDenied, Denied,
         t!("account-reason-not-manager"),
         t!("account-reason-not-manager-hint");
+    481 ACCOUNT_LACKS_PERMISSION: PermissionDenied, Denied,
+        t!("account-reason-lacks-permission"),
+        t!("account-reason-lacks-permission-hint"), "cupo account take-permission";
+    59 TAKEN_PERMISSION_ENDED: PermissionDenied, Denied,
+        t!("account-reason-permission-ended"),
+        t!("account-reason-permission-ended-hint");
     179 INVITATION_INVALID: NotFound, NotFound,
         t!("account-reason-invitation-invalid"),
         t!("account-reason-invitation-invalid-hint");
@@ -91,6 +97,14 @@ rows! {
 }
 
 phrases! {
+    "permission" "BOOKING": t!("account-permission-booking");
+    "permission" "BEDS": t!("account-permission-beds");
+    "permission" "CLINICAL": t!("account-permission-clinical");
+    "permission" "REFERRING": t!("account-permission-referring");
+    "permission" "DISPENSING": t!("account-permission-dispensing");
+    "permission" "DEATHS": t!("account-permission-deaths");
+    "permission" "EVACUATION": t!("account-permission-evacuation");
+    "permission" "ADMINISTRATION": t!("account-permission-administration");
     "why" "malformed": t!("fact-why-malformed");
     "why" "unknownIssuer": t!("fact-why-unknown-issuer");
     "why" "unknownKey": t!("fact-why-unknown-key");

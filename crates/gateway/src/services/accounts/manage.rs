@@ -1,4 +1,4 @@
-//! Invites, re-invites and revokes accounts, and sets their jobs.
+//! Invites, re-invites and revokes accounts, and sets their jobs and permissions.
 
 use super::staff_accounts;
 use crate::admission::{Authentication, CallContext, CallerIdentity};
@@ -8,10 +8,13 @@ use crate::state::GatewayState;
 use auth::accounts::StaffAccounts;
 use i18n::t;
 use ledger::model::{
-    AccountProfile, AccountStatus, AddedField, Author, FacilityId, Feature, Revision, Role,
-    Username,
+    AccountProfile, AccountStatus, AddedField, Author, FacilityId, Feature, Permission,
+    PermissionReason, Permissions, Revision, Role, Username,
 };
-use ledger::operations::{InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob};
+use ledger::operations::{
+    EndTakenPermission, InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob,
+    SetAccountPermissions, TakePermission,
+};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::collections::BTreeSet;
@@ -21,8 +24,8 @@ use wire::convert::account::{
 };
 use wire::convert::request;
 use wire::v1::ErrorReason;
-use wire::validate::check_count;
-use wire::{FieldError, Problem, names, v1};
+use wire::validate::{check_count, parse_enum};
+use wire::{FieldError, MutatingRequest, Problem, names, v1};
 
 /// A caller who manages accounts.
 #[derive(Clone, Copy)]
@@ -180,11 +183,8 @@ pub(super) async fn revoke(
 ) -> Result<v1::AccountResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let username = parse_username("username", &input.username)?;
-    require_manager(gateway, call).await?;
     let revoke = RevokeAccount { username: username.clone() };
-    let operation = |_: &View, _: &_| Ok(Operation::RevokeAccount(revoke.clone()));
-    let revision = gateway.change(call, input, operation).await?.revision;
-    respond(gateway, call, revision, &username, None).await
+    change_account(gateway, call, input, &username, Operation::RevokeAccount(revoke)).await
 }
 
 pub(super) async fn set_job(
@@ -195,10 +195,72 @@ pub(super) async fn set_job(
     let call = &call.with_author(input.author.as_ref())?;
     let username = parse_username("username", &input.username)?;
     let change = SetAccountJob { username: username.clone(), job: parse_job("job", input.job)? };
-    require_manager(gateway, call).await?;
-    let operation = |_: &View, _: &_| Ok(Operation::SetAccountJob(change.clone()));
+    change_account(gateway, call, input, &username, Operation::SetAccountJob(change)).await
+}
+
+pub(super) async fn set_permissions(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SetAccountPermissionsRequest,
+) -> Result<v1::AccountResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let username = parse_username("username", &input.username)?;
+    let parse = |number: &i32| parse_enum("permissions", *number, Permission::from_number);
+    let listed = input.permissions.iter().map(parse).collect::<Result<Permissions, _>>()?;
+    if input.defaults && !input.permissions.is_empty() {
+        let texts = t!("account-permissions-with-defaults");
+        return Err(FieldError::inconsistent("permissions", texts).into());
+    }
+
+    let permissions = if input.defaults { None } else { Some(listed) };
+    let change = SetAccountPermissions { username: username.clone(), permissions };
+    change_account(gateway, call, input, &username, Operation::SetAccountPermissions(change)).await
+}
+
+pub(super) async fn take_permission(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::TakePermissionRequest,
+) -> Result<v1::AccountResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let take = TakePermission {
+        permission: parse_enum("permission", input.permission, Permission::from_number)?,
+        reason: parse_enum("reason", input.reason, PermissionReason::from_number)?,
+    };
+
+    let operation = |_: &View, _: &_| Ok(Operation::TakePermission(take.clone()));
     let revision = gateway.change(call, input, operation).await?.revision;
-    respond(gateway, call, revision, &username, None).await
+
+    let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
+    let account = call.caller.author.and_then(|login| view.account_by_login(login));
+    let account = account.ok_or(Rejection::UnknownAccount)?;
+    respond(gateway, call, revision, &account.profile.username, None).await
+}
+
+pub(super) async fn end_permission(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::EndTakenPermissionRequest,
+) -> Result<v1::AccountResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let username = parse_username("username", &input.username)?;
+    let permission = parse_enum("permission", input.permission, Permission::from_number)?;
+    let end = EndTakenPermission { username: username.clone(), permission };
+    change_account(gateway, call, input, &username, Operation::EndTakenPermission(end)).await
+}
+
+/// Applies a manager's change to an account, and responds with the account.
+async fn change_account<T: MutatingRequest + Sync>(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &T,
+    username: &Username,
+    operation: Operation,
+) -> Result<v1::AccountResponse, ApiError> {
+    require_manager(gateway, call).await?;
+
+    let revision = gateway.change(call, input, |_, _| Ok(operation.clone())).await?.revision;
+    respond(gateway, call, revision, username, None).await
 }
 
 /// The keys that invitation links are derived from, and the manager who asks for a link; `None` if

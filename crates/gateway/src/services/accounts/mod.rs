@@ -22,6 +22,11 @@ impl AccountService for AccountHandler {
         reinvite_account(&ReinviteAccountRequest) -> AccountResponse = manage::reinvite;
         revoke_account(&RevokeAccountRequest) -> AccountResponse = manage::revoke;
         set_account_job(&SetAccountJobRequest) -> AccountResponse = manage::set_job;
+        set_account_permissions(&SetAccountPermissionsRequest) -> AccountResponse
+            = manage::set_permissions;
+        take_permission(&TakePermissionRequest) -> AccountResponse = manage::take_permission;
+        end_taken_permission(&EndTakenPermissionRequest) -> AccountResponse
+            = manage::end_permission;
         list_accounts(&ListAccountsRequest) -> ListAccountsResponse = list::list;
         get_invitation(&GetInvitationRequest) -> GetInvitationResponse = sign_in::get_invitation;
         accept_invitation(&AcceptInvitationRequest) -> AccountSession = sign_in::accept_invitation;

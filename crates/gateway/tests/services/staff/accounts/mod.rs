@@ -1,5 +1,7 @@
 //! Staff accounts on a cluster of three nodes: invitations, sign-in, locks and revocation.
 
+mod permissions;
+
 use crate::callers::HOSPITAL;
 use crate::tokens::token_claims;
 use crate::world::{World, reason, request_id};
