@@ -38,6 +38,7 @@ mod message_link;
 mod operator;
 mod referrals;
 mod report;
+mod reschedule;
 mod routes;
 mod settings;
 mod start_page;

@@ -2,7 +2,7 @@
 
 use crate::components::patients::PatientsByCase;
 use crate::components::{card, forms, layout, places, tabs};
-use crate::request::calls::{linearizable, person_reference};
+use crate::request::calls::linearizable;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -13,7 +13,6 @@ use maud::{Markup, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 use wire::names::last_segment;
-use wire::v1::person_reference::Person;
 use wire::v1::{self, ErrorReason};
 
 const SECTIONS: [(&str, Message); 3] = [
@@ -123,19 +122,7 @@ pub(super) async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
     }
     let page = SECTIONS.iter().find(|(page, _)| *page == context.fields.text("to"));
     let (page, _) = page.ok_or(PageError::NotFound)?;
-    let (number, mark) = match card::identify(context, context.fields.text("card").trim())?.0 {
-        Person::Curp(curp) => {
-            let mark = format!("CURP {}…", &curp[..4]);
-            let person = person_reference(Person::Curp(curp));
-            (
-                rpc_write!(context, People.register_person(RegisterPersonRequest { person }))?
-                    .number,
-                mark,
-            )
-        }
-        Person::Number(number) => (number, t!(context, "web-desk-credential").to_owned()),
-        Person::Temporary(_) => return Err(PageError::NotFound),
-    };
+    let (number, mark) = card::register(context).await?;
     let case = Case::find_by_person(context, &number);
     let case = case.unwrap_or_else(|| Case::new(context, &number).with("mark", &mark));
     case.save(context);

@@ -1,6 +1,7 @@
 //! Identifies a person from a scanned credential or a typed identifier.
 
 use crate::components::forms;
+use crate::request::calls::person_reference;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
@@ -37,6 +38,22 @@ pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Markup {
 /// Returns today's date, in the form used to check a credential's validity.
 pub fn today(context: &RequestContext<'_>) -> Day {
     ledger::model::Day::from_moment(context.now).into()
+}
+
+/// Returns the ID of the person in the `card` field, and a short label for them. Registers a CURP
+/// that is new.
+pub async fn register(context: &RequestContext<'_>) -> Result<(Bytes, String), PageError> {
+    match identify(context, context.fields.text("card").trim())?.0 {
+        Person::Curp(curp) => {
+            let mark = format!("CURP {}…", &curp[..4]);
+            let person = person_reference(Person::Curp(curp));
+            let registered =
+                rpc_write!(context, People.register_person(RegisterPersonRequest { person }))?;
+            Ok((registered.number, mark))
+        }
+        Person::Number(number) => Ok((number, t!(context, "web-desk-credential").to_owned())),
+        Person::Temporary(_) => Err(PageError::NotFound),
+    }
 }
 
 /// Parses a scanned credential, a CURP or a person's ID. Also returns the credential's generation

@@ -54,7 +54,7 @@ impl Tab {
             ),
             Self::Day => (
                 t!("web-ward-today-appointments"),
-                &["day", "check-in", "details", "booking", "exchange"],
+                &["day", "check-in", "details", "booking", "exchange", "book", "hours", "keep"],
             ),
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),

@@ -46,7 +46,7 @@ routes! {
     GET "agreed" => agreed::page;
     POST "agreed" => take::hold;
     GET "downtime" => crate::downtime::page;
-    POST "move" => reservation::move_to;
+    POST "move" => crate::reschedule::move_to;
     GET "several" => multi_booking::page;
     POST "series" => multi_booking::submit_series;
     POST "series-consent" => multi_booking::submit_consent;

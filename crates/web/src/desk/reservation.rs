@@ -3,7 +3,7 @@
 use super::{codes, patient, referral, summary, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::layout::Layout;
-use crate::components::{consent, datetime, forms, hours, layout, teleconsultation};
+use crate::components::{consent, datetime, forms, layout, teleconsultation};
 use crate::request::calls::facility_prefix;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -142,31 +142,6 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
             p.hint.screen { (t!(context, "web-desk-cancelling-searches-again")) }
         }
     }
-}
-
-/// Moves the appointment in the `move` field to the chosen slot. If that makes a study's result
-/// late, asks for confirmation first.
-pub async fn move_to(context: &RequestContext<'_>) -> PageResult {
-    let slot = hours::require_slot(context).await?;
-    if !context.fields.has("late")
-        && let Some(old) = Box::pin(BookingView::from_move_field(context)).await?
-        && let Some(warning) =
-            crate::care::move_warning(context, &old.commitment, [slot.start_time, slot.end_time])
-    {
-        let confirmed = context.fields.clone().with("late", 1);
-        let when = context.date_time(slot.start_time, &slot.time_zone);
-        let body = html! {
-            (warning)
-            div.actions {
-                (forms::button("move", confirmed, &t!(context, "web-care-move-anyway", when)))
-                a.button.main href=(booking::url(old.commitment.id)) {
-                    (t!(context, "web-ward-change-nothing"))
-                }
-            }
-        };
-        return context.page(&old.title(context), body);
-    }
-    layout::redirect(&booking::move_to(context, &slot.name).await?)
 }
 
 /// Lists the bookings of the patient who is at the desk. The clerk can open these bookings while

@@ -50,6 +50,14 @@ routes! {
     POST "record" => record::submit;
     GET "referral" => referral::page;
     GET "booking" => clinic::appointments::page;
+    GET "book" => clinic::book::services;
+    GET "hours" => clinic::book::times;
+    GET "keep" => clinic::book::patient_form;
+    POST "keep" => clinic::book::hold;
+    POST "answer" => crate::components::consent::answer;
+    POST "confirm" => crate::components::booking::confirm;
+    POST "release" => crate::components::booking::release;
+    POST "reschedule" => crate::reschedule::move_to;
     GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
     GET "connect" => teleconsultation::connect;

@@ -3,7 +3,7 @@
 use super::details;
 use crate::components::booking::{self, BookingView};
 use crate::components::forms::TextInput;
-use crate::components::{forms, teleconsultation};
+use crate::components::{consent, forms, teleconsultation};
 use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
@@ -43,11 +43,19 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         @if details::is_editable(commitment) { (details::summary(context, &patients, commitment)) }
         (booking.slip(context))
+        @if commitment.status() == Status::Held && commitment.author == context.caller.author {
+            (consent::request_card(context, &booking))
+            (booking.hold_buttons(context))
+        }
         (remote)
         (teleconsultation::modality_buttons(context, &booking))
         @if is_changeable {
             @let to = with("id", commitment.id).to_url("cancel");
-            p.screen { a.button href=(to) { (t!(context, "web-booking-cancel-booking")) } }
+            @let query = with("service", &commitment.service).with("move", commitment.id);
+            div.actions.screen {
+                a.button href=(query.to_url("hours")) { (t!(context, "web-desk-change-day-time")) }
+                a.button href=(to) { (t!(context, "web-booking-cancel-booking")) }
+            }
         }
         @if is_changeable && commitment.joint_count == 1 {
             form.screen action="exchange" {

@@ -98,6 +98,7 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
                 (pager(context, skip, matching.len(), name))
             }
         }
+        p.screen { a.button href="book" { (t!(context, "web-front-book")) } }
         div.screen { (appointments::lookup_form(context)) }
     };
     let title = match date == clinic.today {

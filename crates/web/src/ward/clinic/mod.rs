@@ -3,6 +3,7 @@
 
 pub mod absences;
 pub mod appointments;
+pub mod book;
 pub mod calls;
 pub mod check_in;
 pub mod contacts;

@@ -1,0 +1,34 @@
+//! Moves an appointment, at a desk or at a clinic's reception.
+
+use crate::components::booking::{self, BookingView};
+use crate::components::{forms, hours, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
+use i18n::t;
+use maud::html;
+
+/// Moves the appointment in the `move` field to the chosen slot. If that makes a study's result
+/// late, asks for confirmation first.
+pub async fn move_to(context: &RequestContext<'_>) -> PageResult {
+    let slot = hours::require_slot(context).await?;
+    if !context.fields.has("late")
+        && let Some(old) = Box::pin(BookingView::from_move_field(context)).await?
+        && let Some(warning) =
+            crate::care::move_warning(context, &old.commitment, [slot.start_time, slot.end_time])
+    {
+        let confirmed = context.fields.clone().with("late", 1);
+        let when = context.date_time(slot.start_time, &slot.time_zone);
+        let body = html! {
+            (warning)
+            div.actions {
+                (forms::button(&context.page, confirmed,
+                    &t!(context, "web-care-move-anyway", when)))
+                a.button.main href=(booking::url(old.commitment.id)) {
+                    (t!(context, "web-ward-change-nothing"))
+                }
+            }
+        };
+        return context.page(&old.title(context), body);
+    }
+    layout::redirect(&booking::move_to(context, &slot.name).await?)
+}
