@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fill, register, shownLinks } from "./accounts.js";
+import { HOUR, LAST_DAY, cancelBooking } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -12,17 +13,18 @@ const HOURS = "Servicio,Días,Desde,Hasta,Minutos";
 const tabs = (user) => user.page.locator("header .tabs a").allInnerTexts();
 
 /**
- * Creates an empty facility, far from the other tasks' searches, and signs its manager in.
+ * Creates an empty facility, far from the other tasks' searches, and signs a staff member in.
  * @param {Fixture["demo"]} demo @param {Visitor} manager @param {string} clues
+ * @param {{job?: string, manager?: boolean}} duties
  */
-async function openClinic(demo, manager, clues) {
+async function openClinic(demo, manager, clues, duties = { manager: true }) {
   const position = { latitude: 28.63, longitude: -106.08 };
   const location = { position, municipality: 8019, timeZone: "America/Chihuahua" };
   const record = { clues, institutionCode: "IMB", displayName: "Clínica de Ejemplo" };
   await demo.call("operator", "facilities:import", { facilities: [{ ...record, ...location }] });
   const account = { username: clues, displayName: "Olga Muestra", role: "ROLE_FACILITY" };
   const { accounts } = await demo.call("operator", "accounts:invite", {
-    accounts: [{ ...account, facility: `facilities/${clues}`, manager: true }],
+    accounts: [{ ...account, facility: `facilities/${clues}`, ...duties }],
   });
   await register(manager, accounts[0].invitationLink, "day");
 }
@@ -53,8 +55,22 @@ export const jobTasks = {
     assert.deepEqual(await tabs(staff), ["Medicamentos", "Existencias de la farmacia", "Menú"]);
     assert.equal(await staff.page.locator("main a[href^=studies]").count(), 0);
 
+    await staff.open("/web/ward/day");
+    await staff.expectText("no tiene el permiso de citas");
+    await staff.activate("Activar un permiso temporal");
+    await staff.expectText("Dura 8 horas", "take-permission");
+    await staff.activate("Cubrir a un colega");
+    await staff.expectText("Agendar una cita");
+
     await manager.activate("Volver a las cuentas");
+    await manager.activate("Permisos temporales", "header");
+    await manager.expectText("Citas · cubrir a un colega", "taken-permissions");
+    await manager.activate("Retirar el permiso");
     await manager.expand("Administrar eva.muestra");
+    await manager.page.getByRole("checkbox", { name: "Camas" }).check();
+    await manager.activate("Guardar los permisos");
+    await manager.expand("Administrar eva.muestra");
+    assert.ok(await manager.page.getByRole("checkbox", { name: "Camas" }).isChecked());
     await manager.page.selectOption("[name=job]:visible", { label: "Dirección" });
     await manager.activate("Guardar el puesto");
     await manager.expectText("Se guardó el puesto");
@@ -62,6 +78,33 @@ export const jobTasks = {
     assert.match(staff.page.url(), /\/ward\/report$/);
     await staff.activate("Menú");
     await staff.expectText(/Llamadas.*Tu puesto: dirección/);
+  },
+
+  async "a receptionist books, moves and cancels"({ demo, visit }) {
+    const services = "facilities/CHIMB999979/services";
+    const user = await visit();
+    await openClinic(demo, user, "CHIMB999979", { job: "JOB_RECEPTIONIST" });
+    const service = { code: "piel", kind: { outpatient: "SPECIALTY_DERMATOLOGY" } };
+    await demo.call("operator", services, { service });
+    const shifts = [{ weekdays: [1, 2, 3, 4, 5], slotMinutes: 60 }];
+    await demo.call("operator", `${services}/piel/schedule:publish`, { shifts, horizonDays: 14 });
+
+    await user.activate("Agendar una cita");
+    await user.reloadUntil(/Dermatología/);
+    await user.activate("Dermatología");
+    await user.activate(/lugar/, LAST_DAY);
+    await user.activate(HOUR);
+    await user.expectText("CURP", "reception-patient");
+    await user.page.fill("[name=card]", "XEXA710521MCHXXX01");
+    await user.activate("Apartar");
+    await user.activate("Confirmar");
+    const first = user.id();
+
+    await user.activate("Cambiar el día o la hora");
+    await user.activate(/lugar/, LAST_DAY);
+    await user.activate(HOUR);
+    assert.notEqual(user.id(), first);
+    await cancelBooking(user);
   },
 
   async "a login without a job chooses one for its session"({ ward }) {

@@ -1,5 +1,6 @@
 //! A facility's accounts, with the forms that invite and revoke staff.
 
+use super::permissions;
 use crate::components::forms::{self, TextInput};
 use crate::components::{account_fields, layout};
 use crate::request::calls::linearizable;
@@ -67,7 +68,11 @@ pub(super) async fn render(context: &RequestContext<'_>, error: Option<&str>) ->
         @if let Some(error) = error { (forms::alert(error)) }
         @if context.fields.has("revoked") { (forms::success(t!(context, "web-account-revoked"))) }
         @if context.fields.has("saved") { (forms::success(t!(context, "web-account-job-saved"))) }
+        @if context.fields.has("adjusted") {
+            (forms::success(t!(context, "web-account-permissions-saved")))
+        }
         p { (facility.display_name) }
+        (permissions::render_taken(context, &accounts, &facility.time_zone))
         (render_invitation_forms(context, accounts.is_empty()))
         h2 { (t!(context, "web-account-accounts")) " " span.count { (accounts.len()) } }
         @if !accounts.is_empty() { ul.rows { @for account in &accounts {
@@ -156,6 +161,7 @@ fn render_account(context: &RequestContext<'_>, account: &v1::Account, zone: &st
             summary { (t!(context, "web-account-manage", username)) }
             @if may_revoke {
                 (account_fields::job_form(context, "accounts-job", &fields, role, account.job))
+                (permissions::form(context, account))
             }
             @if may_reinvite { p.hint { (t!(context, "web-account-reinvite-hint")) } }
             div.actions {

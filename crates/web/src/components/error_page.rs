@@ -27,8 +27,13 @@ impl RequestContext<'_> {
 
 impl PageError {
     /// Returns the user-facing message and remedy. Where a service's own remedy is meant for API
-    /// clients, a text for web users replaces it.
+    /// clients, a text for web users replaces it. If the account lacks a permission, the page
+    /// that shows this message also offers to take it.
     pub fn message(&self, context: &RequestContext<'_>) -> String {
+        if let Some(permission) = self.missing_permission() {
+            context.missing_permission.get_or_init(|| permission);
+        }
+
         let text = match (self, self.reason()) {
             (Self::InvalidInput(text) | Self::FormTooLarge(text), _) => return capitalize(text),
             (Self::NotFound, _) => t!("web-page-not-exist"),

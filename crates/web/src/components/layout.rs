@@ -3,7 +3,7 @@
 use crate::components::{card, forms, help_link, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::Fields;
+use crate::request::fields::{Fields, with};
 use crate::request::portal::{Portal, ROOT};
 use http::{HeaderValue, Response, StatusCode, header};
 use i18n::{Language, t};
@@ -78,6 +78,7 @@ impl RequestContext<'_> {
                             }
                             noscript { p { (refresh) } }
                         }
+                        (self.permission_link())
                         (body)
                     }
                     @if matches!(self.portal, None | Some(Portal::Citizen)) {
@@ -94,6 +95,14 @@ impl RequestContext<'_> {
             }
         };
         content_response("text/html; charset=utf-8", page.into_string())
+    }
+
+    /// Renders the link that takes a permission, if the page reports that the user lacks one.
+    fn permission_link(&self) -> Markup {
+        let Some(permission) = self.missing_permission.get() else { return html! {} };
+        let query = with("permission", i32::from(*permission)).with("back", self.back_url());
+        let url = self.home_path() + &query.to_url("permission");
+        html! { p.screen { a.button href=(url) { (t!(self, "web-account-take-permission")) } } }
     }
 
     /// Renders the link to a demo's simulated phone, which only this machine can open.
@@ -135,6 +144,11 @@ impl RequestContext<'_> {
                     }
                     @if self.caller.manages_accounts && self.portal != Some(Portal::Operations) {
                         a href={ (self.home_path()) "accounts" } { (t!(self, "web-account-tab")) }
+                    }
+                    @if self.caller.permissions_to_review {
+                        a.tag.warn href={ (self.home_path()) "accounts" } {
+                            (t!(self, "web-account-taken-permissions"))
+                        }
                     }
                     (help_link::render(self))
                     @for (tag, name) in others {

@@ -67,6 +67,8 @@ pub struct RequestContext<'a> {
     /// The body of a form with a file, until [`RequestContext::read_upload`] reads it.
     pub(super) upload: Mutex<Option<Body>>,
     pub(super) file_stream: tokio::sync::Mutex<super::file_stream::FileStream>,
+    /// The permission whose lack an error on this page reports.
+    pub missing_permission: OnceLock<v1::Permission>,
     cookies: Mutex<Vec<HeaderValue>>,
 }
 
@@ -97,6 +99,7 @@ impl<'a> RequestContext<'a> {
             has_written: AtomicBool::new(false),
             upload: Mutex::default(),
             file_stream: tokio::sync::Mutex::default(),
+            missing_permission: OnceLock::new(),
             cookies: Mutex::default(),
             site,
             services,

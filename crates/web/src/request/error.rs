@@ -4,7 +4,7 @@ use http::{Response, StatusCode};
 use tonic::body::Body;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
-use wire::v1::ErrorReason;
+use wire::v1::{ErrorReason, Permission};
 
 /// The result of a page handler.
 pub type PageResult = Result<Response<Body>, PageError>;
@@ -44,6 +44,11 @@ impl PageError {
     pub fn metadata(&self, key: &str) -> Option<String> {
         let Self::Rpc(status) = self else { return None };
         status.get_details_error_info()?.metadata.remove(key)
+    }
+
+    /// Returns the permission that the user's account lacks, if that is the error.
+    pub fn missing_permission(&self) -> Option<Permission> {
+        Permission::from_str_name(&format!("PERMISSION_{}", self.metadata("permission")?))
     }
 
     /// Returns the request field that the service rejected.

@@ -22,6 +22,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (account_fields::job_form(context, "menu", &Fields::default(), Role::Facility, job))
         } @else {
             p { (t!(context, "web-account-your-job", job = context.cell_text(labels::job(job)))) }
+            p { a href="permission" { (t!(context, "web-account-take-permission")) } }
         }
     };
     context.page(t!(context, "web-account-menu"), body)
