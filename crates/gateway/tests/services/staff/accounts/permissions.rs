@@ -188,7 +188,7 @@ async fn manager_sees_a_taken_permission_and_ends_it() {
     assert!(cluster.allowed_tasks(&ana).await.is_empty());
     assert_eq!(error(cluster.take_deaths(&ana).await), "TAKEN_PERMISSION_ENDED");
     let kinds = cluster.account_event_kinds().await;
-    assert_eq!(kinds[kinds.len() - 2..], ["PERMISSION_TAKEN", "PERMISSION_ENDED"]);
+    assert_eq!(kinds[..2], ["PERMISSION_ENDED", "PERMISSION_TAKEN"], "newest first");
 
     cluster.set_permissions(&olga, "ana", &[Permission::Deaths]).await.expect("a grant");
     assert_eq!(cluster.allowed_tasks(&ana).await, ["death"]);
