@@ -67,7 +67,7 @@ fn mutating_requests_have_request_id_and_author() {
         // It runs under the ID of the request that it resolves, and changes no record.
         .filter(|m| m.name() != "ResolveRequest")
         .collect();
-    assert_eq!(mutating.len(), 125);
+    assert_eq!(mutating.len(), 128);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
