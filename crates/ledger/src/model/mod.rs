@@ -14,6 +14,7 @@ mod messages;
 mod moment;
 pub(crate) mod numbered;
 pub(crate) mod people;
+mod permission;
 mod prehashed;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
@@ -97,6 +98,9 @@ pub use people::person::{
 pub use people::proposal::{IdentityChange, IdentityProposal};
 pub use people::representation::{
     ConsentProxy, Representation, RepresentationKind, Representatives, Witnesses,
+};
+pub use permission::{
+    Permission, PermissionReason, Permissions, TakenPermission, TakenPermissions,
 };
 pub use prehashed::Prehashed;
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
