@@ -1,11 +1,9 @@
 //! Tests a rolling upgrade under load from each released binary to the current one.
 
 use crate::support::cluster::READY_TIMEOUT;
+use crate::support::program::unpack_release;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
-use std::fs::{self, File};
-use std::os::unix::fs::PermissionsExt;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 /// Every request must complete within this time, even while a node is replaced.
@@ -36,11 +34,9 @@ async fn rolling_upgrade_from_each_older_release_loses_nothing() {
 /// the nodes one by one to the current binary.
 async fn upgrade(release: &str) {
     eprintln!("upgrading from {release}");
-    let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set");
-    let packed = Path::new(&folder).join(release).join("cupo.xz");
 
     let mut cluster = Cluster::configure_alone().await;
-    let released = unpack(&packed, cluster.directory());
+    let released = unpack_release(release, cluster.directory());
     for node in &mut cluster.nodes {
         node.program = Some(released.clone());
     }
@@ -183,15 +179,4 @@ async fn assert_downgrade_rejected(cluster: &mut Cluster, index: usize, released
     cluster.nodes[index].program = None;
     cluster.nodes[index].start();
     cluster.wait_until_ready().await;
-}
-
-/// Unpacks a released binary into a directory.
-fn unpack(packed: &Path, into: &Path) -> PathBuf {
-    let program = into.join("released");
-    let unpacked = File::create(&program).expect("the directory is writable");
-    let status = Command::new("xz").arg("-dc").arg(packed).stdout(unpacked).status();
-    assert!(status.expect("xz is installed").success(), "cannot unpack {}", packed.display());
-    fs::set_permissions(&program, fs::Permissions::from_mode(0o700))
-        .expect("permissions can be set");
-    program
 }

@@ -16,6 +16,7 @@ pub mod observer;
 pub mod outcome_check;
 pub mod program;
 pub mod proxy;
+pub mod receivers;
 pub mod scenario;
 pub mod secrets;
 pub mod terminal;

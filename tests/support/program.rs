@@ -1,6 +1,8 @@
 //! Runs the built binary as a user would.
 
 use rustix::process::{Pid, Signal, WaitOptions, kill_process, waitpid};
+use std::fs::{self, File};
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output};
 use std::sync::OnceLock;
@@ -82,6 +84,20 @@ pub fn send_signal(child: &Child, signal: Signal) {
         let changed = waitpid(Some(pid), WaitOptions::UNTRACED).expect("the child exists");
         assert!(changed.is_some_and(|(_, status)| status.stopped()), "the child exited");
     }
+}
+
+/// Unpacks the binary of a release from `TEST_RELEASES` into a directory, and returns its path.
+pub fn unpack_release(release: &str, into: &Path) -> PathBuf {
+    let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set");
+    let packed = Path::new(&folder).join(release).join("cupo.xz");
+
+    let program = into.join("released");
+    let unpacked = File::create(&program).expect("the directory is writable");
+    let status = Command::new("xz").arg("-dc").arg(&packed).stdout(unpacked).status();
+    assert!(status.expect("xz is installed").success(), "cannot unpack {}", packed.display());
+    fs::set_permissions(&program, fs::Permissions::from_mode(0o700))
+        .expect("permissions can be set");
+    program
 }
 
 /// Returns the workspace root.

@@ -2,14 +2,13 @@
 //! messages, and one-time codes.
 
 mod kannel;
-mod receivers;
 
 use crate::support::mail::MailServer;
 use crate::support::program::CommandOutput;
+use crate::support::receivers::{MessageReceivers, UNKNOWN_PHONE, eventually};
 use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
 use prost_types::Timestamp;
-use receivers::{MessageReceivers, UNKNOWN_PHONE, eventually};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;

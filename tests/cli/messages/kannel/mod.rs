@@ -2,9 +2,9 @@
 
 mod server;
 
-use super::receivers::{UNKNOWN_PHONE, eventually};
 use super::{ANA_PHONE, ClinicFixture, consent_command, find_link, text};
 use crate::support::client::request_id;
+use crate::support::receivers::{UNKNOWN_PHONE, eventually};
 use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
 use server::Kannel;

@@ -1,6 +1,6 @@
 //! Real Kannel on loopback, with its `fakesmsc` as the carrier and the phones.
 
-use super::super::receivers::eventually;
+use crate::support::receivers::eventually;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;

@@ -1,6 +1,6 @@
 //! The receivers of the cluster's messages: a mail server, and an SMS gateway.
 
-use crate::support::mail::MailServer;
+use super::mail::MailServer;
 use serde_json::Value;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
