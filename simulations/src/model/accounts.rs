@@ -79,7 +79,10 @@ impl Model {
         if account.granted_permissions().has(permission) {
             return Ok(Done::Empty);
         }
-        if let Some(taken) = self.unexpired_permission(&account, permission) {
+        let emergency = ledger::model::PermissionReason::Emergency;
+        if let Some(taken) = self.unexpired_permission(&account, permission)
+            && !(taken.ended && reason == emergency && taken.reason != emergency)
+        {
             return if taken.ended {
                 Err(Rejection::TakenPermissionEnded)
             } else {

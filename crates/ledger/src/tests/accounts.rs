@@ -336,6 +336,24 @@ fn taken_permission_ends_on_time_and_with_a_new_invitation() {
 }
 
 #[test]
+fn ended_cover_can_be_taken_once_more_in_an_emergency() {
+    let mut script = script_with_pharmacist();
+    let permission = Permission::Deaths;
+    let end =
+        Operation::EndTakenPermission(EndTakenPermission { username: username(10), permission });
+    let urgent = Operation::TakePermission(TakePermission {
+        permission,
+        reason: PermissionReason::Emergency,
+    });
+
+    for take in [take_deaths(), urgent] {
+        script.send(PHARMACIST, take.clone()).unwrap();
+        script.send(OPERATOR, end.clone()).unwrap();
+        assert_eq!(script.send(PHARMACIST, take), Err(Rejection::TakenPermissionEnded));
+    }
+}
+
+#[test]
 fn permission_changes_are_replayed_and_survive_a_rollback() {
     let mut script = script_with_pharmacist();
     let end = EndTakenPermission { username: username(10), permission: Permission::Deaths };

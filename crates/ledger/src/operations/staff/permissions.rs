@@ -47,8 +47,14 @@ impl TakePermission {
         if account.has_permission(self.permission, now) {
             return Ok(Done::Empty);
         }
-        if account.taken_permissions().any(|it| it.permission == self.permission && now < it.until)
-        {
+
+        // A manager who ended a colleague's cover has not ruled out an emergency.
+        let is_new_emergency =
+            |ended| self.reason == PermissionReason::Emergency && ended != self.reason;
+        let ended = account
+            .taken_permissions()
+            .find(|it| it.permission == self.permission && now < it.until);
+        if ended.is_some_and(|it| !is_new_emergency(it.reason)) {
             return Err(Rejection::TakenPermissionEnded);
         }
 
