@@ -59,7 +59,7 @@ fn every_model_mutant_is_detected() {
 }
 
 /// The outcomes that the scenarios about studies, medicines and documents must reach.
-const CARE_OUTCOMES: [(&str, &str); 26] = [
+const CARE_OUTCOMES: [(&str, &str); 27] = [
     ("BookStudy", "Recorded NotAStudy StudyTooLate UnknownStudy NeedsPermission Taken OtherPerson"),
     ("CancelStudy", "Empty UnknownStudy StudyCompleted"),
     ("PutMedicines", "Empty RoleMissing"),

@@ -448,6 +448,8 @@ impl ApplyContext<'_> {
             || command.operation.required_permission().is_some_and(|it| self.lacks_permission(it))
         {
             Rejection::RoleMissing.into()
+        } else if let Err(rejection) = self.check_session(&command.operation) {
+            rejection.into()
         } else if let Err(rejection) = self.check_representative(&command.operation) {
             rejection.into()
         } else {

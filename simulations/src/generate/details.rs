@@ -126,6 +126,10 @@ impl CommandDraft<'_> {
         let disclosure = Disclosure { person: self.random_person(), basis: None };
         let disclosures = vec![disclosure; self.rng.one_of([0, 1, 2, DISCLOSURES_MAX + 1])];
         let institution = Some(self.institution());
-        Operation::RecordDisclosures(RecordDisclosures { institution, disclosures })
+        Operation::RecordDisclosures(RecordDisclosures {
+            institution,
+            disclosures,
+            purpose: AddedField(None),
+        })
     }
 }

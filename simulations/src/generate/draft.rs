@@ -4,8 +4,8 @@ use super::{INCARNATION, SeededRng};
 use crate::model::{Commitment, Model};
 use ledger::Operation;
 use ledger::model::{
-    AddedField, Author, CallerContext, CommitmentId, Ending, FacilityId, Feature, Moment, Place,
-    Purpose, Purposes, Role, ServiceId, SlotId, Status, Text,
+    AddedField, Author, CallerContext, CitizenSession, CommitmentId, Ending, FacilityId, Feature,
+    Moment, Place, Purpose, Purposes, Role, ServiceId, SlotId, Status, Text,
 };
 
 /// The context for generating one command.
@@ -158,7 +158,28 @@ impl CommandDraft<'_> {
         let acting =
             acting.rfind(|item| Some(item.person) == person).map(|item| item.representative);
         let representative = AddedField(acting.filter(|_| self.rng.once_in(3)));
-        CallerContext { facility: AddedField(existing), person: AddedField(person), representative }
+        let session = AddedField(self.citizen_session(existing));
+        CallerContext {
+            facility: AddedField(existing),
+            person: AddedField(person),
+            representative,
+            session,
+        }
+    }
+
+    fn citizen_session(&mut self, facility: Option<FacilityId>) -> Option<CitizenSession> {
+        if !self.model.level.supports(Feature::SessionOrigins) {
+            return None;
+        }
+
+        let clerk = Author { principal: 1, role: Role::Desk };
+        match self.rng.below(12) {
+            0 => Some(CitizenSession::AtCounter { clerk, facility }),
+            1..4 => Some(CitizenSession::ByPhone {
+                code: *self.model.sign_in_codes.keys().next_back()?,
+            }),
+            _ => None,
+        }
     }
 
     /// Generates a command deadline: usually none, otherwise just before, at or just after now.

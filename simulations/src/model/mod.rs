@@ -244,6 +244,7 @@ impl Model {
 
     fn authorise_and_execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
         let context_level = match self.caller {
+            context_level if context_level.session.0.is_some() => 11,
             context_level if context_level.representative.0.is_some() => 6,
             context_level if !context_level.is_empty() => 3,
             _ => 1,

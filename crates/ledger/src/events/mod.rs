@@ -25,7 +25,7 @@ pub struct Event {
     pub moment: Moment,
     /// The facility that it concerns, if any.
     pub facility: Option<FacilityId>,
-    /// The caller; `None` for automatic events.
+    /// The caller, or the clerk of a counter session; `None` for automatic events.
     pub author: Option<Author>,
     /// The facility where the caller works, as given in the command.
     pub caller_facility: AddedField<FacilityId>,

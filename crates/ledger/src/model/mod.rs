@@ -55,7 +55,7 @@ pub use catalogue::service::{
 };
 pub use catalogue::suspension::{Suspension, SuspensionReason, SuspensionTarget, Suspensions};
 pub use catalogue::teleconsultation::{Contact, Modality};
-pub use cluster::author::{Author, CallerContext, Role, Roles};
+pub use cluster::author::{Author, CallerContext, CitizenSession, Role, Roles};
 pub use cluster::expected_revision::ExpectedRevision;
 pub use cluster::feature_level::{Feature, FeatureLevel};
 pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};

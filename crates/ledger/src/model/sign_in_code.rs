@@ -1,5 +1,6 @@
 //! The one-time codes with which citizens sign in.
 
+use super::added_field::AddedField;
 use super::moment::Moment;
 use super::people::person::PersonId;
 use crate::limits::CODE_PERIOD_SECONDS;
@@ -20,6 +21,9 @@ pub struct SignInCode {
     pub guesses: u8,
     /// The ID of the request that signed in with the code, if any.
     pub used_by: Option<[u8; 16]>,
+    /// Set if the code's session made the last change to the person's phone. Any other change ends
+    /// that session.
+    pub changed_phone: AddedField<bool>,
 }
 
 impl SignInCode {

@@ -16,6 +16,11 @@ impl Ledger {
         self.state().codes.iter()
     }
 
+    /// Iterates over a person's retained sign-in codes and their numbers, oldest first.
+    pub fn sign_in_codes_of(&self, person: PersonId) -> impl Iterator<Item = (u64, SignInCode)> {
+        self.state().sign_in_codes.of_person(person)
+    }
+
     /// Iterates over all retained sign-in codes and their numbers, oldest first.
     pub fn sign_in_codes(&self) -> impl Iterator<Item = (u64, SignInCode)> {
         self.state().sign_in_codes.iter()

@@ -2,7 +2,7 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    CloseReason, FacilityId, NoteKind, PersonId, Referral, ReferralId, ReferralNote, Stage,
+    Author, CloseReason, FacilityId, NoteKind, PersonId, Referral, ReferralId, ReferralNote, Stage,
 };
 use alloc::collections::BTreeSet;
 
@@ -11,6 +11,12 @@ impl Ledger {
     #[must_use]
     pub fn may_write_note(&self, id: ReferralId, kind: NoteKind, facility: FacilityId) -> bool {
         self.state().check_note(id, kind, facility).is_ok()
+    }
+
+    /// Whether a referral's emergency opens its notes and files to a staff member who treats it.
+    #[must_use]
+    pub fn emergency_opens_documents(&self, referral: &Referral, reader: Author) -> bool {
+        self.state().emergency_opens_documents(referral, reader)
     }
 
     /// Whether the sender owes a receiver an answer.

@@ -7,8 +7,8 @@ use crate::limits::{
     INVITERS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
 };
 use crate::model::{
-    Account, AccountChange, AccountId, AccountProfile, AddedField, Author, FacilityId, Feature, Job, Moment, Role,
-    Username,
+    Account, AccountChange, AccountId, AccountProfile, AddedField, Author, FacilityId, Feature,
+    Job, Moment, Role, Username,
 };
 use crate::{EventKind, Limit, Rejection, StaffEvent};
 use imbl::{OrdMap, OrdSet};

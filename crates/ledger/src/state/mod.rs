@@ -48,9 +48,9 @@ use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::{Event, EventKind};
 use crate::model::{
-    Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope, Facility,
-    FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId, PolicyVersion,
-    Restoration, Revision, Service, ServiceId,
+    AddedField, Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope,
+    Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId,
+    PolicyVersion, Restoration, Revision, Service, ServiceId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -150,12 +150,13 @@ pub(crate) struct ApplyContext<'a> {
 impl ApplyContext<'_> {
     /// Emits an event.
     pub fn emit(&mut self, facility: Option<FacilityId>, kind: EventKind) {
+        let (author, caller_facility) = self.accountable_caller();
         self.events.push(Event {
             revision: self.revision,
             moment: self.moment,
             facility,
-            author: self.author,
-            caller_facility: self.caller.facility,
+            author,
+            caller_facility: AddedField(caller_facility),
             policy: self.policy,
             kind,
         });

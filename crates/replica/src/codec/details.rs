@@ -4,8 +4,8 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::DetailsEvent;
 use ledger::model::{
-    Case, CaseSummary, Detail, DetailField, InitialSummary, PersonDetails, PhoneAttestation,
-    SignInCode,
+    Case, CaseSummary, CitizenSession, Detail, DetailField, InitialSummary, PersonDetails,
+    PhoneAttestation, SignInCode,
 };
 use ledger::operations::{
     Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutSummary, RecordDisclosures,
@@ -24,10 +24,11 @@ messages! {
     VerifyPhone { 1 one person, 2 one phone, 10 added attestation }
     RewrapDetail { 1 one person, 2 one old, 3 one new }
     PutSummary { 1 one case, 2 maybe value, 10 added age }
-    RecordDisclosures { 1 maybe institution, 2 many disclosures }
+    RecordDisclosures { 1 maybe institution, 2 many disclosures, 10 added purpose }
     Disclosure { 1 one person, 2 maybe basis }
     SignInCode {
-        1 one person, 2 one phone, 3 one hash, 4 one issued, 5 one guesses, 6 maybe used_by
+        1 one person, 2 one phone, 3 one hash, 4 one issued, 5 one guesses, 6 maybe used_by,
+        10 added changed_phone
     }
     IssueSignInCode { 1 one person, 2 one phone, 3 one hash, 4 one budget }
     EnterSignInCode { 1 one person, 2 one hash, 3 one request }
@@ -38,6 +39,10 @@ choices! {
         1 OfCommitment { 1 one commitment },
         2 OfReferral { 1 one referral },
     }
+    CitizenSession {
+        1 AtCounter { 1 one clerk, 2 maybe facility },
+        2 ByPhone { 1 one code },
+    }
     DetailsEvent {
         1 DetailsChanged { 1 one person, 2 many fields },
         2 PhoneVerified { 1 one person },
@@ -47,6 +52,6 @@ choices! {
     }
 }
 
-choice_messages!(Case, DetailsEvent);
+choice_messages!(Case, CitizenSession, DetailsEvent);
 
 enum_values!(DetailField);

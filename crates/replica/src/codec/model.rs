@@ -14,7 +14,7 @@ use prost::encoding::WireType;
 
 messages! {
     Author { 1 one principal, 2 one role }
-    CallerContext { 1 added facility, 2 added person, 3 added representative }
+    CallerContext { 1 added facility, 2 added person, 3 added representative, 10 added session }
     Basis { 1 one kind, 2 one reference, 3 maybe policy }
     Institution { 1 one name, 2 added holidays, 10 added changed }
     ExpectedRevision { 1 one read }

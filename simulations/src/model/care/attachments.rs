@@ -247,7 +247,8 @@ impl Model {
                         let is_declarer = self.author.is_none_or(|author| {
                             self.may_be_same_person(record.triaged_by(), author)
                         });
-                        if self.is_emergency_referral(record) && !is_declarer {
+                        let is_confirmed = record.unconfirmed_emergency.0.is_none();
+                        if self.is_emergency_referral(record) && is_confirmed && !is_declarer {
                             return Ok(());
                         }
                         let action = Action::Disclose;

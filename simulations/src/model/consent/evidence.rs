@@ -4,8 +4,8 @@
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::model::{
-    Action, AddedField, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Ending,
-    Evidence, Moment, Purpose, Role,
+    Action, AddedField, Attestation, Basis, BasisKind, CitizenSession, Consent, ConsentDispute,
+    ConsentId, Ending, Evidence, Moment, Purpose, Role,
 };
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Rejection};
@@ -28,7 +28,10 @@ impl Model {
         let (Some(evidence), Some(recorded_by)) = (evidence.0, self.author) else {
             return AddedField(None);
         };
-        let facility = self.caller.facility.0;
+        let (recorded_by, facility) = match self.caller.session.0 {
+            Some(CitizenSession::AtCounter { clerk, facility }) => (clerk, facility),
+            _ => (recorded_by, self.caller.facility.0),
+        };
         let countersigned_by = None;
         AddedField(Some(Attestation {
             evidence,

@@ -4,8 +4,8 @@ use crate::model::Model;
 use crate::model::bookings::commitments::find_commitment;
 use ledger::limits::{DISCLOSURES_MAX, EXPIRIES_PER_ENTRY_MAX};
 use ledger::model::{
-    AddedField, Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, Moment,
-    PersonDetails, PersonId, Role,
+    AddedField, CalendarOwner, Case, CaseSummary, CitizenSession, Detail, DetailField, Encrypted,
+    InitialSummary, Moment, PersonDetails, PersonId, Role,
 };
 use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone};
 use ledger::{Done, Limit, Rejection};
@@ -73,6 +73,18 @@ impl Model {
             return Err(Rejection::DetailProtected);
         }
         self.revoke_links_if(person, |field| after.get(field) != before.get(field));
+        if after.get(&DetailField::Phone) != before.get(&DetailField::Phone) {
+            let could_sign_in = self.details.get(&person).is_some_and(|it| it.phone_verified)
+                || self.sign_in_codes.values().any(|it| it.person == person);
+            if could_sign_in && self.level.0 >= 11 {
+                self.calendars.remove(&CalendarOwner::OfPerson { person });
+            }
+            for (&code, record) in self.sign_in_codes.iter_mut().filter(|it| it.1.person == person)
+            {
+                let is_caller = self.caller.session.0 == Some(CitizenSession::ByPhone { code });
+                record.changed_phone.0 = is_caller.then_some(true);
+            }
+        }
         let is_corrected =
             after.get(&DetailField::BirthDate) != before.get(&DetailField::BirthDate);
         self.store_fields(person, after);

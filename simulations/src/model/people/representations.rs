@@ -2,7 +2,9 @@
 
 use crate::model::Model;
 use ledger::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_PEOPLE_MAX};
-use ledger::model::{Day, Moment, PersonId, Representation, RepresentationKind, Role};
+use ledger::model::{
+    CitizenSession, Day, Moment, PersonId, Representation, RepresentationKind, Role,
+};
 use ledger::operations::{ConsentAnswer, EndRepresentation};
 use ledger::{Done, Limit, Operation, Rejection};
 
@@ -163,6 +165,16 @@ impl Model {
         let has_role = operation.roles(self.level).allows(self.author);
         if !has_role {
             return Ok(());
+        }
+        if let Some(CitizenSession::AtCounter { .. }) = self.caller.session.0
+            && let Operation::ErasePerson(_)
+            | Operation::EndRepresentation(_)
+            | Operation::PutCalendar(_)
+            | Operation::VerifyPhone(_)
+            | Operation::OpenAttachment(_)
+            | Operation::RemoveDocument(_) = operation
+        {
+            return Err(Rejection::OnlyThePerson);
         }
         let Some(representative) = self.caller.representative.0 else {
             return Ok(());

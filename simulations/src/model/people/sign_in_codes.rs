@@ -5,7 +5,7 @@ use ledger::limits::{
     CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, SIGN_IN_CODE_INTERVAL_SECONDS,
     SIGN_IN_CODES_MAX, SIGN_IN_CODES_PER_PERSON_MAX, SIGN_IN_CODES_PER_PHONE_MAX,
 };
-use ledger::model::SignInCode;
+use ledger::model::{AddedField, SignInCode};
 use ledger::operations::{EnterSignInCode, IssueSignInCode};
 use ledger::{Done, Limit, Rejection};
 
@@ -47,7 +47,15 @@ impl Model {
         for (number, _) in old.iter().take(2) {
             self.sign_in_codes.remove(number);
         }
-        let code = SignInCode { person, phone, hash, issued, guesses: 0, used_by: None };
+        let code = SignInCode {
+            person,
+            phone,
+            hash,
+            issued,
+            guesses: 0,
+            used_by: None,
+            changed_phone: AddedField(None),
+        };
         self.sign_in_codes.insert(next, code);
         Ok(Done::Empty)
     }

@@ -31,6 +31,25 @@ pub(super) const ACTING_ROLES: [Role; 4] =
 pub(super) const STAFF_ROLES: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
 
 impl Model {
+    /// Decides who has declared the emergency of a referral that `author` has just triaged.
+    fn attribute_emergency(&self, referral: &mut Referral, before: &Referral, author: Author) {
+        let [own, sending] = [self.caller.facility.0, referral.managing_facility()]
+            .map(|id| Some(self.surviving_facility(id?)));
+        let is_sender = author == referral.author
+            || author.role == Role::Operator
+            || own.is_some() && own == sending;
+
+        if self.level.0 < 11 || !self.is_emergency_referral(referral) {
+            referral.unconfirmed_emergency.0 = None;
+        } else if !is_sender && self.is_emergency_referral(before) {
+            referral.triaged_by = before.triaged_by;
+        } else if !is_sender {
+            referral.unconfirmed_emergency.0 = Some(true);
+        } else if referral.unconfirmed_emergency.0.take().is_some() {
+            referral.triaged_by.0 = Some(author);
+        }
+    }
+
     /// Returns the author if they have one of these roles.
     pub(super) fn require_role(&self, roles: &[Role]) -> Result<Author, Rejection> {
         let author = self.author.ok_or(Rejection::RoleMissing)?;
@@ -172,6 +191,7 @@ impl Model {
             decision: None,
             known_at: operation.known_at,
             triaged_by: AddedField(None),
+            unconfirmed_emergency: AddedField(None),
             lost_ward: AddedField(None),
             watch: AddedField(None),
             before_close: AddedField(None),
@@ -203,6 +223,7 @@ impl Model {
             referral.round += 1;
             referral.triaged_by = AddedField(Some(author));
         }
+        self.attribute_emergency(&mut referral, &self.referrals[&operation.referral], author);
         if stage == Stage::Requested && referral.triage.is_some() {
             referral.stage = Stage::Searching;
             referral.escalated = None;

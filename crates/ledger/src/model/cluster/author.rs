@@ -44,6 +44,26 @@ pub struct CallerContext {
     /// The caller's own person ID, when a citizen acts on behalf of another person.
     #[level(Representatives)]
     pub representative: AddedField<PersonId>,
+    /// How a citizen signed in, unless it was through an identity provider.
+    #[level(SessionOrigins)]
+    pub session: AddedField<CitizenSession>,
+}
+
+/// A citizen's session that depends on a staff member or a phone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub enum CitizenSession {
+    /// A staff member opened it, and may be the one who uses it.
+    AtCounter {
+        /// The staff member.
+        clerk: Author,
+        /// The facility where they work.
+        facility: Option<FacilityId>,
+    },
+    /// A code that was sent to the person's phone opened it.
+    ByPhone {
+        /// The number of the sign-in code's record.
+        code: u64,
+    },
 }
 
 impl CallerContext {
@@ -52,12 +72,16 @@ impl CallerContext {
         facility: AddedField(None),
         person: AddedField(None),
         representative: AddedField(None),
+        session: AddedField(None),
     };
 
     /// Whether no field is set.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.facility.0.is_none() && self.person.0.is_none() && self.representative.0.is_none()
+        self.facility.0.is_none()
+            && self.person.0.is_none()
+            && self.representative.0.is_none()
+            && self.session.0.is_none()
     }
 }
 

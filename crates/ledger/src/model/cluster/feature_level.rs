@@ -250,6 +250,11 @@ features! {
     WitnessedAuthority = 11,
     /// A receipt can blame the provider or its account, so that the message is repeated.
     ProviderFaults = 11,
+    /// A command says how a citizen's session began. The journal names a counter session's clerk.
+    SessionOrigins = 11,
+    /// Only a sender's emergency opens a referral's notes and files, and the journal tells a read
+    /// of notes from a read of details.
+    NoteAccess = 11,
     /// The cluster notifies a patient when a result is released, corrected or retracted.
     ResultMessages = 11,
     /// A patient whom no message about their medicine has reached is on the call list.

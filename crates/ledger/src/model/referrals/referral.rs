@@ -109,6 +109,8 @@ pub struct Referral {
     pub known_at: AddedField<FacilityId>,
     /// The caller who assigned the triage level, if that happened after the request.
     pub triaged_by: AddedField<Author>,
+    /// Set if staff other than the sender's made it an emergency, until the sender confirms that.
+    pub unconfirmed_emergency: AddedField<bool>,
     /// The ward whose bed the referral lost, until staff record transport to another ward or
     /// choose one.
     pub lost_ward: AddedField<ServiceId>,

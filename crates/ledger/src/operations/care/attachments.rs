@@ -7,7 +7,7 @@ use crate::limits::{
 };
 use crate::model::{
     AddedField, Attachment, AttachmentId, AttachmentParent, Basis, BasisKind, Encrypted,
-    FacilityId, Fingerprint, Moment, PersonId, Purpose, Referral, ReferralId, Sealed, StoredFile,
+    FacilityId, Fingerprint, Moment, PersonId, Purpose, ReferralId, Sealed, StoredFile,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, CareEvent, Done, Ledger, Limit, Rejection};
@@ -251,8 +251,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Returns the basis on which a referral's file passes from its custodian to a reader. While
-    /// the reader has the booking, what would open its envelope suffices. An emergency counts only
-    /// while it lasts, and not for the staff member who declared it.
+    /// the reader has the booking, what would open its envelope suffices.
     fn referral_file_basis(
         &self,
         referral: ReferralId,
@@ -269,7 +268,8 @@ impl ApplyContext<'_> {
                 Some(id) if receiver == Some(parties[1]) && state.live_commitment(id).is_some() => {
                     let basis = self.disclosure_basis(id, purpose)?;
                     let is_emergency = basis.is_some_and(|it| it.kind == BasisKind::Emergency);
-                    if is_emergency && !self.is_emergency_declared_by_another(record) {
+                    let opens = |reader| state.emergency_opens_documents(record, reader);
+                    if is_emergency && !self.author.is_some_and(opens) {
                         return Err(denied);
                     }
                     Ok(basis)
@@ -277,12 +277,6 @@ impl ApplyContext<'_> {
                 _ => Err(denied),
             }
         })
-    }
-
-    fn is_emergency_declared_by_another(&self, referral: &Referral) -> bool {
-        let declarer = referral.triaged_by();
-        self.state.is_emergency_referral(referral)
-            && self.author.is_some_and(|reader| !self.state.may_be_same_person(declarer, reader))
     }
 
     fn emit_attachment(

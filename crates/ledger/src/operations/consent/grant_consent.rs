@@ -75,10 +75,11 @@ impl ApplyContext<'_> {
         &self,
         evidence: AddedField<Evidence>,
     ) -> AddedField<Attestation> {
-        AddedField(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
+        let (author, facility) = self.accountable_caller();
+        AddedField(evidence.0.zip(author).map(|(evidence, recorded_by)| Attestation {
             evidence,
             recorded_by,
-            facility: self.caller.facility.0,
+            facility,
             countersigned_by: None,
             used: false,
         }))

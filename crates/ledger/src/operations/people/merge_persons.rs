@@ -61,6 +61,7 @@ impl MergePersons {
         check_mergeable(context, (from, duplicate), (into, person))?;
         let duplicate = duplicate.clone();
         let credential = person.credential;
+        let has_died = person.has_died();
         let earlier = duplicate.merged_from().to_vec();
         let identification = context.describe_identification(from, into);
 
@@ -68,7 +69,7 @@ impl MergePersons {
             context.mark_identified(from);
         }
         if context.state.level.supports(Feature::DependentRecords) {
-            match (duplicate.has_died(), person.has_died()) {
+            match (duplicate.has_died(), has_died) {
                 (true, false) => context.on_death(into),
                 (false, true) => context.on_death(from),
                 _ => context.combine_waiting_entries(from, into),

@@ -17,6 +17,7 @@ pub(crate) mod record_export;
 pub(crate) mod register_person;
 pub(crate) mod release_envelope;
 pub(crate) mod represent;
+mod sessions;
 pub(crate) mod shred_envelope;
 pub(crate) mod sign_in_codes;
 mod undo_death;

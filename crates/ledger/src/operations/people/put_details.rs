@@ -61,6 +61,9 @@ impl PutDetails {
         if DetailField::CONTACTS.iter().any(|it| before.get(*it).is_some() && is_changed(it)) {
             context.revoke_links_sent_to(person);
         }
+        if fields.contains(&DetailField::Phone) {
+            context.record_phone_change(person, before.phone_verified);
+        }
         if let Some(age) = self.age.0.filter(|_| fields.contains(&DetailField::BirthDate)) {
             context.correct_age_of_person(person, age);
         }

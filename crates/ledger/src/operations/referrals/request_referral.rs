@@ -176,6 +176,7 @@ impl RequestReferral {
             decision: None,
             known_at: self.known_at,
             triaged_by: AddedField(None),
+            unconfirmed_emergency: AddedField(None),
             lost_ward: AddedField(None),
             watch: AddedField(None),
             before_close: AddedField(None),

@@ -5,8 +5,8 @@ use super::redirect_referral::RedirectReferral;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    AddedField, Author, CommitmentId, OfferAnswer, OfferKind, Place, Referral, ReferralId, Stage,
-    Suggestion, Triage,
+    AddedField, Author, CommitmentId, Feature, OfferAnswer, OfferKind, Place, Referral, ReferralId,
+    Role, Stage, Suggestion, Triage,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -45,8 +45,9 @@ impl TriageReferral {
             return Err(Rejection::WrongStage { stage });
         }
 
-        let changed =
+        let mut changed =
             self.triaged_referral(current, author, |triage| context.state.is_emergency(triage));
+        context.attribute_emergency(current, &mut changed);
         let raised_to = if changed.is_more_urgent_than(current) { changed.urgency() } else { None };
         let may_move = context.state.yields_to_emergencies(current)
             && !context.state.yields_to_emergencies(&changed)
@@ -117,6 +118,36 @@ impl TriageReferral {
             }
         }
         changed
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Records on whose word a referral that the caller triages is an emergency. A receiver who
+    /// only changes the level of an emergency has not declared it.
+    fn attribute_emergency(&self, before: &Referral, after: &mut Referral) {
+        let state = &*self.state;
+        after.unconfirmed_emergency.0 = None;
+        if !state.level.supports(Feature::NoteAccess) || !state.is_emergency_referral(after) {
+            return;
+        }
+
+        let facilities = before.managing_facility().zip(self.caller.facility.0);
+        let is_sender =
+            self.author.is_some_and(|it| it == before.author || it.role == Role::Operator)
+                || facilities.is_some_and(|(sender, own)| {
+                    state.surviving_facility(sender) == state.surviving_facility(own)
+                });
+
+        if is_sender {
+            if before.unconfirmed_emergency.0.is_some() {
+                after.triaged_by.0 = self.author;
+            }
+        } else if state.is_emergency_referral(before) {
+            after.triaged_by = before.triaged_by;
+            after.unconfirmed_emergency = before.unconfirmed_emergency;
+        } else {
+            after.unconfirmed_emergency.0 = Some(true);
+        }
     }
 }
 

@@ -4,9 +4,9 @@ use super::table::Row;
 use crate::Rejection;
 use crate::limits::{ATTACHMENT_RETENTION_SECONDS, ATTACHMENT_REVIEW_SECONDS};
 use crate::model::{
-    AddedField, Attachment, AttachmentId, AttachmentParent, DocumentRequest, DocumentRequestId,
-    DocumentSource, FacilityId, Feature, Fingerprint, Moment, Notice, OfferAnswer, PersonId,
-    Referral, ResultNotice, Stage,
+    AddedField, Attachment, AttachmentId, AttachmentParent, Author, DocumentRequest,
+    DocumentRequestId, DocumentSource, FacilityId, Feature, Fingerprint, Moment, Notice,
+    OfferAnswer, PersonId, Referral, ResultNotice, Stage,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -94,6 +94,15 @@ impl State {
         let hash = request.envelope_hash()?;
         let all = self.attachments_to(request.person, AttachmentParent::ToRequest { request: id });
         all.into_iter().find(|(_, it)| it.file.as_ref().is_some_and(|file| file.hash == hash))
+    }
+
+    /// Whether a referral's emergency opens its notes and files to a staff member who treats the
+    /// patient. It must still last, and be the word of the sender and not of that staff member.
+    pub fn emergency_opens_documents(&self, referral: &Referral, reader: Author) -> bool {
+        let declarer = referral.triaged_by();
+        self.is_emergency_referral(referral)
+            && referral.unconfirmed_emergency.0.is_none()
+            && !self.may_be_same_person(declarer, reader)
     }
 
     /// Whether a facility may open an attachment, given a legal basis.

@@ -134,7 +134,12 @@ impl ApplyContext<'_> {
             self.end_representation(entry);
         }
 
-        let owner = CalendarOwner::OfPerson { person: patient };
+        self.end_calendar_of(patient);
+    }
+
+    /// Revokes a person's calendar address, if they have one.
+    pub fn end_calendar_of(&mut self, person: PersonId) {
+        let owner = CalendarOwner::OfPerson { person };
         if self.state.calendars.contains(owner) {
             self.state.calendars.put(owner, None);
             self.emit(None, EventKind::Read(ReadEvent::CalendarPut { owner, calendar: None }));

@@ -1,10 +1,19 @@
 //! Checks whether the caller is the patient, acts for the patient, or is unrelated to them.
 
-use crate::model::{CommitmentId, Feature, PersonId, Role};
+use crate::model::{Author, CitizenSession, CommitmentId, FacilityId, Feature, PersonId, Role};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 impl ApplyContext<'_> {
+    /// Returns the login that is accountable for the command, and its facility. In a counter
+    /// session, that is the clerk.
+    pub fn accountable_caller(&self) -> (Option<Author>, Option<FacilityId>) {
+        match self.caller.session.0 {
+            Some(CitizenSession::AtCounter { clerk, facility }) => (Some(clerk), facility),
+            _ => (self.author, self.caller.facility.0),
+        }
+    }
+
     /// Whether the command is made on this person's behalf.
     pub fn caller_acts_for(&self, person: Option<PersonId>) -> bool {
         self.caller.person.0.zip(person).is_some_and(|(named, person)| {

@@ -64,6 +64,19 @@ fn denied_disclosure_is_journalled() {
 }
 
 #[test]
+fn counter_session_names_its_clerk_and_cannot_erase() {
+    let script = run_table_after_setup(
+        "
+        0 o1 level 11 => ok
+        0 c1 erase 1 named=1 clerk=7 => OnlyThePerson
+        0 c1 grant 1 named=1 clerk=7 => consent 0
+    ",
+    );
+    let author = script.events.last().and_then(|event| event.author).expect("an author");
+    assert_eq!((author.role.as_str(), author.principal), ("desk", 7));
+}
+
+#[test]
 fn consent_needs_own_credential_or_a_witness() {
     run_table_after_setup(
         "

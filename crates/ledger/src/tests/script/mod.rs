@@ -114,6 +114,10 @@ impl Script {
                 facility: AddedField(options.get("office").map(|office| self.facility(office))),
                 person: AddedField(options.get("named").map(|named| people::person(named))),
                 representative: AddedField(options.get("agent").map(|text| people::person(text))),
+                session: AddedField(options.get("clerk").map(|text| CitizenSession::AtCounter {
+                    clerk: Author { principal: number(text), role: Role::Desk },
+                    facility: None,
+                })),
             },
             policy: None,
             operation,
