@@ -1,5 +1,6 @@
 //! The identity that a certificate or token establishes.
 
+use crate::session::SessionOrigin;
 use ledger::model::{Author, Clues, InstitutionCode, PersonId};
 use sha2::{Digest, Sha256};
 
@@ -20,6 +21,8 @@ pub struct Caller {
     /// The institution on whose word a citizen is `person`: its staff signed them in, or verified
     /// the phone with which they signed in.
     pub vouched_by: Option<InstitutionCode>,
+    /// How the session began.
+    pub origin: SessionOrigin,
     /// Whether the token was issued to a staff account. Such a token is valid only while the
     /// account exists.
     pub is_staff_account: bool,

@@ -8,6 +8,7 @@ mod jitsi;
 pub mod limits;
 mod oidc;
 mod secret;
+mod session;
 pub mod supervision;
 #[cfg(test)]
 mod testing;
@@ -20,6 +21,7 @@ pub use oidc::llave_mx::{Account, CitizenSignInError, Profile};
 pub use oidc::pkce::Pkce;
 pub use oidc::sign_in::{DeviceAuthorization, Provider, SignInError, Tokens};
 pub use secret::Secret;
+pub use session::SessionOrigin;
 pub use tls::authority::{Authority, IssuedCertificate};
 pub use tls::certificate::CertificateRejection;
 pub use tls::connecting::{Acceptor, ClientTls, connector};

@@ -1,9 +1,9 @@
 //! The gRPC services: validates requests, limits callers, and converts rejections to status codes.
 //!
 //! Start at [`Gateway`], which serves a [`Replica`](replica::Replica). A request passes
-//! `admission`, becomes a command or a read in `services` or `streams`, and yields a response or an
-//! API error, which `errors` converts to a google.rpc.Status. JSON and gRPC-Web requests are
-//! translated in `json` first.
+//! `admission` and `access`, becomes a command or a read in `services` or `streams`, and yields a
+//! response or an API error, which `errors` converts to a google.rpc.Status. JSON and gRPC-Web
+//! requests are translated in `json` first.
 //!
 //! Invariants: every error has a published reason, a text in two languages and retry guidance;
 //! every wait is bounded; a slow consumer delays only itself; personal identifiers become keyed
@@ -12,6 +12,7 @@
 //! Must not contain booking rules or use openraft or storage. Without TLS, only loopback addresses
 //! are served.
 
+mod access;
 mod admission;
 mod background;
 mod backup_listing;
@@ -22,7 +23,6 @@ mod changes;
 mod connections;
 mod control;
 mod diagnostics;
-mod disclosure;
 mod document_store;
 mod drain;
 mod errors;
@@ -39,9 +39,9 @@ mod live;
 mod message_sweeps;
 mod monitoring;
 mod node_metrics;
-mod ownership;
 mod pagination;
 mod read_audit;
+mod read_journal;
 mod search;
 mod serve;
 mod services;

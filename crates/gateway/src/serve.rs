@@ -1,6 +1,6 @@
 //! Serves all services behind admission on one listener until the node stops.
 
-use crate::admission::roles::{method_without_rule, served_methods};
+use crate::access::methods::{method_without_rule, served_methods};
 use crate::admission::{Admission, AdmissionLayer, ReloadableLimiters};
 use crate::background;
 use crate::changes::ChangeNotifier;
@@ -85,7 +85,7 @@ pub enum ServeError {
     #[error("cannot read the message descriptors: {0}")]
     InvalidDescriptors(#[from] tonic_reflection::server::Error),
     /// A method has no row in the access table.
-    #[error("{method} has no access rule: add a row to gateway/src/admission/roles.rs")]
+    #[error("{method} has no access rule: add a row to gateway/src/access/methods.rs")]
     MissingAccessRule {
         /// The method's name.
         method: String,

@@ -1,15 +1,14 @@
 //! The state shared by all gRPC services, and the methods with which they propose commands and read
 //! the ledger.
 
-use crate::admission::{Admission, Admitted, CallContext, CallerIdentity, Quotas, permissions};
+use crate::access::{CallerIdentity, Resource, decide, operations, permissions};
+use crate::admission::{Admission, Admitted, CallContext, Quotas};
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
 use crate::errors::ApiError;
 use crate::free_text;
 use crate::integrity_scan::IntegrityScan;
 use crate::monitoring::Monitor;
-use crate::ownership::check::Resource;
-use crate::ownership::resources;
 use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
 use ledger::model::{
@@ -91,7 +90,7 @@ impl GatewayState {
         let admitted = Admitted::from_extensions(extensions);
         let call =
             CallContext::begin(metadata, admitted.delay, &self.settings, self.clock.as_ref())?;
-        let caller = CallerIdentity::read(metadata, &admitted)
+        let caller = CallerIdentity::read(metadata, admitted.authentication, admitted.rule)
             .and_then(|caller| self.check_credentials(&caller).map(|()| caller));
         Ok(call.with_caller(caller.map_err(|error| error.status(call.language))?))
     }
@@ -124,6 +123,7 @@ impl GatewayState {
                 facility: AddedField(facility),
                 person: AddedField(person),
                 representative: AddedField(call.caller.representative),
+                session: AddedField(call.caller.citizen_session(view)),
             })
         })
     }
@@ -164,7 +164,7 @@ impl GatewayState {
                 let now = self.clock.now();
                 let mut errors: Vec<_> = commands
                     .iter()
-                    .map(|command| ownership_error(caller, view, now, command))
+                    .map(|command| access_error(caller, view, now, command))
                     .collect();
                 if let Some(author) = quota_owner {
                     quotas.enforce(view, author, &commands, &mut errors, deadline);
@@ -179,6 +179,8 @@ impl GatewayState {
             let mut verdicts = errors.iter();
             commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
         }
+        let patients: Vec<_> =
+            commands.iter().map(|it| operations::living_person(&it.operation)).collect();
         let applied = match priority {
             _ if commands.is_empty() => Vec::new(),
             Some(priority) => {
@@ -186,6 +188,12 @@ impl GatewayState {
             }
             None => self.replica.propose(commands, deadline).await?,
         };
+        for (person, result) in patients.into_iter().zip(&applied) {
+            if matches!(result.outcome, Outcome::Rejected(Rejection::PersonDied)) {
+                self.record_revealed_death(caller, person, deadline);
+            }
+        }
+
         if errors.is_empty() {
             return Ok(applied.into_iter().map(Ok).collect());
         }
@@ -226,14 +234,14 @@ impl GatewayState {
         }
     }
 
-    /// Rejects access to a resource that does not belong to the caller.
-    pub fn check_ownership(
+    /// Rejects an access that the access model denies.
+    pub fn check_access(
         &self,
         call: &CallContext,
         view: &View,
         target: &Resource,
     ) -> Result<(), ApiError> {
-        if call.caller.own_resources_only { call.caller.authorize(view, target) } else { Ok(()) }
+        decide(&call.caller, view, view.moment(), target).map(drop)
     }
 
     /// Builds one operation from a request message and applies it. If the message names something
@@ -274,7 +282,7 @@ impl GatewayState {
         match result.outcome {
             Outcome::Done(done) => Ok(AppliedChange { done, revision: result.revision }),
             Outcome::Rejected(rejection) => {
-                let zone = |view: &View| resources::operation_time_zone(view, &build(view).ok()?);
+                let zone = |view: &View| operations::operation_time_zone(view, &build(view).ok()?);
                 Err(ApiError::rejection_in_zone(rejection, || self.replica.with_latest_view(zone)))
             }
         }
@@ -394,7 +402,7 @@ impl Decryptor for GatewayState {
 /// Returns an error if the caller may not access the resources that a command touches. A retry of
 /// an already applied request passes even if its resource no longer exists, so that the caller gets
 /// the cached response.
-fn ownership_error(
+fn access_error(
     caller: &CallerIdentity,
     view: &View,
     now: Moment,
@@ -404,8 +412,8 @@ fn ownership_error(
         return Some(error);
     }
 
-    match resources::accessed_resources(view, &command.operation) {
-        Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),
+    match operations::accessed_resources(view, &command.operation) {
+        Ok(target) => target.iter().find_map(|target| decide(caller, view, now, target).err()),
         Err(_) if view.cached_outcome(&command.request).is_some() => None,
         Err(rejection) => Some(rejection.into()),
     }

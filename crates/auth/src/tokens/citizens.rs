@@ -1,7 +1,6 @@
 //! Citizen sign-in: with a code sent to their phone, through Llave MX (the Mexican government's
 //! citizen login), or in person at a counter. The built-in issuer signs the citizen's token.
 
-use crate::Binding;
 use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::http_client::HttpClient;
 use crate::limits::CONCURRENT_SIGN_INS_MAX;
@@ -10,6 +9,7 @@ use crate::tls::files::read_secret_text;
 use crate::tokens::issuer::{
     BuiltInIssuer, IssuerError, TokenClaims, VOUCHED_BY_CLAIM, random_bytes,
 };
+use crate::{Binding, SessionOrigin};
 use i18n::{Texts, t};
 use ledger::limits::SIGN_IN_CODES_MAX;
 use ledger::model::{Author, InstitutionCode, PersonId, PhoneAttestation, Role};
@@ -161,8 +161,8 @@ impl CitizenSignIn {
             person,
             (!account.verified).then_some(account_principal),
             None,
+            SessionOrigin::Provider,
             bound_to,
-            self.lifetime,
         )
     }
 
@@ -174,9 +174,10 @@ impl CitizenSignIn {
         &self,
         person: PersonId,
         vouched_by: Option<InstitutionCode>,
+        origin: SessionOrigin,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, None, vouched_by, bound_to, COUNTER_TOKEN_LIFETIME)
+        self.issue(person, None, vouched_by, origin, bound_to)
     }
 
     /// Returns the cluster's daily budget of sign-in codes.
@@ -196,7 +197,7 @@ impl CitizenSignIn {
     }
 
     /// Issues a token for a person who entered their sign-in code. The account is unverified unless
-    /// the phone proves their identity.
+    /// the phone proves their identity. Each of a person's phones has its own unverified account.
     ///
     /// # Errors
     /// If the issuer fails.
@@ -204,12 +205,14 @@ impl CitizenSignIn {
         &self,
         person: PersonId,
         phone: PhoneAttestation,
+        phone_hash: [u8; 16],
+        origin: SessionOrigin,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        let account =
-            derive_principal("sign-in code", &person.0.to_string()) - EXTERNAL_PRINCIPAL_MIN;
+        let subject = format!("{} {}", person.0, u128::from_be_bytes(phone_hash));
+        let account = derive_principal("sign-in code", &subject) - EXTERNAL_PRINCIPAL_MIN;
         let unverified = (!phone.proves_identity).then_some(account);
-        self.issue(person, unverified, phone.institution, bound_to, CODE_TOKEN_LIFETIME)
+        self.issue(person, unverified, phone.institution, origin, bound_to)
     }
 
     fn issue(
@@ -217,9 +220,15 @@ impl CitizenSignIn {
         person: PersonId,
         unverified: Option<u64>,
         vouched_by: Option<InstitutionCode>,
+        origin: SessionOrigin,
         bound_to: Option<Binding>,
-        lifetime: Duration,
     ) -> Result<(String, Duration), IssuerError> {
+        let lifetime = match origin {
+            SessionOrigin::Provider => self.lifetime,
+            SessionOrigin::Phone { .. } => CODE_TOKEN_LIFETIME,
+            SessionOrigin::Counter { .. } => COUNTER_TOKEN_LIFETIME,
+        };
+
         let facility = None;
         let institution = None;
         let unverified_author =
@@ -230,7 +239,8 @@ impl CitizenSignIn {
         let claims =
             TokenClaims { author, facility, institution, person, verified, lifetime, bound_to };
         let vouched_by = vouched_by.map(|code| code.to_string());
-        Ok((self.issuer.issue_with_claim(&claims, VOUCHED_BY_CLAIM, vouched_by)?, lifetime))
+        let extra = vec![(VOUCHED_BY_CLAIM, vouched_by), (SessionOrigin::CLAIM, origin.to_claim())];
+        Ok((self.issuer.issue_with_claims(&claims, extra)?, lifetime))
     }
 
     /// Returns the author ID under which a citizen appears in the log. It is formed from the

@@ -6,7 +6,7 @@ use crate::tokens::accounts::ACCOUNT_PRINCIPAL_MIN;
 use crate::tokens::callers::TrustedIssuer;
 use crate::tokens::issuer::{ACCOUNTS_SUFFIX, BUILT_IN_PREFIX, CITIZENS_SUFFIX, VOUCHED_BY_CLAIM};
 use crate::tokens::token_cache::VerifiedToken;
-use crate::{AuthError, Binding, Caller};
+use crate::{AuthError, Binding, Caller, SessionOrigin};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::model::{AccountProfile, Author, Clues, InstitutionCode, PersonId, Role};
@@ -65,6 +65,7 @@ impl TrustedIssuer {
         };
         let person = optional_claim(claims, &self.claims.person, parse_person_id)?;
         let verified = find_claim(claims, &self.claims.verified) != Some(&Value::Bool(false));
+        let origin = optional_claim(claims, SessionOrigin::CLAIM, SessionOrigin::from_claim)?;
         let caller = Caller {
             author,
             facility,
@@ -72,6 +73,7 @@ impl TrustedIssuer {
             person,
             verified,
             vouched_by: optional_claim(claims, VOUCHED_BY_CLAIM, InstitutionCode::parse)?,
+            origin: origin.unwrap_or(SessionOrigin::Provider),
             is_staff_account,
             issued_at,
             expires_at,

@@ -250,15 +250,14 @@ impl BuiltInIssuer {
         token_claims: &TokenClaims,
         name: Option<&Text<DISPLAY_NAME_BYTES_MAX>>,
     ) -> Result<String, IssuerError> {
-        self.issue_with_claim(token_claims, "name", name.map(ToString::to_string))
+        self.issue_with_claims(token_claims, vec![("name", name.map(ToString::to_string))])
     }
 
-    /// Issues a token with one more claim, if that claim has a value.
-    pub(crate) fn issue_with_claim(
+    /// Issues a token with those of the extra claims that have a value.
+    pub(crate) fn issue_with_claims(
         &self,
         token_claims: &TokenClaims,
-        extra_claim: &str,
-        extra_value: Option<String>,
+        extra_claims: Vec<(&str, Option<String>)>,
     ) -> Result<String, IssuerError> {
         let lifetime = token_claims.lifetime.as_secs();
         if !(1..=TOKEN_SECONDS_MAX).contains(&lifetime) {
@@ -286,7 +285,9 @@ impl BuiltInIssuer {
                 claims[claim] = value.into();
             }
         };
-        set_claim(extra_claim, extra_value);
+        for (claim, value) in extra_claims {
+            set_claim(claim, value);
+        }
         set_claim("facility", token_claims.facility.map(|clues| clues.to_string()));
         set_claim("institution", token_claims.institution.map(|code| code.to_string()));
         set_claim(

@@ -67,10 +67,12 @@ impl Reason {
         format!("{message} {}", to_sentence(&self.hint(metadata, language)))
     }
 
-    /// Returns the description and the hint. A rejected death or identification shares its released
-    /// reason with other records, but has other remedies.
+    /// Returns the description and the hint. Some rejections share a released reason with others,
+    /// but have their own remedies.
     fn texts(&self, metadata: &Metadata) -> (Message, Message) {
         match metadata.get("record").map(String::as_str) {
+            Some("person") => (t!("reason-person-not-covered"), self.hint),
+            Some("counter") => (t!("reason-booking-only"), t!("reason-booking-only-hint")),
             Some("death") => (t!("reason-death-not-yours"), t!("reason-death-not-yours-hint")),
             Some("identification") => {
                 (t!("reason-identification-not-yours"), t!("reason-identification-not-yours-hint"))

@@ -1,8 +1,8 @@
 //! What admission passes on to the service that handles a call.
 
-use super::authentication::Authentication;
 use super::rate_limiter::RateLimitKey;
-use super::roles::AccessRule;
+use crate::access::Authentication;
+use crate::access::methods::AccessRule;
 use replica::Instant;
 use std::time::Duration;
 use tonic::Extensions;

@@ -1,29 +1,16 @@
 //! Authenticates a call by its token or its connection's certificate.
 
 use super::origin::Origin;
+use crate::access::{Authentication, unauthenticated};
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::settings::Settings;
-use auth::{AuthError, Caller, Certificate, RequestTarget, Subject};
+use auth::{AuthError, Caller, Certificate, RequestTarget, SessionOrigin, Subject};
 use ledger::model::{Author, Moment, Role};
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;
 use wire::v1::ErrorReason;
-
-/// How a call is authenticated.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Authentication {
-    /// Unauthenticated, from trusted localhost: the call may claim any identity.
-    #[default]
-    TrustedLoopback,
-    /// Anonymous: no credentials were presented.
-    Anonymous,
-    /// Authenticated by the connection's certificate.
-    Certificate(Caller),
-    /// Authenticated by a token.
-    Token(Caller),
-}
 
 /// A request extension in which admission stores how the call was authenticated, so that code
 /// outside the admission layer can read it. A call whose slot is already filled is not
@@ -32,18 +19,8 @@ pub(crate) type AuthenticationSlot = Arc<OnceLock<Authentication>>;
 
 /// The error code for a token and a certificate that belong to different callers.
 const CALLER_MISMATCH_CODE: &str = "otherCaller";
-/// The error code for a revoked token.
-pub(super) const REVOKED_TOKEN_CODE: &str = "ended";
 
 impl Authentication {
-    /// Returns the authenticated caller, if any.
-    pub const fn caller(&self) -> Option<&Caller> {
-        match self {
-            Self::TrustedLoopback | Self::Anonymous => None,
-            Self::Certificate(caller) | Self::Token(caller) => Some(caller),
-        }
-    }
-
     /// Authenticates a call from its headers and connection. If the call presents a token or
     /// certificate, it must be valid even if the method needs no authentication, because the caller
     /// expects to be served under that identity.
@@ -141,6 +118,7 @@ fn caller_from_certificate(
         person: None,
         verified: true,
         vouched_by: None,
+        origin: SessionOrigin::Provider,
         is_staff_account: false,
         issued_at: 0,
         expires_at: certificate.expires_at,
@@ -167,11 +145,6 @@ fn combine_credentials(
     let lacks_scope = token.author.role == Role::Facility && token.institution.is_none();
     let fallback = if lacks_scope { certificate_caller.facility } else { None };
     Ok(Caller { facility: token.facility.or(fallback), ..token })
-}
-
-/// Returns the authentication error with the given code.
-pub(crate) fn unauthenticated(reason: &str) -> ApiError {
-    ApiError::with_metadata(ErrorReason::LoginUnproven, &[("why", &reason)])
 }
 
 impl From<AuthError> for ApiError {

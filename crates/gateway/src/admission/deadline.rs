@@ -1,7 +1,7 @@
 //! A call's deadline and language.
 
-use super::CallerIdentity;
 use super::admitted::AdmissionDelay;
+use crate::access::CallerIdentity;
 use crate::errors::ApiError;
 use crate::language;
 use crate::limits::{RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX};

@@ -2,30 +2,25 @@
 //! request body is read.
 //!
 //! It is a layer over all services, so other protocols follow the same rules as gRPC.
-//! `authentication` identifies the caller, `caller_identity` checks the identity headers against
-//! that, and `origin` finds the client address. `roles` authorises the call. `rate_limiter`,
+//! `authentication` identifies the caller, and `origin` finds the client address. `rate_limiter`,
 //! `queue` and `quotas` keep one caller from crowding out others, and `low_priority` keeps searches
 //! from delaying bookings.
 
 mod admitted;
 mod authentication;
 mod bucket;
-mod caller_identity;
 mod deadline;
 mod layer;
 mod low_priority;
 mod origin;
-pub(crate) mod permissions;
 mod queue;
 mod quotas;
 mod rate_limiter;
 mod reloadable_limiters;
-pub(crate) mod roles;
 mod span;
 
 pub(crate) use admitted::Admitted;
-pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
-pub(crate) use caller_identity::CallerIdentity;
+pub(crate) use authentication::AuthenticationSlot;
 pub(crate) use deadline::{CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
 pub(crate) use low_priority::SearchKind;

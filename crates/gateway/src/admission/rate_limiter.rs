@@ -3,9 +3,9 @@
 //! Authenticated callers that exceed a limit are slowed down, so that imports and streams finish.
 //! Anonymous callers are rejected. Unauthenticated loopback callers have separate limits.
 
-use super::Authentication;
 use super::bucket::{Buckets, RetryAfter, limit_with_burst};
 use super::origin::Origin;
+use crate::access::Authentication;
 use crate::errors::ApiError;
 use crate::limits::{
     CALLERS_EVICTION_INTERVAL, SIGN_IN_ATTEMPTS_BURST, SIGN_IN_ATTEMPTS_PER_MINUTE,

@@ -3,7 +3,7 @@
 //! A caller can put anything in a path or a header, including personal data. So the span has only
 //! a method that the gateway serves, and a request ID that is a UUID.
 
-use super::roles::AccessRule;
+use crate::access::methods::AccessRule;
 use replica::Instant;
 use tonic::Code;
 use tonic::codegen::http::{Request, Response};

@@ -56,8 +56,7 @@ impl ApiError {
         Self::GatewayRejected { reason, facts: facts.collect(), retry_after: None }
     }
 
-    /// Marks a lack of coverage as concerning a `death` or an `identification`, which have other
-    /// remedies.
+    /// Selects the texts for a special case of the reason, such as a `death`.
     pub fn about_record(mut self, record: &str) -> Self {
         if let Self::GatewayRejected { facts, .. } = &mut self {
             facts.insert("record".to_owned(), record.to_owned());

@@ -3,7 +3,8 @@
 
 use super::paths::RouteMatch;
 use super::{HttpServer, error, events, idempotency, read, write};
-use crate::admission::{Authentication, AuthenticationSlot, parse_grpc_timeout};
+use crate::access::Authentication;
+use crate::admission::{AuthenticationSlot, parse_grpc_timeout};
 use crate::errors::ApiError;
 use crate::language;
 use crate::limits::{

@@ -2,7 +2,8 @@
 //! services, and shares the JSON API's origin check, header limit, timeout and idempotency keys.
 
 use super::{HttpServer, call, idempotency, request_language};
-use crate::admission::{Authentication, AuthenticationSlot};
+use crate::access::Authentication;
+use crate::admission::AuthenticationSlot;
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::state::GatewayState;

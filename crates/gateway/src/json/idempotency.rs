@@ -14,7 +14,7 @@
 //!
 //! This adds no state to the ledger and works at every feature level.
 
-use crate::admission::{Authentication, CallerIdentity};
+use crate::access::{Authentication, CallerIdentity};
 use crate::errors::ApiError;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use crate::state::GatewayState;

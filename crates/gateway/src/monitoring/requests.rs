@@ -7,7 +7,7 @@ use super::catalogue::{
     INTERNAL_ERRORS, REQUEST_DURATION, REQUESTS, REQUESTS_RATE_LIMITED, REQUESTS_SHED,
 };
 use super::samples::Samples;
-use crate::admission::roles::served_methods;
+use crate::access::methods::served_methods;
 use futures::FutureExt;
 use replica::DurationHistogram;
 use std::collections::HashMap;

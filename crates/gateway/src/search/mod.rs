@@ -3,10 +3,10 @@
 pub(crate) mod explain;
 pub(crate) mod slots;
 
+use crate::access::Resource;
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
-use crate::ownership::check::Resource;
 use crate::search::slots::HoursFilter;
 use crate::state::GatewayState;
 use calendar::Hours;
@@ -60,10 +60,10 @@ impl GatewayState {
             }
         }
         if let Some(person) = request::parse_person_id("person", &input.person)? {
-            self.check_ownership(call, view, &Resource::Patient(person))?;
+            self.check_access(call, view, &Resource::Patient(person))?;
         }
         if input.triage != 0 {
-            self.check_ownership(call, view, &Resource::Triage)?;
+            self.check_access(call, view, &Resource::Triage)?;
         }
         self.search(view, &input, slots::booker_for_caller(view, call, author)).await
     }

@@ -3,7 +3,8 @@
 use super::accounts::{AccountManager, staff_accounts};
 use super::messages::sign_in_codes;
 use super::{calendars, sign_in, staff};
-use crate::admission::{Admitted, Authentication, CallContext};
+use crate::access::Authentication;
+use crate::admission::{Admitted, CallContext};
 use crate::state::GatewayState;
 use ledger::model::{Medium, Moment};
 use ledger::operations::EndLogins;
@@ -141,6 +142,7 @@ fn caller(
             .collect(),
         proof: proof.into(),
         display_name,
+        clerk: context.clerk().map(request::author_message),
         verified: credentials.is_some_and(|credentials| credentials.verified),
         issue_time: credentials
             .filter(|credentials| credentials.issued_at > 0)

@@ -1,10 +1,9 @@
 //! Appointment management: attendance confirmation, exchanges and waiting lists.
 
 use super::booking::created_commitments;
+use crate::access::{Resource, operations};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::Resource;
-use crate::ownership::resources;
 use crate::search::slots::service_zone;
 use crate::state::GatewayState;
 use calendar::{DAY_MINUTES, Zone};
@@ -124,11 +123,11 @@ pub(super) async fn waiting_list(
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
     let mut entries: Vec<_> = (1..).zip(service.waiting_entries()).collect();
     if let Some(person) = patient_or_caller(call, &input.person)? {
-        gateway.check_ownership(call, &view, &resources::waiting_entry(&view, id, person)?)?;
+        gateway.check_access(call, &view, &operations::waiting_entry(&view, id, person)?)?;
         let own_entry = view.waiting_entry(service, person);
         entries.retain(|(_, entry)| Some(*entry) == own_entry);
     } else {
-        gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
+        gateway.check_access(call, &view, &Resource::Facility(service.facility))?;
     }
     gateway.record_listed_people(call, entries.iter().map(|(_, entry)| entry.person));
     let now = gateway.now(&view);

@@ -3,10 +3,10 @@
 use super::accesses::{findings, list, summary};
 use super::booking::history;
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::index_wait::{require_index, require_whole_journal};
 use crate::pagination;
+use crate::read_journal::Reader;
 use crate::state::GatewayState;
 use crate::streams::audit::{self as streams, Events, Export};
 use crate::tree_head::{TreeResult, head_at, revision_not_reached};

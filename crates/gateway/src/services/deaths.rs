@@ -1,9 +1,9 @@
 //! The rules for deaths that several services share.
 
+use crate::access::Resource;
+use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::Resource;
-use crate::ownership::resources::accessed_resources;
 use crate::state::{AppliedChange, GatewayState};
 use ledger::model::{PersonId, PersonStatus, Place, ReferralId, ReturnReason, Stage, Status};
 use ledger::operations::{EarlyCloseReason, PatientIdentity, Return, UndoReferralDeath};
@@ -38,7 +38,7 @@ pub(super) async fn check_confirmed(
 
     // A caller without access must learn nothing about the person.
     for resource in accessed_resources(&view, &operation)? {
-        gateway.check_ownership(call, &view, &resource)?;
+        gateway.check_access(call, &view, &resource)?;
     }
     Err(v1::ErrorReason::DeathUnconfirmed.into())
 }
@@ -68,7 +68,7 @@ fn is_in_doubt(
     person: PersonId,
     referral: Option<ReferralId>,
 ) -> bool {
-    let is_denied = |resource| gateway.check_ownership(call, view, &resource).is_err();
+    let is_denied = |resource| gateway.check_access(call, view, &resource).is_err();
     let open = || view.referrals_of(person).map(|(id, _)| id);
     let may_be_two =
         open().any(|one| open().any(|other| view.may_be_different_patients(one, other)));

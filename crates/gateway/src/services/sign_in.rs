@@ -5,11 +5,14 @@
 
 use super::details::store_from_account;
 use super::messages::sign_in_codes;
-use crate::admission::{Authentication, CallContext, CallerIdentity, unauthenticated};
+use crate::access::{
+    Authentication, CallerIdentity, Resource, decide, methods, permissions, unauthenticated,
+};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::{IdentifierTokens, PersonRef, parse_reference};
 use crate::state::GatewayState;
-use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError};
+use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError, SessionOrigin};
 use i18n::t;
 use identity::{PresentationTime, SignedCredential};
 use ledger::model::{Day, InstitutionCode, Moment, PersonId, Purpose, Role};
@@ -90,18 +93,23 @@ pub(super) async fn sign_in(
             ))
         }
         Some(Shown::OneTimeCode(entered)) => {
-            let (person, attestation) =
+            let sign_in_codes::Redeemed { person, attestation, phone_hash, origin } =
                 sign_in_codes::redeem(gateway, call, entered, &input.request_id).await?;
-            let token = citizens.issue_code_token(person, attestation, key)?;
+            let token = citizens.issue_code_token(person, attestation, phone_hash, origin, key)?;
             let verified = attestation.proves_identity;
             let call = call.with_caller(citizen_identity(person, verified, call.not_after));
             gateway.record_disclosure_async(&call, [person], None, Purpose::Booking);
             Ok(sign_in_response(gateway, token, person, verified))
         }
         Some(Shown::Credential(credential_input)) => {
-            let person = sign_in_at_counter(gateway, call, input, credential_input).await?;
-            let token =
-                citizens.issue_counter_token(person, counter_institution(gateway, call), key)?;
+            let (person, origin) =
+                sign_in_at_counter(gateway, call, input, credential_input).await?;
+            let token = citizens.issue_counter_token(
+                person,
+                counter_institution(gateway, call),
+                origin,
+                key,
+            )?;
             Ok(sign_in_response(gateway, token, person, true))
         }
     }
@@ -171,6 +179,7 @@ fn citizen_identity(person: PersonId, verified: bool, until: Moment) -> CallerId
         person,
         verified,
         vouched_by: None,
+        origin: SessionOrigin::Provider,
         is_staff_account: false,
         issued_at: 0,
         expires_at: until.seconds(),
@@ -190,19 +199,19 @@ async fn sign_in_at_counter(
     call: &CallContext,
     input: &v1::SignInRequest,
     credential_input: &v1::ShownCredential,
-) -> Result<PersonId, ApiError> {
+) -> Result<(PersonId, SessionOrigin), ApiError> {
     let call = call.with_author(input.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
     let staff = call.caller.author.filter(|author| is_staff(author.role));
     let staff = staff.ok_or(ErrorReason::LoginMissing)?;
     let view = gateway.read(&call, None).await?;
+    permissions::check(&view, Some(staff), gateway.now(&view), methods::BOOKING)?;
+
     let person = if credential_input.code.is_empty() {
         let keys = &gateway.settings.identity_keys;
         let subject = parse_reference(keys, "credential.person", credential_input.person.as_ref())?;
         let person = subject.find("credential.person", &view)?;
-        if call.caller.authenticated_author().is_some() && staff.role != Role::Operator {
-            call.caller.check_coverage(&view, staff, person)?;
-        }
+        decide(&call.caller.restricted(), &view, gateway.now(&view), &Resource::Record(person))?;
         credential_holder(
             &view,
             person,
@@ -213,7 +222,9 @@ async fn sign_in_at_counter(
         scanned_card_holder(gateway, &view, &credential_input.code)?
     };
     gateway.record_disclosure_async(&call, [person], None, Purpose::Booking);
-    Ok(person)
+
+    let scanned = !credential_input.code.is_empty();
+    Ok((person, SessionOrigin::Counter { clerk: staff, facility: call.caller.facility, scanned }))
 }
 
 /// Returns the institution that vouches for a sign-in at a counter. An operator acts for the whole

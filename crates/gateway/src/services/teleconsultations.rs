@@ -1,10 +1,10 @@
 //! The participants of a teleconsultation, and their connection details.
 
 use super::patient_zone::patient_zone;
-use crate::admission::{CallContext, CallerIdentity};
+use crate::access::{CallerIdentity, CareParties, Resource};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{VIDEO_LINK_GRACE_SECONDS, VIDEO_LINK_LEAD_SECONDS};
-use crate::ownership::check::{CareParties, Resource};
 use crate::state::GatewayState;
 use auth::RoomAccess;
 use i18n::t;
@@ -44,7 +44,7 @@ pub(super) async fn join(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let booking = view.commitment(id).ok_or_else(|| view.missing_commitment_error(id))?;
     let parties = CareParties::for_booking(&view, booking);
-    gateway.check_ownership(call, &view, &Resource::CareParties(parties))?;
+    gateway.check_access(call, &view, &Resource::CareParties(parties))?;
     let arrival = arrival_from_home(gateway, &view, call, "name", id)?;
     // The checks above replace the usual one, which lets only the facility record an arrival.
     let call = call.with_caller(CallerIdentity { own_resources_only: false, ..call.caller });

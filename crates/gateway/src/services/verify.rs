@@ -5,10 +5,10 @@
 //! another institution's patient without a quorum, because denials are journalled asynchronously.
 
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::limits::VERIFY_PEOPLE_MAX;
+use crate::read_journal::Reader;
 use crate::state::GatewayState;
 use ledger::model::{
     Action, Affiliation, Basis, BasisKind, Consent, ConsentId, Day, InstitutionCode, Moment,

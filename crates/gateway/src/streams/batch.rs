@@ -1,7 +1,7 @@
 //! The commands of one stream message: parsed individually, proposed together and answered in
 //! order.
 
-use crate::admission::CallerIdentity;
+use crate::access::CallerIdentity;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use ledger::model::CommitmentId;

@@ -2,10 +2,10 @@
 
 use super::events::{self, EventFilter, WatchUpdate};
 use super::{ResponseStream, is_operator_or_auditor, until_drained};
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::INITIAL_STATE_BATCH_MAX;
-use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::StreamExt;
 use ledger::model::{ExportKind, FacilityId, Moment, Revision, ServiceId, Text};
@@ -70,7 +70,7 @@ pub(crate) async fn open(
     let from = input.resume_after_revision.map_or(view.revision(), Revision);
     let watch = gateway.watch_after(from, call.deadline).await?;
     if let Some(facility) = facility {
-        gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+        gateway.check_access(call, &view, &Resource::Facility(facility))?;
         gateway.record_list_read(call, facility);
     }
     if facility.is_none() || is_operator_or_auditor(call, None)? {

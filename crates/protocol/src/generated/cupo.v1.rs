@@ -146,7 +146,16 @@ impl Triage {
         }
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TakenPermission {
+    #[prost(enumeration = "Permission", tag = "1")]
+    pub permission: i32,
+    #[prost(enumeration = "PermissionReason", tag = "2")]
+    pub reason: i32,
+    #[prost(message, optional, tag = "3")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Account {
     #[prost(string, tag = "1")]
     pub username: ::prost::alloc::string::String,
@@ -170,6 +179,10 @@ pub struct Account {
     pub invitation_link: ::prost::alloc::string::String,
     #[prost(enumeration = "Job", tag = "11")]
     pub job: i32,
+    #[prost(enumeration = "Permission", repeated, tag = "12")]
+    pub permissions: ::prost::alloc::vec::Vec<i32>,
+    #[prost(message, repeated, tag = "13")]
+    pub taken_permissions: ::prost::alloc::vec::Vec<TakenPermission>,
 }
 /// Nested message and enum types in `Account`.
 pub mod account {
@@ -295,6 +308,47 @@ pub struct SetAccountJobRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetAccountPermissionsRequest {
+    #[prost(string, tag = "1")]
+    pub username: ::prost::alloc::string::String,
+    #[prost(enumeration = "Permission", repeated, tag = "2")]
+    pub permissions: ::prost::alloc::vec::Vec<i32>,
+    #[prost(bool, tag = "3")]
+    pub defaults: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TakePermissionRequest {
+    #[prost(enumeration = "Permission", tag = "1")]
+    pub permission: i32,
+    #[prost(enumeration = "PermissionReason", tag = "2")]
+    pub reason: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EndTakenPermissionRequest {
+    #[prost(string, tag = "1")]
+    pub username: ::prost::alloc::string::String,
+    #[prost(enumeration = "Permission", tag = "2")]
+    pub permission: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct AccountResponse {
     #[prost(message, optional, tag = "1")]
     pub account: ::core::option::Option<Account>,
@@ -328,7 +382,7 @@ pub struct GetInvitationRequest {
     #[prost(string, tag = "2")]
     pub authenticator_key: ::prost::alloc::string::String,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetInvitationResponse {
     #[prost(message, optional, tag = "1")]
     pub account: ::core::option::Option<Account>,
@@ -425,6 +479,85 @@ impl Job {
             "JOB_LABORATORY" => Some(Self::Laboratory),
             "JOB_ADMINISTRATOR" => Some(Self::Administrator),
             "JOB_DIRECTOR" => Some(Self::Director),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Permission {
+    Unspecified = 0,
+    Booking = 1,
+    Beds = 2,
+    Clinical = 3,
+    Referring = 4,
+    Dispensing = 5,
+    Deaths = 6,
+    Evacuation = 7,
+    Administration = 8,
+}
+impl Permission {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "PERMISSION_UNSPECIFIED",
+            Self::Booking => "PERMISSION_BOOKING",
+            Self::Beds => "PERMISSION_BEDS",
+            Self::Clinical => "PERMISSION_CLINICAL",
+            Self::Referring => "PERMISSION_REFERRING",
+            Self::Dispensing => "PERMISSION_DISPENSING",
+            Self::Deaths => "PERMISSION_DEATHS",
+            Self::Evacuation => "PERMISSION_EVACUATION",
+            Self::Administration => "PERMISSION_ADMINISTRATION",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "PERMISSION_UNSPECIFIED" => Some(Self::Unspecified),
+            "PERMISSION_BOOKING" => Some(Self::Booking),
+            "PERMISSION_BEDS" => Some(Self::Beds),
+            "PERMISSION_CLINICAL" => Some(Self::Clinical),
+            "PERMISSION_REFERRING" => Some(Self::Referring),
+            "PERMISSION_DISPENSING" => Some(Self::Dispensing),
+            "PERMISSION_DEATHS" => Some(Self::Deaths),
+            "PERMISSION_EVACUATION" => Some(Self::Evacuation),
+            "PERMISSION_ADMINISTRATION" => Some(Self::Administration),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum PermissionReason {
+    Unspecified = 0,
+    Emergency = 1,
+    Covering = 2,
+    NewDuty = 3,
+}
+impl PermissionReason {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "PERMISSION_REASON_UNSPECIFIED",
+            Self::Emergency => "PERMISSION_REASON_EMERGENCY",
+            Self::Covering => "PERMISSION_REASON_COVERING",
+            Self::NewDuty => "PERMISSION_REASON_NEW_DUTY",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "PERMISSION_REASON_UNSPECIFIED" => Some(Self::Unspecified),
+            "PERMISSION_REASON_EMERGENCY" => Some(Self::Emergency),
+            "PERMISSION_REASON_COVERING" => Some(Self::Covering),
+            "PERMISSION_REASON_NEW_DUTY" => Some(Self::NewDuty),
             _ => None,
         }
     }
@@ -616,6 +749,80 @@ pub mod account_service_client {
                 .insert(GrpcMethod::new("cupo.v1.AccountService", "SetAccountJob"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn set_account_permissions(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetAccountPermissionsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::AccountResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccountService/SetAccountPermissions",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.AccountService", "SetAccountPermissions"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn take_permission(
+            &mut self,
+            request: impl tonic::IntoRequest<super::TakePermissionRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::AccountResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccountService/TakePermission",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccountService", "TakePermission"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn end_taken_permission(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EndTakenPermissionRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::AccountResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccountService/EndTakenPermission",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccountService", "EndTakenPermission"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
         pub async fn list_accounts(
             &mut self,
             request: impl tonic::IntoRequest<super::ListAccountsRequest>,
@@ -738,6 +945,18 @@ pub mod account_service_server {
         fn set_account_job(
             &self,
             request: tonic::Request<super::SetAccountJobRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::AccountResponse>, tonic::Status>> + Send;
+        fn set_account_permissions(
+            &self,
+            request: tonic::Request<super::SetAccountPermissionsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::AccountResponse>, tonic::Status>> + Send;
+        fn take_permission(
+            &self,
+            request: tonic::Request<super::TakePermissionRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::AccountResponse>, tonic::Status>> + Send;
+        fn end_taken_permission(
+            &self,
+            request: tonic::Request<super::EndTakenPermissionRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::AccountResponse>, tonic::Status>> + Send;
         fn list_accounts(
             &self,
@@ -1006,6 +1225,147 @@ pub mod account_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SetAccountJobSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccountService/SetAccountPermissions" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetAccountPermissionsSvc<T: AccountService>(pub Arc<T>);
+                    impl<
+                        T: AccountService,
+                    > tonic::server::UnaryService<super::SetAccountPermissionsRequest>
+                    for SetAccountPermissionsSvc<T> {
+                        type Response = super::AccountResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetAccountPermissionsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccountService>::set_account_permissions(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetAccountPermissionsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccountService/TakePermission" => {
+                    #[allow(non_camel_case_types)]
+                    struct TakePermissionSvc<T: AccountService>(pub Arc<T>);
+                    impl<
+                        T: AccountService,
+                    > tonic::server::UnaryService<super::TakePermissionRequest>
+                    for TakePermissionSvc<T> {
+                        type Response = super::AccountResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::TakePermissionRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccountService>::take_permission(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = TakePermissionSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccountService/EndTakenPermission" => {
+                    #[allow(non_camel_case_types)]
+                    struct EndTakenPermissionSvc<T: AccountService>(pub Arc<T>);
+                    impl<
+                        T: AccountService,
+                    > tonic::server::UnaryService<super::EndTakenPermissionRequest>
+                    for EndTakenPermissionSvc<T> {
+                        type Response = super::AccountResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EndTakenPermissionRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccountService>::end_taken_permission(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EndTakenPermissionSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -2683,10 +3043,13 @@ pub enum ErrorReason {
     IdentityInUse = 150,
     NothingToCorrect = 129,
     DeathUnconfirmed = 480,
+    ColleagueNeeded = 485,
     ReferralNeedsStaff = 402,
     UnknownAccount = 176,
     UsernameTaken = 177,
     NotAccountManager = 178,
+    AccountLacksPermission = 481,
+    TakenPermissionEnded = 59,
     InvitationInvalid = 179,
     SignInRejected = 180,
     AccountsDisabled = 380,
@@ -2926,10 +3289,13 @@ impl ErrorReason {
             Self::IdentityInUse => "ERROR_REASON_IDENTITY_IN_USE",
             Self::NothingToCorrect => "ERROR_REASON_NOTHING_TO_CORRECT",
             Self::DeathUnconfirmed => "ERROR_REASON_DEATH_UNCONFIRMED",
+            Self::ColleagueNeeded => "ERROR_REASON_COLLEAGUE_NEEDED",
             Self::ReferralNeedsStaff => "ERROR_REASON_REFERRAL_NEEDS_STAFF",
             Self::UnknownAccount => "ERROR_REASON_UNKNOWN_ACCOUNT",
             Self::UsernameTaken => "ERROR_REASON_USERNAME_TAKEN",
             Self::NotAccountManager => "ERROR_REASON_NOT_ACCOUNT_MANAGER",
+            Self::AccountLacksPermission => "ERROR_REASON_ACCOUNT_LACKS_PERMISSION",
+            Self::TakenPermissionEnded => "ERROR_REASON_TAKEN_PERMISSION_ENDED",
             Self::InvitationInvalid => "ERROR_REASON_INVITATION_INVALID",
             Self::SignInRejected => "ERROR_REASON_SIGN_IN_REJECTED",
             Self::AccountsDisabled => "ERROR_REASON_ACCOUNTS_DISABLED",
@@ -3166,10 +3532,13 @@ impl ErrorReason {
             "ERROR_REASON_IDENTITY_IN_USE" => Some(Self::IdentityInUse),
             "ERROR_REASON_NOTHING_TO_CORRECT" => Some(Self::NothingToCorrect),
             "ERROR_REASON_DEATH_UNCONFIRMED" => Some(Self::DeathUnconfirmed),
+            "ERROR_REASON_COLLEAGUE_NEEDED" => Some(Self::ColleagueNeeded),
             "ERROR_REASON_REFERRAL_NEEDS_STAFF" => Some(Self::ReferralNeedsStaff),
             "ERROR_REASON_UNKNOWN_ACCOUNT" => Some(Self::UnknownAccount),
             "ERROR_REASON_USERNAME_TAKEN" => Some(Self::UsernameTaken),
             "ERROR_REASON_NOT_ACCOUNT_MANAGER" => Some(Self::NotAccountManager),
+            "ERROR_REASON_ACCOUNT_LACKS_PERMISSION" => Some(Self::AccountLacksPermission),
+            "ERROR_REASON_TAKEN_PERMISSION_ENDED" => Some(Self::TakenPermissionEnded),
             "ERROR_REASON_INVITATION_INVALID" => Some(Self::InvitationInvalid),
             "ERROR_REASON_SIGN_IN_REJECTED" => Some(Self::SignInRejected),
             "ERROR_REASON_ACCOUNTS_DISABLED" => Some(Self::AccountsDisabled),
@@ -5099,6 +5468,12 @@ pub struct Representation {
     pub kind: i32,
     #[prost(string, tag = "4")]
     pub until_date: ::prost::alloc::string::String,
+    #[prost(bool, tag = "5")]
+    pub unconfirmed: bool,
+    #[prost(message, optional, tag = "6")]
+    pub recorded_by: ::core::option::Option<Author>,
+    #[prost(message, optional, tag = "7")]
+    pub confirmed_by: ::core::option::Option<Author>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Scope {
@@ -5649,6 +6024,8 @@ pub struct GetCallerResponse {
     pub verified: bool,
     #[prost(string, tag = "9")]
     pub display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "60")]
+    pub clerk: ::core::option::Option<Author>,
     #[prost(message, repeated, tag = "20")]
     pub represents: ::prost::alloc::vec::Vec<Representation>,
     #[prost(bool, tag = "21")]
@@ -5657,6 +6034,8 @@ pub struct GetCallerResponse {
     pub manages_accounts: bool,
     #[prost(enumeration = "Job", tag = "40")]
     pub job: i32,
+    #[prost(bool, tag = "41")]
+    pub permissions_to_review: bool,
     #[prost(bool, tag = "23")]
     pub code_sign_in_enabled: bool,
     #[prost(bool, tag = "45")]
@@ -8991,6 +9370,9 @@ pub mod cluster_change {
         AccountLocked = 169,
         AccountRevoked = 170,
         AccountJobSet = 690,
+        AccountPermissionsSet = 691,
+        AccountPermissionTaken = 692,
+        AccountPermissionEnded = 693,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -9021,6 +9403,9 @@ pub mod cluster_change {
                 Self::AccountLocked => "KIND_ACCOUNT_LOCKED",
                 Self::AccountRevoked => "KIND_ACCOUNT_REVOKED",
                 Self::AccountJobSet => "KIND_ACCOUNT_JOB_SET",
+                Self::AccountPermissionsSet => "KIND_ACCOUNT_PERMISSIONS_SET",
+                Self::AccountPermissionTaken => "KIND_ACCOUNT_PERMISSION_TAKEN",
+                Self::AccountPermissionEnded => "KIND_ACCOUNT_PERMISSION_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -9048,6 +9433,9 @@ pub mod cluster_change {
                 "KIND_ACCOUNT_LOCKED" => Some(Self::AccountLocked),
                 "KIND_ACCOUNT_REVOKED" => Some(Self::AccountRevoked),
                 "KIND_ACCOUNT_JOB_SET" => Some(Self::AccountJobSet),
+                "KIND_ACCOUNT_PERMISSIONS_SET" => Some(Self::AccountPermissionsSet),
+                "KIND_ACCOUNT_PERMISSION_TAKEN" => Some(Self::AccountPermissionTaken),
+                "KIND_ACCOUNT_PERMISSION_ENDED" => Some(Self::AccountPermissionEnded),
                 _ => None,
             }
         }
@@ -9478,6 +9866,8 @@ pub struct PersonChange {
     pub representation: ::core::option::Option<Representation>,
     #[prost(enumeration = "Evidence", tag = "20")]
     pub evidence: i32,
+    #[prost(string, tag = "25")]
+    pub reason: ::prost::alloc::string::String,
 }
 /// Nested message and enum types in `PersonChange`.
 pub mod person_change {
@@ -9527,6 +9917,7 @@ pub mod person_change {
         RepresentativeAdded = 30,
         RepresentativeRemoved = 31,
         IdentificationUndone = 32,
+        IdentityChangeProposed = 37,
         DetailsChanged = 140,
         PhoneVerified = 141,
         DetailsDestroyed = 142,
@@ -9580,6 +9971,7 @@ pub mod person_change {
                 Self::RepresentativeAdded => "KIND_REPRESENTATIVE_ADDED",
                 Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
                 Self::IdentificationUndone => "KIND_IDENTIFICATION_UNDONE",
+                Self::IdentityChangeProposed => "KIND_IDENTITY_CHANGE_PROPOSED",
                 Self::DetailsChanged => "KIND_DETAILS_CHANGED",
                 Self::PhoneVerified => "KIND_PHONE_VERIFIED",
                 Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
@@ -9630,6 +10022,7 @@ pub mod person_change {
                 "KIND_REPRESENTATIVE_ADDED" => Some(Self::RepresentativeAdded),
                 "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
                 "KIND_IDENTIFICATION_UNDONE" => Some(Self::IdentificationUndone),
+                "KIND_IDENTITY_CHANGE_PROPOSED" => Some(Self::IdentityChangeProposed),
                 "KIND_DETAILS_CHANGED" => Some(Self::DetailsChanged),
                 "KIND_PHONE_VERIFIED" => Some(Self::PhoneVerified),
                 "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
@@ -11643,6 +12036,8 @@ pub struct PersonResponse {
     pub age_years: ::core::option::Option<u32>,
     #[prost(enumeration = "Sex", tag = "11")]
     pub sex: i32,
+    #[prost(bool, tag = "12")]
+    pub unconfirmed: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LinkPersonRequest {
@@ -29839,6 +30234,8 @@ pub struct Policy {
     pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
     #[prost(uint32, tag = "53")]
     pub ended_consent_days: u32,
+    #[prost(bool, optional, tag = "54")]
+    pub enforce_jobs: ::core::option::Option<bool>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EvidenceRules {

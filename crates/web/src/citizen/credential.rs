@@ -25,7 +25,7 @@ fn sign_credential(
     context: &RequestContext<'_>,
     person: &v1::Person,
 ) -> Result<SignedCredential, Message> {
-    if !context.caller.verified {
+    if !context.caller.verified || context.caller.clerk.is_some() {
         return Err(t!("web-citizen-see-code-account-verified"));
     }
     let issued = card::today(context);

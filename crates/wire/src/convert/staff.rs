@@ -1,7 +1,7 @@
 //! Conversions for staff display names and for findings of unusual access to personal data.
 
-use crate::free_text::{Decryptor, reveal};
 use super::account::{permission_name, reason_name};
+use crate::free_text::{Decryptor, reveal};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;

@@ -1,7 +1,8 @@
 //! Invites, re-invites and revokes accounts, and sets their jobs and permissions.
 
 use super::staff_accounts;
-use crate::admission::{Authentication, CallContext, CallerIdentity};
+use crate::access::{Authentication, CallerIdentity};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCOUNTS_PER_CALL_MAX;
 use crate::state::GatewayState;

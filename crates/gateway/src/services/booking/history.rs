@@ -1,12 +1,12 @@
 //! Lists booking history from this node's history index.
 
 use super::past_appointments;
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::index_wait::{require_index, require_whole_journal};
-use crate::ownership::check::{CareParties, Resource};
 use crate::pagination;
+use crate::read_journal::Reader;
 use crate::state::GatewayState;
 use ledger::View;
 use replica::Consistency;
@@ -50,7 +50,7 @@ pub(crate) async fn page(
         gateway.record_history_read(call, *person, Reader { author, institution_code }).await?;
     }
     if let HistorySubject::Facility { facility, .. } = &query.subject {
-        gateway.check_ownership(call, &view, &Resource::Facility(*facility))?;
+        gateway.check_access(call, &view, &Resource::Facility(*facility))?;
     }
     require_index(gateway, view.revision(), query.after.as_ref()).await?;
     // Query on a blocking thread, because the index reads from disk.
@@ -62,7 +62,7 @@ pub(crate) async fn page(
             let referral = || view.commitment(entry.commitment)?.referral();
             let referral = referral().and_then(|id| view.referral(id));
             let care = CareParties::from_events(&entry.events).with_readers(&view, referral);
-            gateway.check_ownership(call, &view, &Resource::CareParties(care))?;
+            gateway.check_access(call, &view, &Resource::CareParties(care))?;
         }
     }
     if !matches!(input.by, Some(Asked::Person(_))) {

@@ -1,10 +1,10 @@
 //! Reads of holds and bookings.
 
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::live::live_commitments;
-use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::services::teleconsultations::teleconsultation_message;
@@ -12,7 +12,7 @@ use crate::state::GatewayState;
 use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::View;
-use ledger::model::{CommitmentId, FacilityId, Purpose};
+use ledger::model::{CommitmentId, FacilityId};
 use wire::convert::commitment;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
@@ -40,8 +40,7 @@ pub(super) fn read_booking(
         .ok_or_else(|| InputError::unknown("name", name, view.missing_commitment_error(id)))?;
     let referral = booking.referral().and_then(|id| view.referral(id));
     let care = CareParties::for_booking(view, booking).with_readers(view, referral);
-    gateway.check_ownership(call, view, &Resource::CareParties(care))?;
-    gateway.record_disclosure_async(call, booking.person, None, Purpose::Booking);
+    gateway.check_read(call, view, &Resource::CareParties(care))?;
     let commitment = Some(commitment::message(gateway, view, id, booking));
     let teleconsultation = teleconsultation_message(gateway, view, call, id);
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
@@ -75,7 +74,7 @@ pub(crate) async fn list_at_facility(
         gateway.page_view_and_start::<[u64; 2]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    gateway.check_access(call, &view, &Resource::Facility(facility))?;
     let ids = match input.recently_ended {
         true => super::recent::ended_at(gateway, &view, facility).await?,
         false if input.outgoing_alerts => outgoing_alerts(gateway, call, &view, facility),
@@ -126,7 +125,7 @@ fn outgoing_alerts(
         let Some(bed) = view.commitment(*id) else { return false };
         let parties = Resource::CareParties(CareParties::for_booking(view, bed));
         (bed.author == call.caller.author || view.author_facility(*id) == Some(facility))
-            && gateway.check_ownership(call, view, &parties).is_ok()
+            && gateway.check_access(call, view, &parties).is_ok()
     });
     beds
 }
@@ -142,7 +141,7 @@ pub(crate) async fn list_practitioner_day(
     }
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let id = names::facility(&view, "parent", &input.parent)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(id))?;
+    gateway.check_access(call, &view, &Resource::Facility(id))?;
     let facility = view.facility(id).ok_or(ledger::Rejection::UnknownFacility)?;
     let zone = Zone::parse(&facility.profile.zone);
     let zone = zone.map_err(|_| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))?;

@@ -1,9 +1,9 @@
 //! The outcomes of earlier requests.
 
 use super::take::consent_hold_id;
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::{CareParties, Resource};
 use crate::state::GatewayState;
 use ledger::model::{Moment, RequestId};
 use ledger::{Command, Done, Operation, Outcome};
@@ -54,7 +54,7 @@ pub(super) async fn look_up(
     {
         // The response includes the hold's fencing token, which is needed to confirm or release the
         // hold, so check that the caller may access the booking.
-        gateway.check_ownership(
+        gateway.check_access(
             call,
             &view,
             &Resource::CareParties(CareParties::for_booking(&view, record)),

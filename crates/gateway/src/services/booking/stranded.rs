@@ -1,14 +1,13 @@
 //! Blocks slots, and lists stranded bookings (those whose place is no longer available) with
 //! alternative places for them.
 
+use crate::access::{CareParties, Resource, operations};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{
     ALTERNATIVE_SLOTS_MAX, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_BOOKINGS_MAX,
 };
 use crate::live::live_commitments;
-use crate::ownership::check::{CareParties, Resource};
-use crate::ownership::resources;
 use crate::search::slots::service_zone;
 use crate::services::capacity::SlotFilter;
 use crate::state::GatewayState;
@@ -40,8 +39,9 @@ pub(crate) async fn block_slots(
         return Err(Rejection::UnknownSlot.into());
     }
     for block in &selected_blocks {
-        let resource = resources::accessed_resources(&view, &Operation::BlockSlots(block.clone()))?;
-        resource.iter().try_for_each(|resource| gateway.check_ownership(call, &view, resource))?;
+        let resource =
+            operations::accessed_resources(&view, &Operation::BlockSlots(block.clone()))?;
+        resource.iter().try_for_each(|resource| gateway.check_access(call, &view, resource))?;
     }
     if input.preview {
         return Ok(v1::ChangeResponse {
@@ -215,7 +215,7 @@ fn selected_bookings(
         let id = names::commitment("parent", parent)?;
         let unknown = || InputError::unknown("parent", parent, view.missing_commitment_error(id));
         let booking_record = view.commitment(id).ok_or_else(unknown)?;
-        gateway.check_ownership(
+        gateway.check_access(
             call,
             view,
             &Resource::CareParties(CareParties::for_booking(view, booking_record)),
@@ -223,7 +223,7 @@ fn selected_bookings(
         return Ok(vec![(view.slot_start_of(booking_record.place), id)]);
     }
     let facility = names::facility(view, "parent", parent)?;
-    gateway.check_ownership(call, view, &Resource::Facility(facility))?;
+    gateway.check_access(call, view, &Resource::Facility(facility))?;
     let live = live_commitments(view, facility);
     let stranded = live.into_iter().filter_map(|id| {
         let booking_record = view.commitment(id)?;

@@ -1,8 +1,8 @@
 //! Protects patients with the newest rules while a cluster's upgrade is unfinished.
 
+use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::resources::accessed_resources;
 use crate::state::GatewayState;
 use ledger::model::RequestId;
 use ledger::{Command, Operation, Rejection};
@@ -25,7 +25,7 @@ pub(super) async fn check_newest_rules(
         return Ok(());
     }
     for resource in accessed_resources(&view, &operation)? {
-        gateway.check_ownership(call, &view, &resource)?;
+        gateway.check_access(call, &view, &resource)?;
     }
 
     let command = Command {

@@ -3,7 +3,8 @@
 mod entries;
 mod index;
 
-use crate::admission::{CallContext, CallerIdentity};
+use crate::access::CallerIdentity;
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use base64::Engine;

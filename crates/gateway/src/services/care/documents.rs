@@ -3,10 +3,10 @@
 use super::attachments::has_store;
 use super::listing::{ListRequest, is_wanted};
 use super::{facility_or_own, is_citizen, person_or_self, view_after};
+use crate::access::care::request_parties;
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
-use crate::ownership::care::request_parties;
+use crate::read_journal::Reader;
 use crate::services::envelopes::parse_envelope;
 use crate::state::{AppliedChange, GatewayState};
 use i18n::t;
@@ -159,7 +159,7 @@ pub(super) async fn fetch(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let record = view.document_requests().get(request).ok_or(Rejection::UnknownDocumentRequest)?;
     if view.stored_answer(request).is_some() {
-        gateway.check_ownership(call, &view, &request_parties(record))?;
+        gateway.check_access(call, &view, &request_parties(record))?;
         return Err(FieldError::inconsistent("name", t!("attachment-needs-download")).into());
     }
     let hash = record.envelope.as_ref().map(|envelope| envelope.hash).unwrap_or_default();
@@ -213,7 +213,7 @@ pub(super) async fn get_request(
     let id = names::numbered("name", &input.name)?;
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let record = view.document_requests().get(id).ok_or(Rejection::UnknownDocumentRequest)?;
-    gateway.check_ownership(call, &view, &request_parties(record))?;
+    gateway.check_access(call, &view, &request_parties(record))?;
     gateway.record_listed_people(call, [record.person]);
     let request = Some(request_message(gateway, &view, id, record, gateway.now(&view)));
     Ok(v1::DocumentRequestResponse { request, revision: view.revision().0 })

@@ -2,16 +2,16 @@
 
 use super::listing::{ListRequest, is_wanted};
 use super::{facility_or_own, is_citizen, person_or_self, resolve_clave, view_after};
+use crate::access::Resource;
+use crate::access::care::{line_parties, line_readers};
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::limits::LINE_DAYS_DEFAULT;
-use crate::ownership::care::line_parties;
-use crate::ownership::check::Resource;
+use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
 use calendar::{LocalDate, Zone};
 use i18n::t;
-use ledger::limits::{CANDIDATES_MAX, CORRECTION_WINDOW_SECONDS, LINE_DAYS_MAX};
+use ledger::limits::{CANDIDATES_MAX, LINE_DAYS_MAX};
 use ledger::model::{FacilityId, LineId, Moment, PrescriptionLine, Purpose};
 use ledger::operations::{CancelLine, Dispense, EnterLine, ReleaseLine, ReserveLine, UndoDispense};
 use ledger::{Operation, Rejection, View};
@@ -104,7 +104,7 @@ pub(super) async fn dispense(
     let packs = medicine::parse_packs(input.packs)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let pharmacy = facility_or_own(&view, call, &input.facility)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(pharmacy))?;
+    gateway.check_access(call, &view, &Resource::Facility(pharmacy))?;
     let collector = match (&input.pickup_code[..], &input.collector) {
         ("", None) => return Err(FieldError::new("pickup_code", Problem::Missing).into()),
         ("", named) => {
@@ -211,23 +211,8 @@ pub(super) fn authorized<'a>(
     id: LineId,
 ) -> Result<&'a PrescriptionLine, ApiError> {
     let line = view.lines().get(id).ok_or(Rejection::UnknownLine)?;
-    gateway.check_ownership(call, view, &line_parties(line))?;
+    gateway.check_access(call, view, &line_parties(line))?;
     Ok(line)
-}
-
-/// Checks that the caller may read a line. The pharmacy that made its last handover may for as long
-/// as it can undo that handover, even if the patient has since revoked their consent.
-fn check_readable(
-    gateway: &GatewayState,
-    call: &CallContext,
-    view: &View,
-    line: &PrescriptionLine,
-) -> Result<(), ApiError> {
-    let can_undo = line.supplies.last().is_some_and(|supply| {
-        gateway.now(view).seconds_since(supply.at) < CORRECTION_WINDOW_SECONDS
-            && gateway.check_ownership(call, view, &Resource::Facility(supply.pharmacy)).is_ok()
-    });
-    if can_undo { Ok(()) } else { gateway.check_ownership(call, view, &line_parties(line)) }
 }
 
 pub(super) async fn get(
@@ -239,11 +224,7 @@ pub(super) async fn get(
     let id = names::numbered("name", &input.name)?;
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let line = view.lines().get(id).ok_or(Rejection::UnknownLine)?;
-    check_readable(gateway, call, &view, line)?;
-    if !is_citizen(call) || call.caller.representative.is_some() {
-        let institution = call.caller.own_institution(&view);
-        gateway.record_disclosure_async(call, [line.person], institution, Purpose::Prescription);
-    }
+    gateway.check_read(call, &view, &line_readers(line, gateway.now(&view)))?;
     let line = Some(message(gateway, call, &view, id, line));
     Ok(v1::LineResponse { line, revision: view.revision().0 })
 }
@@ -280,7 +261,7 @@ pub(super) async fn list(
             || (input.include_unreached && medicine::is_unreached(view, line));
         let is_shown = is_selected
             && code.as_ref().is_none_or(|code| has_code(gateway, view, id, line, code))
-            && (is_disclosed || check_readable(gateway, call, view, line).is_ok());
+            && (is_disclosed || gateway.check_access(call, view, &line_readers(line, now)).is_ok());
         is_shown.then(|| message(gateway, call, view, id, line))
     });
     Ok(v1::ListLinesResponse { lines, next_page_token, revision: view.revision().0 })

@@ -1,11 +1,11 @@
 //! Pages of the studies, lines or document requests of one person or one facility.
 
 use super::facility_or_own;
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
-use crate::ownership::check::Resource;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
@@ -60,7 +60,7 @@ impl ListRequest<'_> {
                 (Owner::Facility(facility), Resource::Facility(facility))
             }
         };
-        gateway.check_ownership(call, &view, &resource)?;
+        gateway.check_access(call, &view, &resource)?;
         Ok(Listing { view, owner, from, size, filter })
     }
 }
@@ -92,7 +92,7 @@ impl Listing {
             }
         }
         match self.owner {
-            Owner::Person(_) if super::is_citizen(call) => {}
+            Owner::Person(_) if call.caller.is_patient() => {}
             Owner::Person(_) => gateway.record_listed_people(call, people),
             Owner::Facility(id) => gateway.record_facility_listing(call, id, people),
         }

@@ -1,13 +1,13 @@
 //! The catalogue of medicines, the stock of pharmacies, and the searches over them.
 
 use super::{facility_or_own, lines, parse_limit, resolve_clave};
+use crate::access::Resource;
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{
     CANDIDATES_DEFAULT, MEDICINE_QUERY_BYTES_MAX, PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX, PHARMACIES_MAX,
     PHARMACY_RADIUS_METRES_DEFAULT, SHORTAGE_LINES_MIN,
 };
-use crate::ownership::check::Resource;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::services::details::matches;
@@ -103,7 +103,7 @@ pub(super) async fn list(
     let (view, from) =
         gateway.page_view_and_start(call, &input.page_token, filter, input.consistency).await?;
     let facility = facility_or_own(&view, call, &input.facility)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    gateway.check_access(call, &view, &Resource::Facility(facility))?;
     let revision = view.revision().0;
     let Some(pharmacy) = view.pharmacy(facility) else {
         return Ok(v1::ListStockResponse { revision, ..Default::default() });

@@ -1,10 +1,10 @@
 //! Books, cancels and reads studies.
 
 use super::listing::{ListRequest, is_wanted};
-use super::{is_citizen, person_or_self, view_after};
+use super::{person_or_self, view_after};
+use crate::access::care::study_parties;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::care::study_parties;
 use crate::state::GatewayState;
 use ledger::model::{ServiceKind, Study, StudyId};
 use ledger::operations::{BookStudy, CancelStudy};
@@ -76,7 +76,7 @@ pub(super) fn authorized<'a>(
     id: StudyId,
 ) -> Result<&'a Study, ApiError> {
     let record = view.studies().get(id).ok_or(Rejection::UnknownStudy)?;
-    gateway.check_ownership(call, view, &study_parties(record))?;
+    gateway.check_access(call, view, &study_parties(record))?;
     Ok(record)
 }
 
@@ -89,7 +89,7 @@ pub(super) async fn get(
     let id = names::numbered("name", &input.name)?;
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let record = authorized(gateway, call, &view, id)?;
-    gateway.record_listed_people(call, (!is_citizen(call)).then_some(record.person));
+    gateway.record_listed_people(call, (!call.caller.is_patient()).then_some(record.person));
     let study = Some(study::message(gateway, &view, id, record, gateway.now(&view)));
     Ok(v1::StudyResponse { study, revision: view.revision().0 })
 }
@@ -112,7 +112,7 @@ pub(super) async fn list(
     let now = gateway.now(&listing.view);
     let (studies, next_page_token) = listing.page(gateway, call, view.studies(), |id, record| {
         let is_shown = is_wanted(&input.statuses, view.study_status(record, now) as i32)
-            && gateway.check_ownership(call, view, &study_parties(record)).is_ok();
+            && gateway.check_access(call, view, &study_parties(record)).is_ok();
         is_shown.then(|| study::message(gateway, view, id, record, now))
     });
     Ok(v1::ListStudiesResponse { studies, next_page_token, revision: view.revision().0 })

@@ -1,10 +1,10 @@
 //! Finds pairs of slots: a study, and a consultation after its result is ready.
 
 use super::{person_or_self, studies};
+use crate::access::{CareParties, Resource};
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX};
-use crate::ownership::check::{CareParties, Resource};
 use crate::search::{place_candidate, slots};
 use crate::state::GatewayState;
 use i18n::t;
@@ -96,7 +96,7 @@ fn parse_wanted(
             let person = person_or_self(gateway, call, input.person.as_ref())?;
             let person = person.map(|it| it.find("person", view)).transpose()?;
             person
-                .map(|id| gateway.check_ownership(call, view, &Resource::Patient(id)))
+                .map(|id| gateway.check_access(call, view, &Resource::Patient(id)))
                 .transpose()?;
             Ok(new(person, visit_need.clone())?)
         }
@@ -104,7 +104,7 @@ fn parse_wanted(
             let id = names::commitment("visit", name)?;
             let visit = view.commitment(id).ok_or_else(|| view.missing_commitment_error(id))?;
             let parties = Resource::CareParties(CareParties::for_booking(view, visit));
-            gateway.check_ownership(call, view, &parties)?;
+            gateway.check_access(call, view, &parties)?;
             let (_, service) = view.service_of(visit.place).ok_or(Rejection::UnknownAgenda)?;
             let wanted = new(visit.person, need_like(view, service)?)?;
             let visit_slot = Some(usable(id).ok_or_else(|| not_a_consultation("visit"))?);

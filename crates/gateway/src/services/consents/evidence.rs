@@ -1,12 +1,13 @@
 //! Consent evidence: how a request supplies it, countersignatures and disputes.
 
 use super::withdrawal_response;
-use crate::admission::{CallContext, CallerIdentity};
+use crate::access::{CallerIdentity, CareParties, Resource};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::{CareParties, Resource};
 use crate::services::messages::codes::CodeContext;
 use crate::services::sign_in;
 use crate::state::GatewayState;
+use auth::SessionOrigin;
 use i18n::{Message, t};
 use ledger::model::{
     AddedField, Channel, ConsentId, Evidence, Feature, PersonId, Purpose, RequestId, Role,
@@ -74,7 +75,11 @@ impl Proof<'_> {
             }
             _ if !self.one_time_code.is_empty() => Some(Evidence::OneTimeCode),
             _ if call.caller.credential_presented => Some(Evidence::Credential),
-            Some(author) if author.role == Role::Citizen => Some(Evidence::Account),
+            Some(author) if author.role == Role::Citizen => Some(match call.caller.origin() {
+                Some(SessionOrigin::Counter { scanned: true, .. }) => Evidence::Credential,
+                Some(SessionOrigin::Counter { scanned: false, .. }) => Evidence::StaffStatement,
+                _ => Evidence::Account,
+            }),
             Some(_) => Some(Evidence::StaffStatement),
             None => None,
         };
@@ -158,8 +163,8 @@ pub(crate) async fn get(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let id = ConsentId(request.id);
     let consent = view.consent(id).ok_or(Rejection::UnknownConsent)?;
-    if gateway.check_ownership(call, &view, &Resource::Record(consent.person)).is_err() {
-        gateway.check_ownership(
+    if gateway.check_access(call, &view, &Resource::Record(consent.person)).is_err() {
+        gateway.check_access(
             call,
             &view,
             &Resource::CareParties(CareParties::for_consent(consent)),
@@ -173,7 +178,7 @@ pub(crate) async fn get(
         let booking = names::commitment("name", name).ok().and_then(|id| view.commitment(id));
         let care =
             booking.map(|booking| Resource::CareParties(CareParties::for_booking(&view, booking)));
-        care.is_some_and(|care| gateway.check_ownership(call, &view, &care).is_ok())
+        care.is_some_and(|care| gateway.check_access(call, &view, &care).is_ok())
     });
     Ok(v1::GetConsentResponse { consent: Some(message), revision: view.revision().0 })
 }

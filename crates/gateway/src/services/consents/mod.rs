@@ -4,9 +4,9 @@ pub(crate) mod evidence;
 
 use super::consents::evidence::{Proof, check_holder, consent_statement};
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
+use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
 use ledger::model::{ConsentId, ConsentRequestId, Purpose};
 use ledger::operations::{

@@ -1,8 +1,8 @@
 //! The age and sex of a patient who needs a bed.
 
-use super::access::Viewer;
 use super::encryption::{age_years, decrypt_field};
-use crate::admission::{Authentication, CallContext};
+use crate::access::{Authentication, Resource, Viewer};
+use crate::admission::CallContext;
 use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{
@@ -33,13 +33,15 @@ pub(in crate::services) fn stored_age_and_sex(
     let mut may_read = true;
     if call.caller.authentication != Authentication::TrustedLoopback {
         let caller = call.caller.authentication.caller()?;
-        may_read = Viewer::new(call, author, view, now).ok()?.read_basis(person).is_ok();
+        may_read = Viewer::new(&call.caller, author, view, now)
+            .ok()?
+            .decide(&Resource::Details(person))
+            .is_ok();
         let gets_age = match caller.author.role {
-            Role::Citizen => may_read && caller.verified,
             Role::Desk | Role::Facility | Role::Operator => {
                 may_read || triage.is_some_and(|triage| view.is_emergency(triage))
             }
-            Role::Auditor => may_read,
+            Role::Citizen | Role::Auditor => may_read,
         };
         if !gets_age {
             return None;

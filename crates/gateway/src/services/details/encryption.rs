@@ -1,7 +1,7 @@
 //! Converts between the details in API messages and their encrypted form in the ledger.
 
-use super::access::Viewer;
 use super::contact_source::{ContactSource, ContactTag, join_tag, split_tag};
+use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use i18n::t;
@@ -129,6 +129,18 @@ pub(super) fn stored_tag(
     field: DetailField,
 ) -> Option<ContactTag> {
     split_tag(view, person, field, &decrypt_plaintext(keys, view, person, field)?).1
+}
+
+/// Returns the representative whose phone is stored as the person's.
+pub(in crate::services) fn phone_owner(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+) -> Option<PersonId> {
+    match stored_tag(keys, view, person, DetailField::Phone)? {
+        ContactTag::Representative(owner) => Some(owner),
+        ContactTag::Outsider(_) => None,
+    }
 }
 
 /// Whether a field holds a former representative's contact.

@@ -1,6 +1,5 @@
 //! The details service: patients' names and contact details, and the summaries of their cases.
 
-mod access;
 mod age;
 mod contact_source;
 mod encryption;
@@ -14,7 +13,9 @@ mod write;
 
 pub(super) use age::stored_age_and_sex;
 pub(crate) use encryption::stored_details;
-pub(super) use encryption::{DetailValues, age_years, details_for_messages, rewrap_operations};
+pub(super) use encryption::{
+    DetailValues, age_years, details_for_messages, phone_owner, rewrap_operations,
+};
 pub(super) use repeated::completed_summary;
 pub(super) use search::matches;
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};

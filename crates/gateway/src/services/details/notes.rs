@@ -1,15 +1,14 @@
 //! Writes and audited reads of a referral's clinical notes.
 
-use super::access::{CaseAccess, Scope, Viewer};
 use super::write::apply;
+use crate::access::{CareParties, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::{CareParties, Resource};
 use crate::services::referrals::referral_not_found;
 use crate::state::GatewayState;
 use i18n::t;
 use identity::Keys;
-use ledger::model::{Case, FacilityId, Feature, NoteKind, ReferralId, ReferralNote};
+use ledger::model::{FacilityId, Feature, NoteKind, ReferralId, ReferralNote};
 use ledger::operations::AddReferralNote;
 use ledger::{Operation, View};
 use prost::Message;
@@ -51,35 +50,29 @@ pub(super) async fn get(
     loop {
         let record = view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
         let parties = CareParties::for_referral(&view, record).with_readers(&view, Some(record));
-        gateway.check_ownership(call, &view, &Resource::CareParties(parties))?;
+        gateway.check_access(call, &view, &Resource::CareParties(parties))?;
         let mut response =
             v1::GetReferralNotesResponse { revision: view.revision().0, ..Default::default() };
         if !view.stores_details() || !view.level().supports(Feature::ReferralNotes) {
             return Ok(response);
         }
-        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
-        let case = Case::OfReferral { referral: id };
-        let access = |note: &ReferralNote| match viewer.notes_access(case, note.facility) {
-            None if note.kind == NoteKind::Question => viewer.question_access(case),
-            access => access,
-        };
-        let is_readable = |note: &ReferralNote| {
-            call.caller.works_at(&view, note.facility) || access(note).is_some()
-        };
-        if record.notes().iter().any(is_readable) {
-            let own =
-                CaseAccess { person: record.person, basis: None, scope: Scope::StoredSummary };
-            let widest =
-                record.notes().iter().filter_map(access).max_by_key(|it| it.basis.is_some());
-            let read = widest.unwrap_or(own);
-            if let Some(newer) = gateway.record_details_reads(call, &viewer, [read]).await? {
-                view = newer;
-                continue;
-            }
+        let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
+        let access =
+            |note: &ReferralNote| viewer.decide(&Resource::Note(id, note.kind, note.facility)).ok();
+        let grants: Vec<_> = record.notes().iter().map(access).collect();
+        let reads: Vec<_> = grants.iter().flatten().copied().collect();
+        // Without a person there is no access log, so the read counts as one of the sender's list.
+        if record.person.is_none() && !reads.is_empty() {
+            gateway.record_list_read(call, record.notes()[0].facility);
         }
+        if let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? {
+            view = newer;
+            continue;
+        }
+
         let keys = gateway.details_keys()?;
-        for note in record.notes() {
-            let content = if is_readable(note) { Some(decrypt(&keys, id, note)?) } else { None };
+        for (note, grant) in record.notes().iter().zip(grants) {
+            let content = grant.map(|_| decrypt(&keys, id, note)).transpose()?;
             response.notes.push(message(&view, note, content));
         }
         if let Some(facility) = own_facility(call, &view) {

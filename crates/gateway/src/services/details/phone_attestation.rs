@@ -1,8 +1,7 @@
 //! Decides what a phone's verification proves. A code shows only that the caller can read the
 //! phone, so one clerk could pass off their own phone as the patient's.
 
-use super::access::Viewer;
-use crate::admission::CallerIdentity;
+use crate::access::{CallerIdentity, Viewer};
 use ledger::Rejection;
 use ledger::model::{PersonId, PhoneAttestation, Role};
 

@@ -1,17 +1,18 @@
 //! Audited reads of details and summaries.
 
-use super::access::{CaseAccess, Scope, Viewer};
 use super::encryption::{age_years, decrypt_summary, details_for_viewer, stored_details};
+use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::patient_zone::home_zone;
 use crate::state::GatewayState;
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
-    self, AttachmentId, Case, DocumentRequestId, LineId, PersonId, Purpose, StudyId,
+    self, AddedField, AttachmentId, Case, DocumentRequestId, Feature, LineId, PersonId, Purpose,
+    StudyId,
 };
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
-use ledger::{Operation, View};
+use ledger::{Operation, Row, View};
 use replica::{Consistency, Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -33,24 +34,35 @@ impl GatewayState {
         Ok(self.replica.read(Consistency::Linearizable, call.deadline).await?)
     }
 
-    /// Journals, in one command, the reads that this node has not journalled within
+    /// Journals, in one command, the reads of one class that this node has not journalled within
     /// `READ_DEDUP_INTERVAL`. If it journalled any, returns a newer view, against which the caller
     /// must check access again.
     pub(super) async fn record_details_reads(
         &self,
         call: &CallContext,
         viewer: &Viewer<'_>,
-        reads: impl IntoIterator<Item = CaseAccess>,
+        reads: impl IntoIterator<Item = Grant>,
     ) -> Result<Option<Arc<View>>, ApiError> {
         let Viewer { author, institution, .. } = *viewer;
-        let key = |person: PersonId, scope: Scope| (author, person, scope == Scope::Details);
         let mut new = BTreeMap::new();
         let mut keys = Vec::new();
-        for CaseAccess { person, basis, scope } in reads {
-            let Some(person) = person else { continue };
-            if !self.read_audit.is_recent(key(person, scope), Instant::now()) {
-                new.insert(person, Disclosure { person, basis });
-                keys.push(key(person, scope));
+        let mut purpose = None;
+        for Grant { person, basis, scope, journal } in reads {
+            let (Some(person), Journal::Before(needed)) = (person, journal) else { continue };
+            // A read of other data, or on another basis, is not a repetition.
+            let grounds = basis.map(|it| (it.kind as u8, it.reference));
+            let key = (
+                author,
+                viewer.caller.clerk(),
+                person,
+                scope == Scope::Details,
+                needed as u8,
+                grounds,
+            );
+            if !self.read_audit.is_recent(key, Instant::now()) {
+                new.insert((person, grounds), Disclosure { person, basis });
+                keys.push(key);
+                purpose = Some(needed).filter(|it| *it != Purpose::Booking);
             }
         }
         if new.is_empty() {
@@ -60,7 +72,10 @@ impl GatewayState {
         if !self.accepts_requests() {
             return Err(ErrorReason::NoQuorum.into());
         }
-        let record = RecordDisclosures { institution, disclosures: new.into_values().collect() };
+        let purpose =
+            AddedField(purpose.filter(|_| viewer.view.level().supports(Feature::NoteAccess)));
+        let record =
+            RecordDisclosures { institution, purpose, disclosures: new.into_values().collect() };
         let operations = vec![Operation::RecordDisclosures(record)];
         let revision = self.record_reads(call, Some(author), operations).await?;
         for key in keys {
@@ -100,10 +115,10 @@ pub(super) async fn details(
         if !view.stores_details() {
             return Ok(response);
         }
-        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
         let (person, _) = view.person(subject.find("person", &view)?)?;
-        let basis = match viewer.read_basis(person) {
-            Ok(basis) => basis,
+        let read = match viewer.decide(&Resource::Details(person)) {
+            Ok(read) => read,
             Err(denied) => {
                 gateway.record_denial(call, &viewer, person).await;
                 return Err(denied);
@@ -114,7 +129,6 @@ pub(super) async fn details(
         if !stored.fields.iter().all(|detail| versions.contains(&detail.value.key_version())) {
             return Err(ErrorReason::DetailsKeyMissing.into());
         }
-        let read = CaseAccess { person: Some(person), basis, scope: Scope::Details };
         if let Some(newer) = gateway.record_details_reads(call, &viewer, [read]).await? {
             view = newer;
             continue;
@@ -141,7 +155,7 @@ pub(super) async fn get_patients(
     let cases: Vec<(&String, Record)> = cases.collect::<Result<_, _>>()?;
     let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
     loop {
-        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
         let visible = cases.iter().filter_map(|(name, case)| {
             let (access, patient) = case.patient(gateway, &viewer)?;
             Some((*name, access, patient))
@@ -183,21 +197,17 @@ impl Record {
 
     /// Returns what the caller may see of the patient. A worklist needs only the name, and a call
     /// list the phone too.
-    fn patient(
-        self,
-        gateway: &GatewayState,
-        viewer: &Viewer<'_>,
-    ) -> Option<(CaseAccess, v1::Patient)> {
+    fn patient(self, gateway: &GatewayState, viewer: &Viewer<'_>) -> Option<(Grant, v1::Patient)> {
         let view = viewer.view;
         let access = match self {
             Self::Case(case) => {
-                let access = viewer.case_access(case)?;
+                let access = viewer.decide(&Resource::Case(case)).ok()?;
                 return Some((access, patient_message(gateway, viewer, case, access)?));
             }
-            Self::Study(id) => viewer.worklist_access(view.studies().get(id)?)?,
-            Self::Line(id) => viewer.worklist_access(view.lines().get(id)?)?,
-            Self::Request(id) => viewer.worklist_access(view.document_requests().get(id)?)?,
-            Self::Attachment(id) => viewer.worklist_access(view.attachments().get(id)?)?,
+            Self::Study(id) => worklist_access(viewer, view.studies().get(id)?)?,
+            Self::Line(id) => worklist_access(viewer, view.lines().get(id)?)?,
+            Self::Request(id) => worklist_access(viewer, view.document_requests().get(id)?)?,
+            Self::Attachment(id) => worklist_access(viewer, view.attachments().get(id)?)?,
         };
 
         let person = access.person?;
@@ -216,13 +226,20 @@ impl Record {
     }
 }
 
+/// Returns the access to the patient of a row on the caller's own worklist.
+fn worklist_access(viewer: &Viewer<'_>, row: &impl Row) -> Option<Grant> {
+    row.facilities().find(|at| viewer.works_at(*at))?;
+    let (person, _) = viewer.view.person(row.person()).ok()?;
+    viewer.decide(&Resource::Details(person)).ok()
+}
+
 /// Returns the patient's details and the case summary, as far as `access` allows; `None` if none of
 /// the allowed data is stored.
 fn patient_message(
     gateway: &GatewayState,
     viewer: &Viewer<'_>,
     case: Case,
-    access: CaseAccess,
+    access: Grant,
 ) -> Option<v1::Patient> {
     let person = if access.scope >= Scope::Summary { access.person } else { None };
     let details = person.and_then(|person| details_for_viewer(gateway, viewer, person));

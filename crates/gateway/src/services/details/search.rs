@@ -1,8 +1,8 @@
 //! Finds a facility's own patients by name. There is no index of names: the search decrypts the
 //! names of the facility's current patients.
 
-use super::access::{CaseAccess, Scope, Viewer};
 use super::encryption::{decrypt_field, details_for_viewer};
+use crate::access::{Grant, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PATIENT_MATCHES_MAX;
@@ -21,7 +21,7 @@ use wire::{FULL_NAME_BYTES_MAX, FieldError, Problem, names, v1};
 struct Match {
     person: PersonId,
     words: Vec<String>,
-    access: CaseAccess,
+    access: Grant,
     case_names: Vec<String>,
 }
 
@@ -51,7 +51,7 @@ pub(super) async fn search(
     let incomplete = own_bookings.is_none();
     let own_bookings = own_bookings.unwrap_or_default();
     loop {
-        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
         let facility = view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?;
         let mut found = match gateway.details_keys() {
             Ok(keys) if view.stores_details() && !query.is_empty() => {
@@ -90,7 +90,10 @@ fn find(
 ) -> Vec<Match> {
     let mut by_person = BTreeMap::<PersonId, Option<Match>>::new();
     for (case, name) in cases {
-        let access = viewer.case_access(case).filter(|access| access.scope == Scope::Details);
+        let access = viewer
+            .decide(&Resource::Case(case))
+            .ok()
+            .filter(|access| access.scope == Scope::Details);
         let Some((access, person)) = access.and_then(|access| Some((access, access.person?)))
         else {
             continue;

@@ -1,9 +1,9 @@
 //! Details that arrive with another request: a CURP, a Llave MX sign-in, or an affiliation feed.
 
-use super::access::{CONTACT_FIELDS, Viewer};
 use super::contact_source::ContactSource;
 use super::encryption::{DetailValues, age_years, decrypt_field, has_lapsed};
-use crate::admission::{Authentication, CallContext};
+use crate::access::{Authentication, Resource, Viewer};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use auth::Profile;
@@ -52,9 +52,9 @@ async fn store_missing(
     let view = view.ok_or(v1::ErrorReason::OutcomeUnknown)?;
     let person = request::parse_person_id("person", &registered.number)?;
     let (person, _) = view.person(person.ok_or(Rejection::UnknownPerson)?)?;
-    let viewer = Viewer::new(call, author, &view, gateway.now(&view))?;
+    let viewer = Viewer::new(&call.caller, author, &view, gateway.now(&view))?;
     let may_add = call.caller.authentication == Authentication::TrustedLoopback
-        || viewer.add_only_fields(person).is_ok();
+        || viewer.decide(&Resource::MissingDetail(person)).is_ok();
 
     let stored = view.details(person);
     let mut values = DetailValues::valid_fields(details, viewer.now);
@@ -122,7 +122,7 @@ pub(in crate::services) async fn store_from_account(
     };
     let mut values = DetailValues::valid_fields(&message, gateway.now(&view));
     let is_stored = |field| view.details(person).is_some_and(|stored| stored.get(field).is_some());
-    let mut add_only = CONTACT_FIELDS.to_vec();
+    let mut add_only = DetailField::CONTACTS.to_vec();
     add_only.retain(|field| !has_lapsed(keys, &view, person, *field, gateway.now(&view)));
     values.0.retain(|(field, _)| !(add_only.contains(field) && is_stored(*field)));
     if values.is_empty() {

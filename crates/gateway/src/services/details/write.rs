@@ -1,12 +1,12 @@
 //! Changes to details and summaries that a caller requests.
 
-use super::access::{CONTACT_FIELDS, Viewer};
 use super::age::{corrected_age_of_case, corrected_age_of_person};
 use super::contact_source::{ContactSource, ContactTag};
 use super::encryption::{
     DetailValues, age_years, decrypt_field, encrypt_summary, guardian_with, retag, stored_tag,
 };
 use super::phone_attestation::attest;
+use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -38,9 +38,9 @@ pub(super) async fn put_details(
     if let Some(name) = values.get(DetailField::HomeFacility) {
         names::facility(&view, "details.home_facility", name)?;
     }
-    let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+    let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
     let (person, _) = view.person(subject.find("person", &view)?)?;
-    let mut add_only = match viewer.add_only_fields(person) {
+    let mut add_only = match add_only_fields(&viewer, person) {
         Ok(fields) => fields,
         Err(denied) => {
             gateway.record_denial(call, &viewer, person).await;
@@ -59,7 +59,7 @@ pub(super) async fn put_details(
     };
     // A citizen's session at an outsider's counter may do no more with contacts than its clerk.
     if !source.is_trusted && add_only.is_empty() {
-        add_only = CONTACT_FIELDS.to_vec();
+        add_only = DetailField::CONTACTS.to_vec();
     }
     // Only those who may replace a date of birth can change other senders' referrals with it.
     let is_trusted_staff = add_only.is_empty() && viewer.author.role != Role::Citizen;
@@ -68,6 +68,10 @@ pub(super) async fn put_details(
     let age = corrected_age_of_person(&view, person, age_years);
 
     let keys = gateway.details_keys()?;
+    if matches!(source.tag, Some(ContactTag::Representative(_))) {
+        // A representative may correct their own typing.
+        add_only.retain(|field| stored_tag(&keys, &view, person, *field) != source.tag);
+    }
     let set = values.encrypt(&keys, &view, person, source, viewer.now);
     let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only, age });
     let revision = apply(gateway, call, input, operation).await?;
@@ -116,6 +120,19 @@ pub(in crate::services) async fn tag_contacts_of_representatives(
     gateway.apply_idempotent(call, author, operations).await.map(drop)
 }
 
+/// Returns the fields that the caller may add to a person's details, but not replace, clear or
+/// verify. Fails if they may not change the details at all.
+fn add_only_fields(viewer: &Viewer<'_>, person: PersonId) -> Result<Vec<DetailField>, ApiError> {
+    if viewer.decide(&Resource::Contact(person)).is_ok() {
+        return Ok(Vec::new());
+    }
+    if viewer.decide(&Resource::StoredDetail(person)).is_ok() {
+        return Ok(DetailField::CONTACTS.to_vec());
+    }
+    viewer.decide(&Resource::MissingDetail(person))?;
+    Ok(DetailField::ALL.to_vec())
+}
+
 /// Marks a person's phone number as verified. Fails if the stored number is no longer `phone`, or
 /// if the caller would not be allowed to replace it.
 pub(crate) async fn mark_phone_verified(
@@ -127,9 +144,9 @@ pub(crate) async fn mark_phone_verified(
 ) -> Result<v1::PersonResponse, ApiError> {
     let view = gateway.view_for_access_check(call, None).await?;
     check_enabled(&view)?;
-    let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+    let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
     let (person, _) = view.person(person)?;
-    if viewer.add_only_fields(person)?.contains(&DetailField::Phone) {
+    if add_only_fields(&viewer, person)?.contains(&DetailField::Phone) {
         return Err(Rejection::DetailProtected.into());
     }
     let keys = gateway.details_keys()?;

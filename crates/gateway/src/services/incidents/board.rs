@@ -1,9 +1,9 @@
 //! Reads incidents. Coordinators see every patient, and a hospital those who are sent to it.
 
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
-use crate::ownership::check::{CareParties, Resource};
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::services::referrals::alerts::alternative_row;
@@ -23,7 +23,7 @@ fn visible_part<'a>(
     record: &Incident,
 ) -> Option<(v1::Incident, Vec<(ReferralId, &'a Referral)>)> {
     let coordinators = Resource::CareParties(CareParties::for_incident(record));
-    let sees_all = gateway.check_ownership(call, view, &coordinators).is_ok();
+    let sees_all = gateway.check_access(call, view, &coordinators).is_ok();
     let mut referrals: Vec<_> = view.incident_referrals(record.id).collect();
     referrals.retain(|(_, referral)| sees_all || is_visible(gateway, call, view, referral));
     if referrals.is_empty() {

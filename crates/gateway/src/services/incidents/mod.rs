@@ -7,10 +7,10 @@ mod placement;
 use super::deaths;
 use super::details::age_years;
 use super::referrals::list::is_visible;
+use crate::access::operations;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
-use crate::ownership::resources;
 use crate::state::GatewayState;
 use identity::Curp;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
@@ -54,10 +54,10 @@ async fn cancel(
     let id = names::numbered("name", &input.name)?;
     let uuid = request::parse_uuid("request_id", &input.request_id)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    gateway.check_ownership(
+    gateway.check_access(
         call,
         &view,
-        &resources::incident(&view, &IncidentTarget::Ongoing(id))?,
+        &operations::incident(&view, &IncidentTarget::Ongoing(id))?,
     )?;
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;

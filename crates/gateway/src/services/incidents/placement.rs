@@ -1,9 +1,9 @@
 //! Previews and books the beds of an incident's new patients.
 
 use super::{board, evacuation};
+use crate::access::operations;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::resources;
 use crate::state::GatewayState;
 use i18n::t;
 use ledger::model::{IncidentId, PersonId, Referral, ReferralId};
@@ -69,7 +69,7 @@ async fn place<T: MutatingRequest + Sync>(
     input: &T,
     batch: Batch<'_>,
 ) -> Result<v1::IncidentResponse, ApiError> {
-    gateway.check_ownership(call, &view, &resources::incident(&view, &batch.target)?)?;
+    gateway.check_access(call, &view, &operations::incident(&view, &batch.target)?)?;
     let uuid = request::parse_uuid("request_id", input.request_id())?;
     let mut operation = AddIncidentPatients { target: batch.target, patients: Vec::new() };
     for ((triage, need), row) in incident::parse_groups(&view, batch.groups)?.into_iter().zip(0..) {

@@ -4,10 +4,10 @@
 
 use super::recipient::preferred_language;
 use super::transport::send_blocking;
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::CODE_COMMIT_GRACE;
-use crate::ownership::check::Resource;
 use crate::services::details::{mark_phone_verified, stored_details};
 use crate::state::GatewayState;
 use i18n::t;
@@ -52,10 +52,14 @@ impl CodeContext {
             Use::ConfirmPhone => Resource::Record(person),
             Use::Consent => Resource::Patient(person),
         };
-        gateway.check_ownership(call, view, &resource)?;
+        gateway.check_access(call, view, &resource)?;
         let (person, record) = view.person(person)?;
         if record.has_died() {
-            return Err(ErrorReason::PersonDied.into());
+            // Anyone can ask for a consent code, but only the person's institution may learn this.
+            let is_covered = gateway.check_access(call, view, &Resource::Record(person)).is_ok();
+            let reason =
+                if is_covered { ErrorReason::PersonDied } else { ErrorReason::PhoneUnverified };
+            return Err(reason.into());
         }
         let details = stored_details(gateway, view, person).unwrap_or_default();
         if code_use == Use::Consent && !details.phone_verified {

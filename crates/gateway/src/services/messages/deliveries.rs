@@ -4,11 +4,11 @@
 use super::recipient::Recipient;
 use super::transport::kind_and_name;
 use super::{pickups, results};
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::live::live_commitments;
-use crate::ownership::check::Resource;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
@@ -50,7 +50,7 @@ pub(super) async fn list(
         gateway.page_view_and_start::<u64>(call, &input.page_token, filter, input.consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    gateway.check_access(call, &view, &Resource::Facility(facility))?;
 
     let all: Box<dyn Iterator<Item = _>> = if input.results {
         let rows = view.rows_at(view.attachments(), facility, from);

@@ -1,7 +1,8 @@
 //! The signed links in messages to patients. A link ends in `{booking}-{signature}`, and is valid
 //! until the visit starts, or for a visit from home until its room closes, unless it is revoked.
 
-use crate::admission::{CallContext, CallerIdentity};
+use crate::access::CallerIdentity;
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::patient_zone::patient_zone;
 use crate::services::teleconsultations::{
@@ -119,5 +120,10 @@ pub(super) async fn answer(
 /// ignored.
 pub(super) fn as_patient(call: &CallContext, person: PersonId) -> CallContext {
     let author = Some(LINK_AUTHOR);
-    call.with_caller(CallerIdentity { author, person: Some(person), ..Default::default() })
+    call.with_caller(CallerIdentity {
+        author,
+        person: Some(person),
+        is_link: true,
+        ..Default::default()
+    })
 }

@@ -5,12 +5,13 @@
 
 use super::recipient::preferred_language;
 use super::transport::send_blocking;
+use crate::access::phone_fingerprint;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
-use crate::services::details::stored_details;
+use crate::services::details::{phone_owner, stored_details};
 use crate::state::GatewayState;
-use auth::CitizenSignIn;
+use auth::{CitizenSignIn, SessionOrigin};
 use i18n::{Language, t};
 use identity::Keys;
 use ledger::limits::{CODE_VALID_SECONDS, SIGN_IN_CODE_INTERVAL_SECONDS};
@@ -152,13 +153,23 @@ async fn deliver(replica: Replica, setup: Setup, phone: VerifiedPhone, code: Str
     }
 }
 
-/// Uses up a code. Returns its person, and who verified their phone.
+/// What a right code proves.
+pub(in crate::services) struct Redeemed {
+    pub person: PersonId,
+    /// Who verified the phone.
+    pub attestation: PhoneAttestation,
+    /// The keyed hash of its number.
+    pub phone_hash: [u8; 16],
+    pub origin: SessionOrigin,
+}
+
+/// Uses up a code.
 pub(in crate::services) async fn redeem(
     gateway: &GatewayState,
     call: &CallContext,
     entered: &v1::EnteredCode,
     request_id: &str,
-) -> Result<(PersonId, PhoneAttestation), ApiError> {
+) -> Result<Redeemed, ApiError> {
     let subject = gateway.person_ref("one_time_code.person", entered.person.as_ref())?;
     let code: String = entered.code.split_whitespace().collect();
     if code.len() != CitizenSignIn::CODE_DIGITS || !code.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -184,7 +195,19 @@ pub(in crate::services) async fn redeem(
     if VerifiedPhone::find(gateway, &view, &subject).as_ref() != Some(&phone) {
         return Err(ErrorReason::CodeWrong.into());
     }
-    Ok((phone.person, phone.attestation))
+
+    let VerifiedPhone { person, attestation, number, .. } = phone;
+    let used = view.sign_in_codes_of(person).filter(|(_, it)| it.used_by == Some(request));
+    let (code, _) = used.last().ok_or(ErrorReason::CodeWrong)?;
+    let fingerprint = phone_fingerprint(&view, person).ok_or(ErrorReason::CodeWrong)?;
+    let phone_hash = setup.keys.sign_in_phone_hash(&number);
+    let owner = phone_owner(&setup.keys, &view, person);
+    Ok(Redeemed {
+        person,
+        attestation,
+        phone_hash,
+        origin: SessionOrigin::Phone { code, fingerprint, owner },
+    })
 }
 
 /// Commits an operation without a request ID, so that anonymous callers can neither fill the cache

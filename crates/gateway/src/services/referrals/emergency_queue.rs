@@ -1,8 +1,8 @@
 //! Reads a hospital's emergency queue.
 
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use wire::v1::ErrorReason;
 use wire::{names, v1};
@@ -14,7 +14,7 @@ pub(super) async fn get(
 ) -> Result<v1::GetEmergencyQueueResponse, ApiError> {
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let id = names::facility(&view, "parent", &input.parent)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(id))?;
+    gateway.check_access(call, &view, &Resource::Facility(id))?;
     let facility = view.facility(id).ok_or(ErrorReason::UnknownFacility)?;
     let now = gateway.now(&view);
     let queue = view.emergency_queue(facility, now);

@@ -1,10 +1,10 @@
 //! Lists a referral's history from this node's history index. The costs of each routing decision
 //! are recomputed.
 
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
-use crate::ownership::check::{CareParties, Resource};
 use crate::pagination;
 use crate::search::explain;
 use crate::services::booking::history;
@@ -42,11 +42,7 @@ pub(crate) async fn page(
         || CareParties::from_events(&page.events),
         |referral| CareParties::for_referral(&view, referral),
     );
-    gateway.check_ownership(
-        call,
-        &view,
-        &Resource::CareParties(care.with_readers(&view, record)),
-    )?;
+    gateway.check_access(call, &view, &Resource::CareParties(care.with_readers(&view, record)))?;
     gateway.record_listed_people(call, page.events.iter().filter_map(|event| event.kind.person()));
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::ListReferralHistoryResponse {

@@ -1,10 +1,10 @@
 //! Paginated lists of referrals, offers and counter-referrals.
 
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::live::live_commitments;
-use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
@@ -148,7 +148,7 @@ pub(crate) async fn list_offers(
         gateway.page_view_and_start::<[u64; 3]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    gateway.check_access(call, &view, &Resource::Facility(facility))?;
     let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
     let services: BTreeSet<_> = services.map(|(_, service)| *service).collect();
     let open = services.into_iter().flat_map(|service| {
@@ -184,7 +184,7 @@ pub(crate) fn is_visible(
 ) -> bool {
     let care = || CareParties::for_referral(view, record).with_readers(view, Some(record));
     !call.caller.own_resources_only
-        || gateway.check_ownership(call, view, &Resource::CareParties(care())).is_ok()
+        || gateway.check_access(call, view, &Resource::CareParties(care())).is_ok()
 }
 
 /// Returns whether a referral belongs to this Mexican state, and is therefore handled by that

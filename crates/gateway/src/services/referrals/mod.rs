@@ -9,15 +9,13 @@ pub(super) mod patient;
 mod set_pathway;
 
 use super::{deaths, details};
+use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::{CareParties, Resource};
 use crate::search::{explain, plan_message};
 use crate::state::{AppliedChange, GatewayState};
 use i18n::t;
-use ledger::model::{
-    NeedKind, Purpose, Referral, ReferralId, Revision, Role, ServiceId, TreatmentTier,
-};
+use ledger::model::{NeedKind, Referral, ReferralId, Revision, Role, ServiceId, TreatmentTier};
 use ledger::operations::{InitialOffering, RedirectReferral, RequestReferral, TriageReferral};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
@@ -117,8 +115,7 @@ impl ReferralService for ReferralHandler {
             let record =
                 view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
             let care = CareParties::for_referral(&view, record).with_readers(&view, Some(record));
-            self.0.check_ownership(&call, &view, &Resource::CareParties(care))?;
-            self.0.record_disclosure_async(&call, record.person, None, Purpose::Booking);
+            self.0.check_read(&call, &view, &Resource::CareParties(care))?;
             let mut referral = referral_message::full_message(&view, id, record);
             if let (Some(decision), Some(decision_message)) =
                 (&record.decision, &mut referral.decision)

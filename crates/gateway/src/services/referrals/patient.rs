@@ -1,12 +1,12 @@
 //! Completes a need with what is known of its patient.
 
 use super::{ReferralHandler, list, state_response};
-use crate::admission::{CallContext, CallerIdentity};
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::details;
 use crate::state::GatewayState;
 use ledger::View;
-use ledger::model::{NeedKind, ReferralId, Role, TreatmentTier};
+use ledger::model::{NeedKind, ReferralId, TreatmentTier};
 use replica::Consistency;
 use wire::convert::{need, request};
 use wire::limits::ADULT_YEARS;
@@ -101,10 +101,7 @@ pub(in crate::services) fn continue_pathway(
     let person = request::parse_person_id("person", &input.person).ok()??;
 
     // Staff may search for any patient, but may read only their own referrals.
-    let author = call.caller.authenticated_author();
-    let own_resources_only = call.caller.own_resources_only
-        || author.is_some_and(|it| matches!(it.role, Role::Desk | Role::Facility));
-    let reader = || call.with_caller(CallerIdentity { own_resources_only, ..call.caller });
+    let reader = || call.with_caller(call.caller.restricted());
     let (id, referral) = view.referrals_of(person).find(|(_, it)| {
         matches!(it.need.kind, NeedKind::Bed { area, .. } if area as i32 == bed.area)
             && it.pending_booking().is_some()

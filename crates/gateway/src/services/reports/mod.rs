@@ -5,7 +5,8 @@ mod rows;
 mod suppression;
 
 use super::occupancy::selection::parse_region;
-use crate::admission::{CallContext, CallerIdentity};
+use crate::access::CallerIdentity;
+use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};

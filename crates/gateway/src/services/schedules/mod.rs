@@ -3,10 +3,10 @@
 
 mod absences;
 
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{AFFECTED_APPOINTMENTS_MAX, PREVIEWED_SLOTS_MAX};
-use crate::ownership::check::Resource;
 use crate::search::slots::service_zone;
 use crate::state::GatewayState;
 use calendar::schedule::{
@@ -240,7 +240,7 @@ async fn apply_schedule_change(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let id = names::service(&view, "service", options.service)?;
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
-    gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
+    gateway.check_access(call, &view, &Resource::Facility(service.facility))?;
     let zone = service_zone(&view, service)?;
     let now = gateway.now(&view);
     let today = zone.to_local(now).date.day_number();

@@ -1,6 +1,7 @@
 //! The caller's own display name, which an identity provider's token can supply.
 
-use crate::admission::{Authentication, CallContext};
+use crate::access::Authentication;
+use crate::admission::CallContext;
 use crate::state::GatewayState;
 use auth::UnverifiedClaims;
 use ledger::model::{Feature, StaffMember};

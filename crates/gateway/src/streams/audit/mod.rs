@@ -6,11 +6,11 @@ mod export;
 pub(crate) use export::{Export, open as export};
 
 use super::{ResponseStream, is_operator_or_auditor, until_drained};
+use crate::access::Resource;
 use crate::admission::CallContext;
-use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_POLL_INTERVAL};
-use crate::ownership::check::Resource;
+use crate::read_journal::Reader;
 use crate::state::GatewayState;
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, FacilityId, Revision, Text};
@@ -47,7 +47,7 @@ pub(crate) async fn open_event_stream(
     if let Some(facility) = facility
         && input.person.is_empty()
     {
-        gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+        gateway.check_access(call, &view, &Resource::Facility(facility))?;
         gateway.record_list_read(call, facility);
     }
     if let Some(person) = request::parse_person_id("person", &input.person)? {

@@ -6,14 +6,14 @@ mod item;
 use super::batch::Batch;
 use super::events::{self, EventFilter, WatchUpdate};
 use super::{ResponseStream, receive_error, until_drained};
-use crate::admission::{CallContext, CallerIdentity, RateLimitKey};
+use crate::access::{CallerIdentity, Resource};
+use crate::admission::{CallContext, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::{
     BATCH_MAX, BULK_TIMEOUT_DEFAULT, CAPACITY_BYTES_MAX, INITIAL_STATE_BATCH_MAX,
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
 use crate::live::live_commitments;
-use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
@@ -93,7 +93,7 @@ impl StreamStart {
         let policy = request::expected_policy_version(first.policy_version);
         let (view, facility) = resolve_facility(gateway, call, &first.facility).await?;
         if let Some(facility) = facility {
-            gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+            gateway.check_access(call, &view, &Resource::Facility(facility))?;
             gateway.record_list_read(call, facility);
         }
         let sender = StreamClient {

@@ -178,7 +178,9 @@ async fn only_the_person_their_representative_and_their_staff_read() {
     };
     People::new(operator).add_representative(represent).await.expect("add a helper");
     assert_eq!(get_details(&beto).await, Ok(name(NAME)));
-    assert_eq!(put_details(&beto, phone("9511234567")).await, "");
+    assert_eq!(put_details(&beto, phone("9511234560")).await, "");
+    assert_eq!(put_details(&beto, phone("9511234561")).await, "", "he corrects his own typing");
+    assert_eq!(put_details(&scenario.own, phone("9511234567")).await, "");
     assert_eq!(put_details(&beto, phone("9517654321")).await, "DETAIL_PROTECTED");
 }
 

@@ -1,6 +1,7 @@
 //! An incident gives nobody wider access to a known person.
 
 use super::details::get_details;
+use super::notes;
 use super::property::successful_reads;
 use super::{ANA_CURP_PREFIX, Bookings, HOSPITAL, PATIENT_HOSPITAL, Referrals, Scenario, outcome};
 use crate::callers::Connection;
@@ -129,6 +130,16 @@ impl Crash {
             v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
         assert_eq!(outcome(Bookings::new(self.receiver.clone()).record_arrival(request).await), "");
     }
+}
+
+#[tokio::test]
+async fn identifying_a_casualty_leaves_their_note_open() {
+    let crash = Crash::open(HOSPITAL, Triage::Red).await;
+    let content = notes::write(&crash.coordinator, &crash.referral, v1::NoteKind::Transfer).await;
+    crash.arrive().await;
+
+    assert_eq!(crash.identify_as_ana(&crash.receiver).await, "");
+    assert_eq!(notes::read(&crash.receiver, &crash.referral).await, Ok(vec![content]));
 }
 
 #[tokio::test]

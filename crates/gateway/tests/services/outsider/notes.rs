@@ -9,7 +9,7 @@ use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::details_service_client::DetailsServiceClient as Details;
 
-async fn read(
+pub(super) async fn read(
     caller: &Connection,
     name: &str,
 ) -> Result<Vec<Option<v1::NoteContent>>, tonic::Code> {
@@ -79,7 +79,11 @@ async fn transfer_note_opens_only_to_a_party_with_a_legal_basis() {
 }
 
 /// Writes a note, and returns its content.
-async fn write(writer: &Connection, name: &str, kind: v1::NoteKind) -> Option<v1::NoteContent> {
+pub(super) async fn write(
+    writer: &Connection,
+    name: &str,
+    kind: v1::NoteKind,
+) -> Option<v1::NoteContent> {
     let is_used = |name: &str| fields(kind).iter().any(|field| field.name == name);
     let content = Some(from_texts(|name| if is_used(name) { "123" } else { "" }));
     let note = v1::AddReferralNoteRequest {
@@ -148,4 +152,32 @@ async fn origin_reads_the_counter_referral_during_the_return_visit() {
     assert_eq!(read(&desk, &referral.name).await, Ok(vec![content]));
     discharge(&origin, &booking).await;
     assert_eq!(read(&desk, &referral.name).await, Ok(vec![None]));
+}
+
+#[tokio::test]
+async fn receivers_emergency_opens_no_note_until_the_sender_confirms_it() {
+    let scenario = Scenario::with_name().await;
+    let (referral, desk, ward) = refer_emergency(&scenario).await;
+    let content = write(&desk, &referral.name, v1::NoteKind::Transfer).await;
+    let receiver = scenario.staff(21, Role::Facility, HOSPITAL);
+    let next_shift = scenario.staff(22, Role::Desk, PATIENT_HOSPITAL);
+
+    for (caller, level, expected) in [
+        (&receiver, v1::Triage::Orange, &content),
+        (&desk, v1::Triage::Yellow, &None),
+        (&receiver, v1::Triage::Red, &None),
+        (&receiver, v1::Triage::Orange, &None),
+        (&next_shift, v1::Triage::Orange, &content),
+    ] {
+        let triage = v1::TriageReferralRequest {
+            name: referral.name.clone(),
+            triage: level.into(),
+            request_id: request_id(),
+            ..Default::default()
+        };
+        Referrals::new(caller.clone()).triage_referral(triage).await.expect("set the level");
+        for reader in [&ward, &receiver] {
+            assert_eq!(read(reader, &referral.name).await, Ok(vec![expected.clone()]), "{level:?}");
+        }
+    }
 }

@@ -29,7 +29,7 @@ impl Scenario {
         (scenario, phone)
     }
 
-    async fn sign_in_by_code(&self, phone: &mut Phone) -> Connection {
+    pub(super) async fn sign_in_by_code(&self, phone: &mut Phone) -> Connection {
         let anonymous = self.node.connect_anonymously();
         let code = phone.sign_in_code(&anonymous, ANA_CURP_PREFIX).await;
         let token = enter_code(&anonymous, ANA_CURP_PREFIX, &code).await;
@@ -70,13 +70,10 @@ async fn one_covering_clerk_can_neither_read_nor_consent_by_phone() {
     let code = credential_code(1, scenario.ana, 1);
     let card = Proof::Credential(v1::ShownCredential { code, ..Default::default() });
     let at_counter = scenario.node.with_token(&sign_in(&clerk, card).await.expect("sign her in"));
-    for (verifier, expected) in [
-        (&at_counter, "ACCOUNT_UNVERIFIED"),
-        (&clerk, "ACCOUNT_UNVERIFIED"),
-        (&at_counter, "ACCOUNT_UNVERIFIED"),
-        (&clerk, "ACCOUNT_UNVERIFIED"),
-        (&colleague, ""),
-    ] {
+    assert_eq!(phone.enrol(&at_counter, ANA_CURP_PREFIX).await, Err("ONLY_THE_PERSON".into()));
+    for (verifier, expected) in
+        [(&clerk, "ACCOUNT_UNVERIFIED"), (&clerk, "ACCOUNT_UNVERIFIED"), (&colleague, "")]
+    {
         assert_eq!(phone.enrol(verifier, ANA_CURP_PREFIX).await, Ok(()));
         let session = scenario.sign_in_by_code(&mut phone).await;
         let read = v1::GetBookingRequest { name: "bookings/0".into(), consistency: None };
@@ -136,7 +133,7 @@ async fn session_at_an_outsiders_counter_cannot_enrol_a_phone() {
         let card = Proof::Credential(v1::ShownCredential { code, ..Default::default() });
         let token = sign_in(&clerk, card).await.expect("the card is genuine");
         let enrolled = phone.enrol(&scenario.node.with_token(&token), ANA_CURP_PREFIX).await;
-        assert_eq!(enrolled, Err("DETAIL_PROTECTED".into()));
+        assert_eq!(enrolled, Err("ONLY_THE_PERSON".into()));
         assert!(!scenario.issues_sign_in_code().await);
     }
 }

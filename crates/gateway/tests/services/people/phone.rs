@@ -54,6 +54,11 @@ impl Phone {
     /// Stores this phone for the person with this CURP prefix, and verifies it.
     pub async fn enrol(&mut self, caller: &Connection, prefix: &str) -> Reply<()> {
         put_phone(caller, prefix, PHONE).await?;
+        self.verify(caller, prefix).await
+    }
+
+    /// Verifies the number that is stored for the person with this CURP prefix.
+    pub async fn verify(&mut self, caller: &Connection, prefix: &str) -> Reply<()> {
         let mut messages = MessageServiceClient::new(caller.clone());
         let send = v1::SendCodeRequest {
             person: by_curp(&curp(prefix)),

@@ -58,6 +58,7 @@ async fn valid_token_yields_its_caller() {
         person: None,
         verified: true,
         vouched_by: None,
+        origin: crate::SessionOrigin::Provider,
         is_staff_account: false,
         issued_at: claims["iat"].as_u64().expect("a number"),
         expires_at: claims["exp"].as_u64().expect("a number"),

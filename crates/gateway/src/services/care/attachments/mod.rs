@@ -6,9 +6,9 @@ mod transfer;
 pub(super) mod upload;
 
 use super::{facility_or_own, is_citizen};
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use ledger::model::{Attachment, AttachmentId, AttachmentParent, FacilityId, Feature};
 use ledger::operations::{ReleaseAttachment, RemoveAttachment};
@@ -46,7 +46,7 @@ fn acting_facility(
     name: &str,
 ) -> Result<FacilityId, ApiError> {
     let facility = facility_or_own(view, call, name)?;
-    gateway.check_ownership(call, view, &Resource::Facility(facility))?;
+    gateway.check_access(call, view, &Resource::Facility(facility))?;
     Ok(view.surviving_facility(facility))
 }
 
@@ -61,7 +61,7 @@ fn find<'a>(
     let found = view.attachments().get(id).filter(|it| it.released || !is_citizen(call));
     let found = found.ok_or(Rejection::UnknownAttachment)?;
     if is_citizen(call) {
-        gateway.check_ownership(call, view, &Resource::Patient(found.person))?;
+        gateway.check_access(call, view, &Resource::Document(found.person, Vec::new()))?;
         return Ok((found, None));
     }
     let reader = acting_facility(gateway, call, view, facility)?;
@@ -81,8 +81,8 @@ pub(super) async fn get(
     let call = &call.with_author(input.author.as_ref())?;
     let id = names::numbered("name", &input.name)?;
     let view = gateway.read(call, input.consistency.as_ref()).await?;
-    let (found, reader) = find(gateway, call, &view, id, &input.facility)?;
-    if reader.is_some() {
+    let (found, _) = find(gateway, call, &view, id, &input.facility)?;
+    if !call.caller.is_patient() {
         gateway.record_listed_people(call, [found.person]);
     }
     let attachment = Some(attachment::message(&view, id, found));
@@ -117,7 +117,7 @@ pub(super) async fn list(
         parent.is_none_or(|parent| it.parent == parent)
             && find(gateway, call, &view, *id, &input.facility).is_ok()
     });
-    if !all.is_empty() && !is_citizen(call) {
+    if !all.is_empty() && !call.caller.is_patient() {
         gateway.record_listed_people(call, [person]);
     }
     let attachments = all.into_iter().rev().map(|(id, it)| attachment::message(&view, id, it));

@@ -2,15 +2,14 @@
 //! desk:17`, `x-cupo-facility: OCIMB000011` and `x-cupo-person:` with a person id. Credentials take
 //! precedence, and the headers must agree with them.
 
-use super::Authentication;
-use super::admitted::Admitted;
-use super::authentication::{REVOKED_TOKEN_CODE, unauthenticated};
-use super::permissions::{self, Needs};
-use crate::admission::roles::AccessScope;
+use super::denial::not_yourself;
+use super::methods::{AccessRule, AccessScope};
+use super::permissions::Needs;
+use super::session::Assurance;
 use crate::errors::ApiError;
-use auth::AuthError;
+use auth::Caller;
 use i18n::t;
-use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
+use ledger::model::{Author, Clues, FacilityId, InstitutionCode, PersonId, Role};
 use ledger::{Rejection, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
@@ -19,6 +18,30 @@ use tonic::metadata::MetadataMap;
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
+
+/// How a call is authenticated.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Authentication {
+    /// Unauthenticated, from trusted localhost: the call may claim any identity.
+    #[default]
+    TrustedLoopback,
+    /// Anonymous: no credentials were presented.
+    Anonymous,
+    /// Authenticated by the connection's certificate.
+    Certificate(Caller),
+    /// Authenticated by a token.
+    Token(Caller),
+}
+
+impl Authentication {
+    /// Returns the authenticated caller, if any.
+    pub const fn caller(&self) -> Option<&Caller> {
+        match self {
+            Self::TrustedLoopback | Self::Anonymous => None,
+            Self::Certificate(caller) | Self::Token(caller) => Some(caller),
+        }
+    }
+}
 
 /// Who makes a call, as far as is known without reading the request message.
 #[derive(Clone, Copy, Debug, Default)]
@@ -36,8 +59,10 @@ pub(crate) struct CallerIdentity {
     /// The citizen's own person id, when acting for another person.
     /// [`CallerIdentity::check_credentials`] checks that this is allowed.
     pub representative: Option<PersonId>,
-    /// Whether a representative of the kind `Helper` may make this call on behalf of `person`.
-    pub allows_helpers: bool,
+    /// The weakest session in which a citizen may call this method.
+    pub needed_assurance: Assurance,
+    /// Whether a message's link authorises the call.
+    pub is_link: bool,
     /// How the call is authenticated.
     pub authentication: Authentication,
     /// Whether the caller's role may use the called method only on the caller's own resources.
@@ -48,10 +73,13 @@ pub(crate) struct CallerIdentity {
 
 impl CallerIdentity {
     /// Reads the caller context and checks that the caller may call the method.
-    pub fn read(metadata: &MetadataMap, admitted: &Admitted) -> Result<Self, ApiError> {
+    pub fn read(
+        metadata: &MetadataMap,
+        authentication: Authentication,
+        rule: Option<AccessRule>,
+    ) -> Result<Self, ApiError> {
         let claimed = Self::from_headers(metadata)?;
-        let authentication = admitted.authentication;
-        let rule = admitted.rule.ok_or(Rejection::RoleMissing)?;
+        let rule = rule.ok_or(Rejection::RoleMissing)?;
         if authentication == Authentication::TrustedLoopback {
             return if rule.may_claim(claimed.author) {
                 Ok(claimed)
@@ -63,7 +91,7 @@ impl CallerIdentity {
         rule.authorize(authentication.caller())?;
         Ok(Self {
             own_resources_only: rule.scope(caller.author) == AccessScope::Own,
-            allows_helpers: rule.allows_helpers,
+            needed_assurance: rule.assurance,
             needs: rule.needs,
             ..caller
         })
@@ -115,10 +143,7 @@ impl CallerIdentity {
         let is_citizen = own_author.role == Role::Citizen;
         let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
         if for_another && !(caller.verified && caller.person.is_some()) {
-            return Err(ApiError::with_metadata(
-                ErrorReason::NotYourself,
-                &[("login", &own_author)],
-            ));
+            return Err(not_yourself(own_author));
         }
         Ok(Self {
             author: Some(own_author),
@@ -131,53 +156,70 @@ impl CallerIdentity {
         })
     }
 
-    /// Checks that the credentials are still valid: a token may be revoked, and a stream may
-    /// outlive it.
+    /// Returns whether the caller gets the parts of a public response that are only for the
+    /// facility's own staff and for operators.
+    pub fn sees_staff_data(&self, view: &View, facility: FacilityId) -> bool {
+        match self.authenticated_author().map(|author| author.role) {
+            Some(Role::Operator) => true,
+            Some(Role::Desk | Role::Facility) => self.works_at(view, facility),
+            Some(Role::Citizen | Role::Auditor) => false,
+            None => self.authentication == Authentication::TrustedLoopback,
+        }
+    }
+
+    /// Returns whether the caller acts for `facility`. A caller who has a facility acts only for
+    /// that one; a caller without one acts for every facility of their institution.
+    pub fn works_at(&self, view: &View, facility: FacilityId) -> bool {
+        match self.facility {
+            Some(own) => {
+                let own = view.resolve_clues(&own).map(|own| view.surviving_facility(own));
+                own == Some(view.surviving_facility(facility))
+            }
+            None => {
+                let institution = view.facility(facility).map(|record| record.profile.institution);
+                institution.is_some() && institution == self.institution
+            }
+        }
+    }
+
+    /// Returns the caller's institution: from their credentials, or else from their facility.
+    pub fn own_institution(&self, view: &View) -> Option<InstitutionCode> {
+        let facility = || view.facility(view.resolve_clues(&self.facility?)?);
+        self.institution.or_else(|| facility().map(|record| record.profile.institution))
+    }
+
+    /// Returns the institution on whose behalf the caller reads personal data; by default their
+    /// own. The default is no institution for operators and auditors, and for citizens who read
+    /// their own data.
     ///
     /// # Errors
-    /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Rejection::OnlyThePerson`]
-    /// if the caller may not act for the specified person; [`ErrorReason::NotYourFacility`] if the
-    /// credentials name a facility of another institution.
-    pub fn check_credentials(&self, view: &View, now: Moment) -> Result<(), ApiError> {
-        let Some(caller) = self.authentication.caller() else { return Ok(()) };
-        if Moment::from_seconds(caller.expires_at) <= now {
-            return Err(AuthError::Expired.into());
-        }
-        // Reject a token that names a facility of another institution than its own, because one
-        // institution's identity provider cannot vouch for another's hospitals.
-        if let Some((clues, own)) = caller.facility.zip(caller.institution)
-            && let Some(record) = view.resolve_clues(&clues).and_then(|id| view.facility(id))
-            && record.profile.institution != own
-        {
-            let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
-            return Err(ApiError::with_metadata(ErrorReason::NotYourFacility, &facts));
-        }
-        if let Some((person, representative)) = self.person.zip(self.representative) {
-            let not_represented =
-                || ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &caller.author)]);
-            let record =
-                view.representation(person, representative, now).ok_or_else(not_represented)?;
-            if record.kind == RepresentationKind::Helper && !self.allows_helpers {
-                return Err(Rejection::OnlyThePerson.into());
+    /// [`ErrorReason::NotYourInstitution`] if the caller may not act for the requested institution.
+    pub fn acting_institution(
+        &self,
+        view: &View,
+        requested: Option<InstitutionCode>,
+    ) -> Result<Option<InstitutionCode>, ApiError> {
+        let Some(author) = self.authenticated_author() else {
+            let is_trusted = self.authentication == Authentication::TrustedLoopback;
+            return if is_trusted { Ok(requested) } else { Err(ErrorReason::LoginMissing.into()) };
+        };
+        let own = self.own_institution(view);
+        let is_national = matches!(author.role, Role::Operator | Role::Auditor);
+        match requested {
+            None if author.role.reads_without_institution() => Ok(None),
+            None => Ok(own),
+            Some(_) if requested == own || (is_national && own.is_none()) => Ok(requested),
+            Some(code) => {
+                let login = own.map_or_else(|| author.to_string(), |own| own.to_string());
+                let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &code)];
+                Err(ApiError::with_metadata(ErrorReason::NotYourInstitution, &facts))
             }
         }
-        // A restore loses the accounts that were created after its point in time.
-        if caller.is_staff_account && view.account_by_login(caller.author).is_none() {
-            return Err(unauthenticated(REVOKED_TOKEN_CODE));
-        }
-        let is_token = matches!(self.authentication, Authentication::Token(_));
-        let started = Moment::from_seconds(caller.issued_at);
-        if caller.person.is_some_and(|own| view.is_session_superseded(own, started)) {
-            return Err(unauthenticated(REVOKED_TOKEN_CODE));
-        }
-        match view.tokens_revoked_at(caller.author) {
-            Some(revoked_at)
-                if is_token && Moment::from_seconds(caller.issued_at) <= revoked_at =>
-            {
-                Err(unauthenticated(REVOKED_TOKEN_CODE))
-            }
-            _ => permissions::check(view, self.author, now, self.needs),
-        }
+    }
+
+    /// Returns the caller as one who has only their own records, whatever their method allows.
+    pub fn restricted(self) -> Self {
+        Self { own_resources_only: self.authentication != Authentication::TrustedLoopback, ..self }
     }
 
     /// Returns the authenticated author; `None` for unauthenticated callers.

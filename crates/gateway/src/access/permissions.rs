@@ -1,4 +1,4 @@
-//! Limits staff accounts to their permissions. Each method's are in `roles`; those that depend on
+//! Limits staff accounts to their permissions. Each method's are in `methods`; those that depend on
 //! the request are here. Logins without an account are not limited.
 
 use crate::errors::ApiError;

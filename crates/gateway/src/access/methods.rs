@@ -1,11 +1,11 @@
-//! Role-based access control: one table of all methods by role. A node does not start if a method
-//! has no row, and anything that a row does not allow is rejected.
+//! Who may call each method. A node does not start if a method has no row, and anything that a row
+//! does not allow is rejected.
 //!
-//! A row specifies whether a role may use a method on all resources or only its own. Ownership is
-//! decided in one place, `ownership`. The ledger additionally checks what it knows: who owns a
-//! booking, and the legal basis.
+//! A row says whether a role may use a method on all resources, or only on those that `rules` opens
+//! to the caller. It also gives the session or the permissions that the caller needs.
 
 use super::permissions::{ADMINISTRATION, BED_DECISIONS, CLOSURES, Needs, REFERRAL_RECORDS};
+use super::session::Assurance;
 use crate::errors::ApiError;
 use auth::Caller;
 use ledger::model::Permission::{
@@ -43,11 +43,8 @@ pub(crate) struct AccessRule {
     scope: [AccessScope; ROLE_COLUMNS],
     /// The roles that unauthenticated loopback callers may claim.
     claimable_roles: Roles,
-    /// Whether a citizen's account must be verified.
-    needs_verified: bool,
-    /// Whether a representative of the kind `Helper` may call the method on behalf of the person
-    /// they help.
-    pub allows_helpers: bool,
+    /// The weakest session in which a citizen may call the method.
+    pub assurance: Assurance,
     /// The permissions that a staff account needs.
     pub needs: Needs,
 }
@@ -61,8 +58,7 @@ const fn row(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
     AccessRule {
         scope,
         claimable_roles: Roles::ANY,
-        needs_verified: false,
-        allows_helpers: true,
+        assurance: Assurance::Unverified,
         needs: Needs::Nothing,
     }
 }
@@ -86,15 +82,17 @@ const BULK_EXPORT: AccessRule = row([N, N, N, N, A, A]);
 /// Reads of a person's records.
 const READ_RECORDS: AccessRule = row([N, O, O, O, A, A]);
 /// Reads of a person's identity.
-const READ_IDENTITY: AccessRule = AccessRule { needs_verified: true, ..READ_RECORDS };
+const READ_IDENTITY: AccessRule = READ_RECORDS.in_session(Assurance::Counter);
 /// Reads of a person's history.
-const READ_HISTORY: AccessRule = AccessRule { allows_helpers: false, ..READ_IDENTITY };
+const READ_HISTORY: AccessRule = READ_IDENTITY.in_session(Assurance::Own);
 /// The rule for methods with which a facility reports its own data, such as capacity and arrivals.
 const FACILITY_REPORTS: AccessRule = row([N, N, O, N, A, N]);
 /// Actions by patients and by the staff who attend them.
 const PATIENT_ACTIONS: AccessRule = row([N, O, O, O, A, N]);
 /// Actions that legally bind a patient, and so need a verified account.
-const VERIFIED_ACTIONS: AccessRule = AccessRule { needs_verified: true, ..PATIENT_ACTIONS };
+const VERIFIED_ACTIONS: AccessRule = PATIENT_ACTIONS.in_session(Assurance::Counter);
+/// Changes to how a patient is reached or represented, which outlast the session.
+const ACCOUNT_CHANGES: AccessRule = PATIENT_ACTIONS.in_session(Assurance::Helper);
 /// The rule for actions that staff take on behalf of patients, and that patients may not take
 /// themselves.
 const STAFF_ACTIONS: AccessRule = row([N, O, O, N, A, N]);
@@ -104,13 +102,15 @@ const STAFF_READS: AccessRule = row([N, O, O, N, A, A]);
 /// Patients' details, prescription lines and documents. Operators and auditors see none.
 const CLINICAL_STAFF: AccessRule = row([N, O, O, N, N, N]);
 /// The same, for the patient too.
-const CLINICAL: AccessRule = AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) };
+const CLINICAL: AccessRule = row([N, O, O, O, N, N]).in_session(Assurance::Helper);
+/// Documents and results, which a helper cannot read.
+const RESULTS: AccessRule = CLINICAL.in_session(Assurance::Own);
 
 /// Identifying a patient and recording their consent, which all work with patients needs.
 const ATTENDING: Needs = Needs::AnyOf(&[Booking, Beds, Clinical, Referring, Dispensing, Deaths]);
 /// What appointments, beds and referrals have in common, including patients' registrations.
 const PLACES: Needs = Needs::AnyOf(&[Booking, Beds, Referring]);
-const BOOKING: Needs = Needs::AnyOf(&[Booking]);
+pub(crate) const BOOKING: Needs = Needs::AnyOf(&[Booking]);
 const STUDIES: Needs = Needs::AnyOf(&[Booking, Clinical]);
 const BEDS: Needs = Needs::AnyOf(&[Beds]);
 const INTAKE: Needs = Needs::AnyOf(&[Beds, Administration]);
@@ -123,12 +123,12 @@ const STOCK: Needs = Needs::AnyOf(&[Dispensing, Administration]);
 const DEATHS: Needs = Needs::AnyOf(&[Deaths]);
 
 #[rustfmt::skip]
-const ACCESS_TABLE: &[(&str, &[Row])] = &[
+pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
         (PUBLIC, &["GetCaller", "GetSignInPage", "SendSignInCode", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
-        (VERIFIED_ACTIONS.needing(PLACES), &["ShareCalendar", "EndCalendar"]),
+        (ACCOUNT_CHANGES.needing(PLACES), &["ShareCalendar", "EndCalendar"]),
         // No authentication is needed, because the request carries the calendar's secret, which
         // grants access.
         (PUBLIC, &["GetCalendar"]),
@@ -236,12 +236,12 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_ACTIONS.needing(PLACES), &["PutCaseSummary"]),
         (CLINICAL_STAFF.needing(REFERRAL_RECORDS), &["AddReferralNote", "GetReferralNotes"]),
         // Operators and auditors do not treat patients, so they see no details.
-        (CLINICAL.needing(ATTENDING), &["GetPersonDetails"]),
+        (CLINICAL.in_session(Assurance::Counter).needing(ATTENDING), &["GetPersonDetails"]),
         (CLINICAL_STAFF.needing(ATTENDING), &["GetPatients"]),
         (CLINICAL_STAFF.needing(PLACES), &["SearchPatients"]),
     ]),
     ("DocumentService", &[
-        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+        (RESULTS.needing(DOCUMENTS), &[
             "GetDocuments", "RemoveDocument",
         ]),
         (CLINICAL_STAFF.needing(DOCUMENTS), &[
@@ -253,10 +253,10 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
             "StartUpload", "UploadPart", "FinishUpload", "CancelUpload",
         ]),
         (CLINICAL_STAFF.needing(DOCUMENTS), &["ReleaseAttachment", "RemoveAttachment"]),
-        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+        (RESULTS.needing(DOCUMENTS), &[
             "GetAttachment", "GetAttachments",
         ]),
-        (AccessRule { allows_helpers: false, ..CLINICAL }.needing(DOCUMENTS), &[
+        (RESULTS.needing(DOCUMENTS), &[
             "DownloadAttachment",
         ]),
     ]),
@@ -280,8 +280,8 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         // No authentication is needed, because the request carries the link's signature.
         (PUBLIC, &["GetLinkedBooking", "AnswerLink"]),
         (PUBLIC, &["GetLinkedTimes", "MoveLinkedBooking"]),
-        (VERIFIED_ACTIONS.needing(ATTENDING), &["SendCode"]),
-        (VERIFIED_ACTIONS.needing(PLACES), &["ConfirmPhone"]),
+        (ACCOUNT_CHANGES.needing(ATTENDING), &["SendCode"]),
+        (ACCOUNT_CHANGES.needing(PLACES), &["ConfirmPhone"]),
     ]),
     ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
     ("PeopleService", &[
@@ -291,11 +291,11 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_ACTIONS.needing(PLACES), &["LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF_ACTIONS.needing(PLACES), &["ChangeCredential", "AddRepresentative"]),
         (STAFF_ACTIONS.needing(DEATHS), &["RecordDeath"]),
-        (VERIFIED_ACTIONS.needing(PLACES), &["RemoveRepresentative"]),
+        (ACCOUNT_CHANGES.needing(PLACES), &["RemoveRepresentative"]),
         // Operators get the scope `Own` here instead of `All`: they may upload affiliation records
         // only for their own institution.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
-        (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
+        (row([N, N, N, O, A, N]).in_session(Assurance::Own), &["ErasePerson"]),
         (READ_IDENTITY.needing(ATTENDING), &["GetPerson"]),
         (STAFF_READS.needing(ATTENDING), &["Verify", "VerifyMany"]),
     ]),
@@ -356,6 +356,10 @@ const ACCESS_TABLE: &[(&str, &[Row])] = &[
 ];
 
 impl AccessRule {
+    const fn in_session(self, assurance: Assurance) -> Self {
+        Self { assurance, ..self }
+    }
+
     const fn needing(self, needs: Needs) -> Self {
         Self { needs, ..self }
     }
@@ -380,11 +384,11 @@ impl AccessRule {
     /// Rejects a caller who may not call the method at all.
     pub fn authorize(&self, caller: Option<&Caller>) -> Result<(), ApiError> {
         let author = caller.map(|caller| caller.author);
-        let verified = caller.is_some_and(|caller| caller.verified);
+        if let Some(citizen) = caller.filter(|it| it.author.role == Role::Citizen) {
+            Assurance::of(citizen).require(self.assurance)?;
+        }
+
         match author {
-            Some(Author { role: Role::Citizen, .. }) if self.needs_verified && !verified => {
-                Err(ErrorReason::AccountUnverified.into())
-            }
             _ if self.scope(author) != AccessScope::Never => Ok(()),
             None => Err(ErrorReason::LoginMissing.into()),
             Some(author) => {
@@ -474,6 +478,7 @@ mod tests {
             person: None,
             verified: true,
             vouched_by: None,
+            origin: auth::SessionOrigin::Provider,
             is_staff_account: false,
             issued_at: 0,
             expires_at: 0,

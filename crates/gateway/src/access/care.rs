@@ -1,7 +1,8 @@
 //! The resources that studies, prescription lines and documents stand for.
 
-use super::check::{CareParties, Resource};
-use ledger::model::{DocumentRequest, PrescriptionLine, Study};
+use super::resource::{CareParties, Resource};
+use ledger::limits::CORRECTION_WINDOW_SECONDS;
+use ledger::model::{DocumentRequest, Moment, PrescriptionLine, Study};
 use ledger::operations::BookStudy;
 use ledger::{Operation, Rejection, Row, View};
 
@@ -18,6 +19,13 @@ pub(crate) fn study_parties(study: &Study) -> Resource {
 /// Returns the parties to a line: its patient, its issuer and the pharmacies that supply it.
 pub(crate) fn line_parties(line: &PrescriptionLine) -> Resource {
     Resource::Line(line.person, line.facilities().collect())
+}
+
+/// Returns a line's parties, and the pharmacy that may need to read it to undo a handover.
+pub(crate) fn line_readers(line: &PrescriptionLine, now: Moment) -> Resource {
+    let last = line.supplies.last();
+    let recent = last.filter(|supply| now.seconds_since(supply.at) < CORRECTION_WINDOW_SECONDS);
+    Resource::LineRead(line.person, line.facilities().collect(), recent.map(|it| it.pharmacy))
 }
 
 /// Returns the parties to a document request: its patient, its custodian and its reader.

@@ -1,10 +1,10 @@
-//! Tests ownership checks for every role against own and foreign resources.
+//! Tests the access model for every role against own and foreign resources.
 
-use crate::admission::Admitted;
-use crate::admission::roles::AccessRule;
-use crate::admission::{Authentication, CallerIdentity};
-use crate::ownership::check::{CareParties, Resource};
-use crate::ownership::resources;
+mod generated;
+
+use crate::access::methods::AccessRule;
+use crate::access::{Authentication, CallerIdentity, CareParties, Resource, decide, operations};
+use crate::errors::ApiError;
 use auth::Caller;
 use ledger::model::{
     AddedField, AgeGroup, Author, BedArea, BedCount, BedType, CallerContext, Clues, CommitmentId,
@@ -170,15 +170,21 @@ fn caller_identity(
         person: own_person.map(person),
         verified: true,
         vouched_by: None,
+        origin: auth::SessionOrigin::Provider,
         is_staff_account: false,
         issued_at: 0,
         expires_at: u64::MAX,
     };
     let rule = AccessRule::for_path("/cupo.v1.BookingService/GetBooking");
     let authentication = Authentication::Token(caller);
-    let admitted = Admitted { rule, authentication, ..Admitted::default() };
-    CallerIdentity::read(Request::new(()).metadata(), &admitted)
+    CallerIdentity::read(Request::new(()).metadata(), authentication, rule)
         .expect("a call without identity headers is accepted")
+}
+
+fn check_access(caller: &CallerIdentity, view: &View, resource: &Resource) -> Result<(), ApiError> {
+    // As in the table of methods, only a feed restricts operators and auditors.
+    let caller = if matches!(resource, Resource::Feed(_)) { caller.restricted() } else { *caller };
+    decide(&caller, view, NOW, resource).map(drop)
 }
 
 fn callers() -> [(&'static str, CallerIdentity); 9] {
@@ -201,7 +207,7 @@ fn callers() -> [(&'static str, CallerIdentity); 9] {
 fn verdict_per_caller(view: &View, resource: &[Resource]) -> String {
     let verdict = |caller_context: &CallerIdentity| {
         let rejection =
-            resource.iter().find_map(|resource| caller_context.authorize(view, resource).err());
+            resource.iter().find_map(|resource| check_access(caller_context, view, resource).err());
         match rejection.map(|error| error.reason().as_str_name()) {
             None => '.',
             Some("ERROR_REASON_NOT_YOUR_FACILITY") => 'f',
@@ -243,7 +249,7 @@ fn each_role_can_access_only_its_own_resources() {
         ("iiiiipp..", Resource::Record(person(2))),
         (".....pp..", Resource::Record(person(3))),
         ("innnnpp.i", Resource::Feed(code("IMB"))),
-        ("iiiiipp..", Resource::Feed(code("IMS"))),
+        ("iiiiipp.n", Resource::Feed(code("IMS"))),
         ("......p..", booking(0)),
         ("yyyyypp..", booking(1)),
         ("yyyyyp...", booking(2)),
@@ -264,7 +270,7 @@ fn operations_are_checked_against_their_resources() {
     let view = sample_view();
     let check = |operation: Operation, expected: &str| {
         let resource =
-            resources::accessed_resources(&view, &operation).expect("the resource exists");
+            operations::accessed_resources(&view, &operation).expect("the resource exists");
         assert_eq!(verdict_per_caller(&view, &resource), expected, "{operation:?}");
     };
     let commitment = CommitmentId(0);
@@ -275,7 +281,7 @@ fn operations_are_checked_against_their_resources() {
     check(Operation::Report(bed_report(1)), "fffffpp..");
     let unknown = Operation::Cancel(Cancel { commitment: CommitmentId(99) });
     assert_eq!(
-        resources::accessed_resources(&view, &unknown),
+        operations::accessed_resources(&view, &unknown),
         Err(ledger::Rejection::UnknownCommitment)
     );
 }
@@ -287,11 +293,10 @@ fn identity_headers_must_agree_with_credentials() {
         let mut request = Request::new(());
         let rule = AccessRule::for_path("/cupo.v1.PeopleService/GetPerson");
         let authentication = Authentication::Token(credentials);
-        let admitted = Admitted { rule, authentication, ..Admitted::default() };
         for (key, value) in headers {
             request.metadata_mut().insert(*key, value.parse().expect("plain text"));
         }
-        CallerIdentity::read(request.metadata(), &admitted)
+        CallerIdentity::read(request.metadata(), authentication, rule)
     };
     let of = |caller_context: CallerIdentity| {
         *caller_context.authentication.caller().expect("the caller is authenticated")
@@ -330,12 +335,12 @@ fn naming_a_person_of_another_institution_gives_no_access() {
         view.commitment(CommitmentId(1)).expect("Beto's booking exists"),
     );
     for resource in [Resource::Record, Resource::Identity, Resource::Death] {
-        assert!(with_beto.authorize(&view, &resource(person(2))).is_err());
-        assert_eq!(clerk.authorize(&view, &resource(person(1))), Ok(()));
+        assert!(check_access(&with_beto, &view, &resource(person(2))).is_err());
+        assert_eq!(check_access(&clerk, &view, &resource(person(1))), Ok(()));
     }
-    assert!(with_beto.authorize(&view, &Resource::CareParties(booking.clone())).is_err());
+    assert!(check_access(&with_beto, &view, &Resource::CareParties(booking.clone())).is_err());
     let with_credential = CallerIdentity { credential_presented: true, ..with_beto };
-    assert_eq!(with_credential.authorize(&view, &Resource::CareParties(booking)), Ok(()));
+    assert_eq!(check_access(&with_credential, &view, &Resource::CareParties(booking)), Ok(()));
 }
 
 #[test]
@@ -363,6 +368,6 @@ fn unverified_account_accesses_only_its_own_bookings() {
         &view,
         view.referral(ReferralId(1)).expect("Ana's referral exists"),
     );
-    assert!(unverified.authorize(&view, &Resource::CareParties(by_desk)).is_err());
-    assert_eq!(unverified.authorize(&view, &Resource::CareParties(own_person)), Ok(()));
+    assert!(check_access(&unverified, &view, &Resource::CareParties(by_desk)).is_err());
+    assert_eq!(check_access(&unverified, &view, &Resource::CareParties(own_person)), Ok(()));
 }

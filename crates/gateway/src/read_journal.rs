@@ -1,10 +1,10 @@
 //! Audit logging of reads of personal data. A disclosure is committed and journalled before the
 //! data is returned, so that the person can see who accessed their data.
 
+use crate::access::{CallerIdentity, Journal, Resource, decide};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
-use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use ledger::model::{
     Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,
@@ -72,7 +72,7 @@ impl GatewayState {
         person: PersonId,
         reader: Reader<'_>,
     ) -> Result<(), ApiError> {
-        let ownership = |view: &View| self.check_ownership(call, view, &Resource::Record(person));
+        let ownership = |view: &View| self.check_access(call, view, &Resource::Record(person));
         let if_unregistered = |view: &View| view.person(person).is_err().then(|| ownership(view));
         if let Some(ownership) = self.replica.with_latest_view(if_unregistered) {
             return ownership;
@@ -113,7 +113,7 @@ impl GatewayState {
         export: RecordExport,
     ) -> Result<(), ApiError> {
         let check =
-            |view: &View| (self.check_ownership(call, view, &Resource::AllPeople), view.level());
+            |view: &View| (self.check_access(call, view, &Resource::AllPeople), view.level());
         let (ownership, level) = self.replica.with_latest_view(check);
         ownership?;
         if !level.supports(Feature::OwnershipChecks) {
@@ -121,6 +121,25 @@ impl GatewayState {
         }
         let author = call.caller.resolve_author(author)?;
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
+    }
+
+    /// Checks a read of one record, and journals it if its class is journalled in the background.
+    pub(crate) fn check_read(
+        &self,
+        call: &CallContext,
+        view: &View,
+        resource: &Resource,
+    ) -> Result<(), ApiError> {
+        let grant = decide(&call.caller, view, self.now(view), resource)?;
+        if let Journal::After(purpose) = grant.journal {
+            let institution = if purpose == Purpose::Prescription {
+                call.caller.own_institution(view)
+            } else {
+                None
+            };
+            self.record_disclosure_async(call, grant.person, institution, purpose);
+        }
+        Ok(())
     }
 
     /// Journals in the background that a call returned data about these people. Used by calls that
@@ -147,6 +166,24 @@ impl GatewayState {
             Command { request, not_after, author, caller, policy: None, operation }
         });
         self.record_reads_async(call, commands.collect());
+    }
+
+    /// Journals that a rejection told an authenticated caller of a person's death.
+    pub(crate) fn record_revealed_death(
+        &self,
+        caller: &CallerIdentity,
+        person: Option<PersonId>,
+        deadline: Instant,
+    ) {
+        let (Some(person), author @ Some(_)) =
+            (person, caller.clerk().or(caller.authenticated_author()))
+        else {
+            return;
+        };
+        let institution = self.replica.with_latest_view(|view| caller.own_institution(view));
+        let read = RecordRead { person, institution, purpose: Purpose::Availability };
+        let record = Command { author, ..Command::without_request_id(Operation::RecordRead(read)) };
+        self.read_audit.record_in_background(&self.replica, vec![record], deadline);
     }
 
     /// Journals one read for each person in a list that an identified caller received. Facility

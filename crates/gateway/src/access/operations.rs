@@ -1,12 +1,12 @@
 //! Maps each operation to the resources that it accesses. The match is exhaustive, so a new
 //! operation must be added here.
 
-use crate::ownership::check::{CareParties, Resource};
+use crate::access::{CareParties, Resource};
 use calendar::Zone;
 use ledger::model::{
-    AgendaId, BasisKind, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId,
-    Disposition, FacilityId, JustificationId, PersonId, PersonStatus, Place, ReferralId, ServiceId,
-    StaffMember, Stage,
+    AgendaId, AttachmentParent, BasisKind, CalendarOwner, Case, CommitmentId, ConsentId,
+    ConsentRequestId, Disposition, FacilityId, JustificationId, PersonId, PersonStatus, Place,
+    ReferralId, ServiceId, StaffMember, Stage,
 };
 use ledger::operations::{
     ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
@@ -67,7 +67,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
         service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
-        booking commitment: Confirm Release Extend Cancel CancelVisit Transfer Correct;
+        booking commitment: Confirm Release Extend Cancel CancelVisit Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
@@ -93,7 +93,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::AcknowledgeReferral(op) => {
             vec![read.service(op.ward)?, read.referral(op.referral)?]
         }
-        Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
+        Operation::Transfer(op) => vec![read.transfer(op.commitment, &op.candidates)?],
+        Operation::Exchange(op) => read.exchange(op.one, op.other)?,
         Operation::CancelSeries(op) => read.series(op.commitment)?,
         Operation::TransferSeries(op) => read.series(op.commitment)?,
         Operation::Hold(op) => read.hold(op)?,
@@ -143,6 +144,20 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     ))
 }
 
+/// Returns the person whom any staff member may name in an operation, and who must be alive.
+pub(crate) fn living_person(op: &Operation) -> Option<PersonId> {
+    match op {
+        Operation::Hold(op) => op.person,
+        Operation::BookSeries(op) => op.person,
+        Operation::RequestReferral(op) => op.person,
+        Operation::JoinWaiting(op) => Some(op.person),
+        Operation::BookStudy(op) => Some(op.person),
+        Operation::EnterLine(op) => Some(op.person),
+        Operation::Represent(op) => Some(op.representative),
+        _ => None,
+    }
+}
+
 /// Returns the resource for adding patients to an incident.
 pub(crate) fn incident(view: &View, target: &IncidentTarget) -> Result<Resource, Rejection> {
     Ok(match target {
@@ -174,7 +189,9 @@ pub(crate) fn operation_time_zone(view: &View, op: &Operation) -> Option<Zone> {
     let facility =
         accessed_resources(view, op).ok()?.into_iter().find_map(|touched| match touched {
             Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
-            Resource::CareParties(care) => care.facilities.first().copied(),
+            Resource::CareParties(care) | Resource::Diversion(care) => {
+                care.facilities.first().copied()
+            }
             _ => None,
         })?;
     Zone::parse(&view.facility(facility)?.profile.zone).ok()
@@ -284,6 +301,38 @@ impl ResourceResolver<'_> {
     fn booking(&self, id: CommitmentId) -> Result<Resource, Rejection> {
         let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment_error(id))?;
         Ok(Resource::CareParties(CareParties::for_booking(self.0, record)))
+    }
+
+    /// Returns the resource for moving a booking. Its referral's notes and files follow it.
+    fn transfer(&self, id: CommitmentId, places: &[Place]) -> Result<Resource, Rejection> {
+        let view = self.0;
+        let record = view.commitment(id).ok_or_else(|| view.missing_commitment_error(id))?;
+
+        let institution =
+            |place| Some(view.facility(self.place_facility(place).ok()?)?.profile.institution);
+        let leaves = || places.iter().any(|place| institution(*place) != institution(record.place));
+        let diverted = record.referral().filter(|id| self.has_documents(*id) && leaves());
+        Ok(match diverted.and_then(|id| view.referral(id)) {
+            Some(referral) => Resource::Diversion(CareParties::for_referral(view, referral)),
+            None => Resource::CareParties(CareParties::for_booking(view, record)),
+        })
+    }
+
+    fn exchange(&self, one: CommitmentId, other: CommitmentId) -> Result<Vec<Resource>, Rejection> {
+        let place = |id| self.0.commitment(id).map(|record| record.place);
+        Ok(vec![
+            self.transfer(one, place(other).as_slice())?,
+            self.transfer(other, place(one).as_slice())?,
+        ])
+    }
+
+    fn has_documents(&self, referral: ReferralId) -> bool {
+        let view = self.0;
+        let Some(record) = view.referral(referral) else { return false };
+        let mut files =
+            record.person.into_iter().flat_map(|id| view.rows_of(view.attachments(), id));
+        !record.notes().is_empty()
+            || files.any(|(_, file)| file.parent == AttachmentParent::ToReferral { referral })
     }
 
     fn visit(&self, id: CommitmentId) -> Result<Resource, Rejection> {

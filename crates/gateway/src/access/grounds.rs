@@ -1,0 +1,166 @@
+//! The grounds on which staff access data. `THREATS.md` prints their doc comments.
+
+use super::decision::Scope;
+use super::resource::Resource;
+use super::viewer::Viewer;
+use ledger::Rejection;
+use ledger::model::{Basis, Feature, InstitutionCode, PersonId, Purpose, Role, Status};
+
+/// A staff member's relationship to a resource.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Ground {
+    /// Any desk or facility login.
+    AnyStaff,
+    /// Any desk login.
+    AnyDesk,
+    /// The caller works at a facility that owns, wrote, sends or receives it. A login with an
+    /// institution and no facility works at all of that institution's facilities.
+    WorksThere,
+    /// The caller created it.
+    Author,
+    /// The caller's institution covers the person, or none does.
+    Covers,
+    /// The caller's institution covers the person.
+    OwnInstitution,
+    /// The person has arrived at the caller's facility, and has not left.
+    Admitted,
+    /// The same, for an unidentified patient or a newborn.
+    AdmittedUnidentified,
+    /// The call names the person as present, and the caller covers them or has their signed
+    /// credential or one-time code.
+    Attending,
+    /// The person requested the referral, and the caller is a desk that covers them.
+    AskedByPatient,
+    /// The caller's facility issued or supplies the line, or the person is present, and the
+    /// caller's institution covers them or has a basis for prescriptions.
+    PrescriptionBasis,
+    /// The caller's pharmacy made the last handover, and can still undo it.
+    RecentHandover,
+    /// The caller's institution covers the person, or has an order, or a consent with more
+    /// evidence than one staff member's statement.
+    IndependentBasis,
+    /// The caller may book for the person, or handles their case, even on the caller's own word.
+    AnyBasis,
+    /// The caller sends or receives the patient, on a basis that is not the caller's own word. An
+    /// emergency counts only for the facility with the booking.
+    Treating,
+    /// As for treating, but with only an offer, a hold, or an emergency that has no bed yet. It
+    /// opens the summary, age and sex.
+    Consulted,
+    /// The caller created the case, or its only basis. It opens the summary as it was written.
+    CaseAuthor,
+    /// The call names the person as present, and the caller's institution covers them.
+    AtOwnCounter,
+    /// A consent or order permits referral documents, the note stays in an institution that covers
+    /// the person, or such an institution treats them. If the referral names no person, the caller
+    /// sends the patient or has their booking.
+    DocumentBasis,
+    /// The caller treats an emergency that still lasts, and that its sender declared.
+    Emergency,
+    /// The note is a question to the caller's facility, about its open referral.
+    OpenQuestion,
+    /// The caller acts for that institution, and is an operator or is listed in the policy.
+    Feeder,
+}
+
+/// The consent, order or emergency behind an access; `None` if the caller needs none.
+pub(super) type LegalBasis = Option<Basis>;
+
+impl Ground {
+    /// Returns the legal basis of the access, if this ground holds.
+    pub fn basis(self, viewer: &Viewer<'_>, resource: &Resource) -> Option<LegalBasis> {
+        let person = resource.person(viewer.view);
+        let is_desk = viewer.author.role == Role::Desk;
+        let works_there = || resource.facilities().iter().any(|at| viewer.works_at(*at));
+
+        let holds = match (self, resource) {
+            (Self::AnyStaff, _) => true,
+            (Self::AnyDesk, _) => is_desk,
+            (Self::WorksThere, _) => works_there(),
+            (Self::Author, _) => resource.author() == Some(viewer.author),
+            (Self::Covers, _) => viewer.covers(person?),
+            (Self::OwnInstitution, _) => viewer.independent_basis(person?) == Ok(None),
+            (Self::Admitted, _) => viewer.has_admitted(person?),
+            (Self::AdmittedUnidentified, _) => {
+                viewer.is_provisional(person?) && viewer.has_admitted(person?)
+            }
+            (Self::Attending, _) => {
+                viewer.names(person?)
+                    && (viewer.caller.credential_presented || viewer.covers(person?))
+            }
+            (Self::AskedByPatient, Resource::CareParties(care)) => {
+                care.requested_by_patient && is_desk && person.is_none_or(|it| viewer.covers(it))
+            }
+            (Self::RecentHandover, &Resource::LineRead(_, _, pharmacy)) => {
+                viewer.works_at(pharmacy?)
+            }
+            (Self::AnyBasis, _) => viewer.treats_patient(person?),
+            (Self::AtOwnCounter, _) => {
+                viewer.names(person?) && viewer.independent_basis(person?) == Ok(None)
+            }
+            (Self::Feeder, &Resource::Feed(institution)) => viewer.may_feed(institution),
+
+            (Self::PrescriptionBasis, _) if works_there() || viewer.names(person?) => {
+                return viewer.disclosure_basis(person?, Purpose::Prescription).ok();
+            }
+            (Self::IndependentBasis, _) => return viewer.independent_basis(person?).ok(),
+            (Self::Treating, &Resource::Case(case)) => return viewer.treating_basis(case),
+            (Self::Treating, _) => {
+                return viewer.active_cases(person?).find_map(|case| viewer.treating_basis(case));
+            }
+            (Self::Consulted, &Resource::Case(case)) => return viewer.consulted_basis(case),
+            (Self::CaseAuthor, &Resource::Case(case)) => return viewer.case_author_basis(case),
+            (Self::DocumentBasis, &Resource::Note(id, _, writer)) => {
+                return viewer.note_basis(id, writer);
+            }
+            (Self::Emergency, &Resource::Note(id, ..)) => return viewer.emergency_note_basis(id),
+            (Self::OpenQuestion, &Resource::Note(id, kind, _)) => {
+                return viewer.question_basis(id, kind);
+            }
+            _ => false,
+        };
+        holds.then_some(None)
+    }
+
+    /// Returns how much of a case this ground opens.
+    pub const fn scope(self) -> Scope {
+        match self {
+            Self::Consulted => Scope::Summary,
+            Self::CaseAuthor => Scope::StoredSummary,
+            _ => Scope::Details,
+        }
+    }
+}
+
+impl Viewer<'_> {
+    /// An erased person has no affiliations, but their past bookings must not open to everyone. A
+    /// cluster without a policy books people who are not registered.
+    fn covers(&self, person: PersonId) -> bool {
+        match self.view.covering_institutions(person, self.now) {
+            Ok(all) => {
+                all.is_empty() || all.iter().any(|(code, _)| Some(*code) == self.institution)
+            }
+            Err(rejection) => rejection == Rejection::UnknownPerson,
+        }
+    }
+
+    fn has_admitted(&self, person: PersonId) -> bool {
+        let ids = self.view.live_commitments_of_person(person);
+        let mut stays = ids.filter_map(|id| self.view.commitment(id));
+        stays.any(|stay| stay.status == Status::Arrived && self.hosts(stay))
+    }
+
+    fn is_provisional(&self, person: PersonId) -> bool {
+        self.view.person(person).is_ok_and(|(_, record)| record.status.is_provisional())
+    }
+
+    /// Feeds are restricted because listing a person gives the institution access to their record.
+    fn may_feed(&self, institution: InstitutionCode) -> bool {
+        let Self { view, author, .. } = *self;
+        let is_listed = view.policy().is_some_and(|(_, it)| it.feed_senders().contains(&author));
+        let can_list = view.level().supports(Feature::AffiliationFeeders);
+
+        self.caller.acting_institution(view, Some(institution)).is_ok()
+            && (author.role == Role::Operator || is_listed || !can_list)
+    }
+}
