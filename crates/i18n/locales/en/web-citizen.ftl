@@ -214,6 +214,7 @@ web-citizen-code-sent = We sent the code to the mobile number ending in { $digit
 web-citizen-code-expires = The code expires in
 web-citizen-phone-verified = Verified mobile number, ending in { $digits }
 web-citizen-phone-now-verified = The mobile number is now verified.
+web-citizen-phone-change-warning = If you change the number, your clinic may have to verify it before a code shows you all your appointments again.
 web-citizen-phone-limited = To see everything and give consent when you sign in with a code, have two staff members of your clinic verify your phone.
 web-citizen-account-limited = This page shows only the appointments that you booked with this account. Any others still stand.
 

@@ -121,7 +121,7 @@ web-desk-guardian-court-decision = Guardian: court decision
 web-desk-helper-patient-requests = Helper: the patient requests one in person
 web-desk-parent-child-curp = For a parent: the child's CURP again, if they have one
 web-desk-ends-optional = Ends on (optional)
-web-desk-without-date-valid-year = Without an end date, the representation lasts a year or, if you enter the child's CURP, until the child turns 18. Parents and guardians can also give consent; a helper cannot. You are logged as the person who recorded it.
+web-desk-without-date-valid-year = Without an end date, the representation lasts a year or, if you enter the child's CURP, until the child turns 18. Parents and guardians can also give consent; a helper cannot. You are logged as the person who recorded it. After an extension, it only allows booking until a second person confirms it.
 # Button that records a representative.
 web-desk-record = Record
 web-desk-curp-not-belong-patient = That CURP does not belong to the patient you are serving.

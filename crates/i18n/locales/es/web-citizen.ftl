@@ -208,6 +208,7 @@ web-citizen-code-sent = Enviamos el código al celular que termina en { $digits 
 web-citizen-code-expires = El código vence en
 web-citizen-phone-verified = Celular verificado: termina en { $digits }
 web-citizen-phone-now-verified = El celular quedó verificado.
+web-citizen-phone-change-warning = Si cambias el número, quizá tu clínica deba verificarlo para que vuelvas a ver todas tus citas al entrar con un código.
 web-citizen-phone-limited = Para ver todo y dar tu consentimiento al entrar con un código, pide en tu clínica que dos personas verifiquen tu celular.
 web-citizen-account-limited = Aquí solo ves las citas que agendaste con esta cuenta. Las demás siguen en pie.
 

@@ -111,7 +111,7 @@ web-desk-guardian-court-decision = Tutor: resolución judicial
 web-desk-helper-patient-requests = Persona de apoyo: el paciente la solicita en persona
 web-desk-parent-child-curp = Para madre o padre: repite la CURP del hijo, si la tiene
 web-desk-ends-optional = Termina el (opcional)
-web-desk-without-date-valid-year = Sin fecha, la vigencia es de un año; con la CURP de un hijo, hasta que cumpla 18. Los padres y tutores también pueden dar consentimiento; una persona de apoyo no. El registro queda a tu nombre.
+web-desk-without-date-valid-year = Sin fecha, la vigencia es de un año; con la CURP de un hijo, hasta que cumpla 18. Los padres y tutores también pueden dar consentimiento; una persona de apoyo no. El registro queda a tu nombre. Si amplías la vigencia, solo permitirá agendar hasta que otra persona la confirme.
 web-desk-record = Registrar
 web-desk-curp-not-belong-patient = Esa CURP no es la del paciente que estás atendiendo.
 

@@ -31,6 +31,9 @@ const PAGES_DENIED_TO_HELPERS: [&str; 10] = [
     "code",
     "phone",
 ];
+/// Pages that the services deny to a session that rests on one staff member's word.
+const RECORD_PAGES: [&str; 8] =
+    ["medicines", "documents", "seen", "receipt", "subscription", "credential", "code", "phone"];
 /// Pages that need a verified account.
 const VERIFIED_ONLY_PAGES: [&str; 10] = [
     "medicines",
@@ -135,6 +138,12 @@ pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
     if matches!(page, "details" | "clinic") && !context.caller.details_enabled {
         return false;
     }
+
+    let is_unconfirmed = context.acting_for.as_ref().is_some_and(|it| it.unconfirmed);
+    if (is_unconfirmed || context.caller.clerk.is_some()) && RECORD_PAGES.contains(&page) {
+        return false;
+    }
+
     match context.acting_for {
         None => context.caller.verified || !VERIFIED_ONLY_PAGES.contains(&page),
         Some(_) => {

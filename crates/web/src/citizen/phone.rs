@@ -20,6 +20,8 @@ pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Mark
             p { span.tag { (t!(context, "web-citizen-phone-verified", digits)) } }
             @if details.sign_in_limited && context.caller.code_sign_in_enabled {
                 p.hint { (t!(context, "web-citizen-phone-limited")) }
+            } @else if context.caller.code_sign_in_enabled {
+                p.hint { (t!(context, "web-citizen-phone-change-warning")) }
             }
         } @else if !details.phone.is_empty() && context.caller.codes_enabled { div.card {
             h2 { (t!(context, "web-citizen-verify-phone")) }
