@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fill, register, shownLinks } from "./accounts.js";
-import { HOUR, LAST_DAY, cancelBooking } from "./steps.js";
+import { cancelBooking, HOUR, LAST_DAY } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
