@@ -69,7 +69,7 @@ impl<'a> Viewer<'a> {
             return None;
         }
 
-        // The bed may rest on a consent to book, but it is the emergency that opens the note.
+        // The bed may depend on a consent to book, but the emergency opens the note.
         let as_emergency = |basis| Basis { kind: BasisKind::Emergency, reference: 0, ..basis };
         let basis = self.party_basis(case)?;
         Some(basis.filter(is_emergency).or(basis.map(as_emergency)))

@@ -198,7 +198,7 @@ impl Viewer<'_> {
     }
 }
 
-/// Whether a token was revoked, or has lost what it rested on.
+/// Whether a token was revoked, or its source has ended.
 fn has_ended(caller: &Caller, view: &View, now: Moment) -> bool {
     let issued = Moment::from_seconds(caller.issued_at);
     let is_revoked = |login| view.tokens_revoked_at(login).is_some_and(|at| issued <= at);

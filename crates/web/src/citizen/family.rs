@@ -31,7 +31,7 @@ const PAGES_DENIED_TO_HELPERS: [&str; 10] = [
     "code",
     "phone",
 ];
-/// Pages that the services deny to a session that rests on one staff member's word.
+/// Pages that the services deny to a session that only one staff member vouched for.
 const RECORD_PAGES: [&str; 8] =
     ["medicines", "documents", "seen", "receipt", "subscription", "credential", "code", "phone"];
 /// Pages that need a verified account.

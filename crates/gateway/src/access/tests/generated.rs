@@ -76,7 +76,7 @@ fn threat_model_prints_the_rules() {
     check_table(file, "Data or action | Session | Staff's grounds | Nationwide | Journalled", rows);
 
     for (header, source, start) in [
-        ("Session | Rests on", include_str!("../session.rs"), "enum Assurance"),
+        ("Session | Proof", include_str!("../session.rs"), "enum Assurance"),
         ("Ground | Meaning", include_str!("../grounds.rs"), "enum Ground"),
     ] {
         let variants = documented(source, start, "}").into_iter();
