@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 /// The value of a variable: anything that implements `Display`, or another localized text.
 ///
-/// Values reach Fluent as strings, so numbers are printed exactly as Rust prints them.
+/// Numbers are printed exactly as Rust prints them. A whole number also selects a plural form.
 pub trait Argument {
     /// The value as it appears in a text in `language`.
     fn render(&self, language: Language) -> String;

@@ -2,7 +2,7 @@
 
 use crate::{Arguments, Language};
 use fluent_bundle::concurrent::FluentBundle;
-use fluent_bundle::{FluentArgs, FluentResource};
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -43,8 +43,8 @@ impl Bundle {
                 return Err(SyntaxError::DuplicateId(message.id.name.to_owned()));
             }
         }
-        // All arguments are passed as strings, so the locale does not affect formatting. It is
-        // needed only to construct the bundle.
+        // The locale selects only the plural rule. The default has `one` for exactly 1, as Spanish
+        // and English do.
         let mut fluent = FluentBundle::new_concurrent(vec![Default::default()]);
         // Do not wrap arguments in Unicode bidi isolation marks, which would end up in terminals,
         // CSV files and text messages.
@@ -81,7 +81,8 @@ impl Bundle {
         language: Language,
     ) -> Option<String> {
         let pattern = self.fluent.get_message(id)?.value()?;
-        let values = arguments.iter().map(|(name, value)| (*name, value.render(language)));
+        let values =
+            arguments.iter().map(|(name, value)| (*name, to_value(value.render(language))));
         let values: FluentArgs<'_> = values.collect();
         Some(self.fluent.format_pattern(pattern, Some(&values), &mut Vec::new()).into_owned())
     }
@@ -102,6 +103,15 @@ impl Bundle {
 impl fmt::Debug for Bundle {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Bundle").field("messages", &self.texts.len()).finish_non_exhaustive()
+    }
+}
+
+/// Passes a count as a number, so that a message can select its plural form. Text that a number
+/// would print differently, such as the code `007`, stays a string.
+fn to_value(text: String) -> FluentValue<'static> {
+    match text.parse::<u32>() {
+        Ok(count) if count.to_string() == text => count.into(),
+        _ => text.into(),
     }
 }
 

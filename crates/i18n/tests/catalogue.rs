@@ -122,6 +122,24 @@ fn arguments_are_inserted_verbatim_in_each_language() {
     assert!(texts.en.ends_with(" 1234567)"), "no grouping or isolation marks: {texts:?}");
 }
 
+#[test]
+fn count_selects_its_plural_form_and_keeps_its_digits() {
+    let source = "beds = { $n ->\n [0] none\n [one] { $n } bed\n *[other] { $n } beds\n}";
+    let bundle = Bundle::parse(source.to_owned()).unwrap();
+
+    for (count, expected) in [
+        ("0", "none"),
+        ("1", "1 bed"),
+        ("2", "2 beds"),
+        ("1,001", "1,001 beds"),
+        ("001", "001 beds"),
+        ("+1", "+1 beds"),
+        ("18446744073709551615", "18446744073709551615 beds"),
+    ] {
+        assert_eq!(bundle.format("beds", &[("n", &count)], Language::En).unwrap(), expected);
+    }
+}
+
 /// The variables of each message in a language's folder.
 fn variables_by_message(language: Language) -> BTreeMap<String, Variables> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("locales").join(language.code());
