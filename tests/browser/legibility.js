@@ -1,4 +1,4 @@
-// Checks of a page's text that axe-core and the Nu checker do not make.
+// Checks of a page that axe-core and the Nu checker do not make.
 
 /** Returns the words that are split across lines, and leaked internal codes. Runs in the page. */
 export function findIllegibleText() {
@@ -8,7 +8,7 @@ export function findIllegibleText() {
   const range = document.createRange();
   for (let node = texts.nextNode(); node; node = texts.nextNode()) {
     const parent = node.parentElement;
-    if (!parent?.checkVisibility() || parent.closest("pre, code, textarea, .link, .unseen"))
+    if (!parent?.checkVisibility() || parent.closest("pre, code, textarea, .sr"))
       continue;
     const text = node.textContent ?? "";
     const leaked = text.match(code) ?? text.match(/\bweb(-[a-z]+){2,}/);
@@ -25,6 +25,29 @@ export function findIllegibleText() {
     }
   }
   return Array.from(found, String);
+}
+
+/**
+ * Returns the label of the page's main action if it is outside the first screen, or covered. That
+ * action is the first filled button or, without one, the first button or linked row. Runs in the
+ * page.
+ */
+export function findHiddenMainAction() {
+  /** @param {string} selector */
+  const first = (selector) =>
+    Array.from(document.querySelectorAll(`main :is(${selector})`)).find((item) =>
+      item.checkVisibility(),
+    );
+  const action = first(".btn.main, .btn.danger") ?? first(".btn, a.item");
+  if (!action) return "";
+
+  scrollTo(0, 0);
+  const box = action.getBoundingClientRect();
+  const isShown = [box.top + 2, box.bottom - 2].every((y) => {
+    const topmost = document.elementFromPoint(box.left + box.width / 2, y);
+    return action.contains(topmost) || topmost?.closest(".menu");
+  });
+  return isShown ? "" : action.textContent || action.outerHTML;
 }
 
 /**

@@ -6,12 +6,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { findIllegibleText, photographInEnglish } from "./legibility.js";
+import { findHiddenMainAction, findIllegibleText, photographInEnglish } from "./legibility.js";
 
-export const PHONE = { width: 360, height: 740 };
-export const DESKTOP = { width: 1280, height: 800 };
+export const PHONE = { width: 360, height: 720 };
+export const DESKTOP = { width: 1366, height: 768 };
 /** A desk's screen at 200 % zoom. */
 const ZOOMED = { width: 640, height: 400 };
+/** How long a step may take. A shorter time shows a failure sooner while a task is written. */
+const TIMEOUT_MS = Number(process.env.STEP_TIMEOUT_MS ?? 60_000);
 const CITIZEN_BYTES_MAX = 40_000;
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 const AXE = readFileSync(join(import.meta.dirname, "node_modules/axe-core/axe.min.js"), "utf8");
@@ -39,7 +41,7 @@ export async function createVisitor(browser, address, options = {}) {
   if (token) await context.addCookies([{ name: "cupo_login", value: token, url: address }]);
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
-  page.setDefaultTimeout(60_000);
+  page.setDefaultTimeout(TIMEOUT_MS);
   /** @type {import("playwright-core").Response | undefined} */
   let navigation;
   page.on("response", (response) => {
@@ -66,8 +68,24 @@ export async function createVisitor(browser, address, options = {}) {
 
   /** Waits until the page's autofocus has taken effect. */
   async function waitForAutofocus() {
-    for (const until = Date.now() + 60_000; await page.evaluate(awaitsAutofocus); await sleep(20))
+    for (const until = Date.now() + TIMEOUT_MS; await page.evaluate(awaitsAutofocus); await sleep(20))
       assert.ok(Date.now() < until, `nothing has the focus in ${page.url()}`);
+  }
+
+  /** @param {import("playwright-core").Locator} target @param {string | RegExp} label */
+  async function focusByKeyboard(target, label) {
+    for (let tries = 0; ; tries++) {
+      const keys = await target.evaluateAll(tabsTo);
+      if (keys === 0) return;
+      assert.ok(tries < 20, `${label} is not reachable by keyboard`);
+      if (keys) await pressTab(devtools, keys);
+      else await target.waitFor().catch(() => failWithContent(label));
+    }
+  }
+
+  /** @param {string | RegExp} missing */
+  async function failWithContent(missing) {
+    assert.fail(`no ${missing} in ${page.url()}: ${await page.locator("main").innerText()}`);
   }
 
   const self = {
@@ -83,16 +101,22 @@ export async function createVisitor(browser, address, options = {}) {
       await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
       await waitForAutofocus();
     },
-    /** Presses Tab until a control has focus. @param {string | RegExp} label */
+    /**
+     * Presses Tab until a control has focus. If it is in a menu, opens that first.
+     * @param {string | RegExp} label
+     */
     async tabTo(label, within = "body") {
-      const controls = page.locator(within).locator("a, button, summary, select, textarea");
-      const target = controls.filter({ hasText: label, visible: true }).first();
-      for (let tries = 0; ; tries++) {
-        const keys = await target.evaluateAll(tabsTo);
-        if (keys === 0) return;
-        assert.ok(tries < 20, `${label} is not reachable by keyboard`);
-        await (keys ? pressTab(devtools, keys) : target.waitFor());
+      const controls = "a, button, summary, select, textarea";
+      const matches = page.locator(within).locator(controls).filter({ hasText: label });
+      const target = matches.filter({ visible: true }).first();
+
+      const menus = matches.locator('xpath=ancestor::details[contains(@class, "more")]/summary');
+      const menu = menus.filter({ visible: true }).first();
+      if (!(await isPresent(target)) && (await isPresent(menu))) {
+        await focusByKeyboard(menu, label);
+        await page.keyboard.press("Enter");
       }
+      await focusByKeyboard(target, label);
     },
     /** @param {string | RegExp} label @param {string} [within] */
     async activate(label, within) {
@@ -123,11 +147,11 @@ export async function createVisitor(browser, address, options = {}) {
       const found = main.filter({ hasText: text, visible: true });
       // `isPresent` fails if the page navigates meanwhile, whereas `waitFor` tries again.
       if (!(await isPresent(found).catch(() => false)))
-        await found
-          .waitFor()
-          .catch(async () => assert.fail(`no ${text} in ${await main.innerText()}`));
+        await found.waitFor().catch(() => failWithContent(text));
       if (!name || !script || audited.has(name)) return;
       audited.set(name, (await navigation?.text()) ?? "");
+      if (process.env.PICTURES)
+        writeFileSync(join(process.env.PICTURES, `${name}.html`), await page.content());
       assert.match(navigation?.headers()["content-security-policy"] ?? "", /^default-src 'none'/);
       problems.push(
         ...(await auditPage(page, devtools, name)).map((problem) => `${name}: ${problem}`),
@@ -142,7 +166,7 @@ export async function createVisitor(browser, address, options = {}) {
     /** Reloads the page until it shows `text`. @param {string | RegExp} text */
     async reloadUntil(text, name = "") {
       const found = page.locator("main").filter({ hasText: text });
-      for (const until = Date.now() + 60_000; !(await isPresent(found)) && Date.now() < until; ) {
+      for (const until = Date.now() + TIMEOUT_MS; !(await isPresent(found)) && Date.now() < until; ) {
         await page.waitForTimeout(300);
         await page.reload();
       }
@@ -213,6 +237,8 @@ async function auditPage(page, devtools, name) {
     if (width > size.width) found.push(`${width} px wide on ${size.width}`);
     for (const problem of await page.evaluate(findIllegibleText))
       found.push(`${problem} on ${size.width}`);
+    const hidden = size !== ZOOMED && (await page.evaluate(findHiddenMainAction));
+    if (hidden) found.push(`main action "${hidden}" needs scrolling on ${size.width}`);
     const folder = size !== ZOOMED && process.env.PICTURES;
     if (folder)
       await page.screenshot({ path: join(folder, `${name}-${size.width}.png`), fullPage: true });
