@@ -44,6 +44,7 @@ mod settings;
 mod start_page;
 mod state;
 mod translation;
+mod ui;
 mod ward;
 
 pub use settings::{Settings, SettingsError};

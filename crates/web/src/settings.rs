@@ -9,6 +9,9 @@ use serde::Deserialize;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The colour that the stylesheet has for actions.
+pub(crate) const DEFAULT_COLOUR: &str = "#075e6e";
+
 /// The web UI settings, with the files that they refer to loaded.
 #[derive(Debug, Default)]
 pub struct Settings {
@@ -50,7 +53,7 @@ impl Default for SettingsFile {
     fn default() -> Self {
         Self {
             name: "cupo".to_owned(),
-            colour: "#075e6e".to_owned(),
+            colour: DEFAULT_COLOUR.to_owned(),
             telephone: String::new(),
             logo: None,
             translations: Vec::new(),

@@ -216,3 +216,22 @@ web-downtime-sheet = Downtime sheet
 web-downtime-hint = The sheet has a state's free beds and hospital telephone numbers, and no patient data. Download it at the start of each shift: it opens and prints without a network.
 web-downtime-download = Download the sheet
 web-downtime-no-hospitals = No hospital of that state takes part in cupo. Choose another state.
+
+## The page frame and the components.
+
+web-close = Close
+web-open = Open
+web-undo = Undo
+web-more = More
+web-back = Back
+web-sections = Sections
+web-own-account = My account
+web-sample-data = Sample data
+web-time-ago = { $age } ago
+web-deadline-left = Time left
+web-deadline-passed = Overdue by
+web-deadline-clock = Due: { $time }
+web-outage-title = No connection to the service
+web-outage-advice = This information is { $age } old. If it is urgent, use the telephone. Keep this page open: it will catch up by itself.
+web-response-incomplete = The service sent an incomplete response (“{ $field }” is missing). Check whether the change was saved before you repeat it, and tell support.
+web-form-field-invalid = The field “{ $field }” is missing or invalid. Go back to the form and check it.

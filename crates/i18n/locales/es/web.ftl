@@ -194,3 +194,22 @@ web-downtime-sheet = Hoja de contingencia
 web-downtime-hint = La hoja trae las camas libres y los teléfonos de los hospitales de un estado, sin datos de pacientes. Descárgala al iniciar cada turno: se abre y se imprime sin red.
 web-downtime-download = Descargar la hoja
 web-downtime-no-hospitals = Ningún hospital de ese estado participa en cupo. Elige otro estado.
+
+## The page frame and the components.
+
+web-close = Cerrar
+web-open = Abrir
+web-undo = Deshacer
+web-more = Más
+web-back = Atrás
+web-sections = Secciones
+web-own-account = Mi cuenta
+web-sample-data = Datos ficticios
+web-time-ago = hace { $age }
+web-deadline-left = Quedan
+web-deadline-passed = Venció hace
+web-deadline-clock = Límite: { $time }
+web-outage-title = Sin conexión con el servicio
+web-outage-advice = Estos datos son de hace { $age }. Si es urgente, llama por teléfono. No cierres esta página: se pondrá al día sola.
+web-response-incomplete = El servicio dio una respuesta incompleta (falta «{ $field }»). Revisa si el cambio se guardó antes de repetirlo, y avisa a soporte.
+web-form-field-invalid = Falta el dato «{ $field }» o no es válido. Vuelve al formulario y revísalo.

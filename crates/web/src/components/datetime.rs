@@ -1,6 +1,7 @@
 //! Formats dates and times in the local time of their facility.
 
 use crate::request::context::RequestContext;
+use crate::ui::Countdown;
 use calendar::{LocalDate, LocalDateTime, Zone};
 use i18n::t;
 use ledger::model::Moment;
@@ -12,8 +13,8 @@ use prost_types::Timestamp;
 pub const DAY_SECONDS: u64 = 86_400;
 
 /// Converts a timestamp to a `Moment`. `None` gives the epoch.
-pub fn moment(time: Option<Timestamp>) -> Moment {
-    time.and_then(|time| wire::time::moment("", &time).ok()).unwrap_or(Moment::ZERO)
+pub fn moment(time: impl Into<Option<Timestamp>> + Copy) -> Moment {
+    time.into().and_then(|time| wire::time::moment("", &time).ok()).unwrap_or(Moment::ZERO)
 }
 
 /// Parses a time zone, defaulting to Mexico City for data without a facility.
@@ -21,12 +22,12 @@ pub fn zone(name: &str) -> Zone {
     Zone::parse(name).unwrap_or(Zone::MEXICO_CITY)
 }
 
-fn to_local_time(time: Option<Timestamp>, name: &str) -> LocalDateTime {
+fn to_local_time(time: impl Into<Option<Timestamp>> + Copy, name: &str) -> LocalDateTime {
     zone(name).to_local(moment(time))
 }
 
 /// Formats a local time as `08:30`.
-pub fn format_hour(time: Option<Timestamp>, zone: &str) -> String {
+pub fn format_hour(time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
     format_time_of_day(to_local_time(time, zone).time.second_of_day() / 60)
 }
 
@@ -45,7 +46,7 @@ pub fn format_duration(minutes: u32) -> String {
 }
 
 /// Formats a local time as `2027-01-05 08:30:15`.
-pub fn format_exact_time(time: Option<Timestamp>, zone: &str) -> String {
+pub fn format_exact_time(time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
     let LocalDateTime { date, time, .. } = to_local_time(time, zone);
     format!("{date} {time}")
 }
@@ -66,17 +67,21 @@ impl RequestContext<'_> {
     }
 
     /// Formats the local date of a timestamp.
-    pub fn format_date(&self, time: Option<Timestamp>, zone: &str) -> String {
+    pub fn format_date(&self, time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
         self.format_day(to_local_time(time, zone).date)
     }
 
     /// Formats a timestamp as `martes 5 de enero, 08:30`.
-    pub fn date_time(&self, time: Option<Timestamp>, zone: &str) -> String {
+    pub fn date_time(&self, time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
         format!("{}, {}", self.format_date(time, zone), format_hour(time, zone))
     }
 
     /// Formats a timestamp, omitting the date if it is today.
-    pub fn format_short_time(&self, time: Option<Timestamp>, name: &str) -> String {
+    pub fn format_short_time(
+        &self,
+        time: impl Into<Option<Timestamp>> + Copy,
+        name: &str,
+    ) -> String {
         let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
         if is_today { format_hour(time, name) } else { self.date_time(time, name) }
     }
@@ -92,7 +97,7 @@ impl RequestContext<'_> {
     pub fn render_elapsed(
         &self,
         text: impl FnOnce(&str) -> String,
-        time: Option<Timestamp>,
+        time: impl Into<Option<Timestamp>> + Copy,
     ) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
@@ -104,10 +109,28 @@ impl RequestContext<'_> {
     }
 
     /// Renders the time left until `time`, which the page's script counts down to zero.
-    pub fn render_countdown(&self, time: Option<Timestamp>) -> Markup {
+    pub fn render_countdown(&self, time: impl Into<Option<Timestamp>> + Copy) -> Markup {
         let then = moment(time).seconds();
         let seconds = moment(time).seconds_since(self.now);
         html! { span data-until=(then) { (self.cell_text(Cell::Age { seconds })) } }
+    }
+
+    /// Renders how long ago something happened, as `hace 6 min`.
+    pub fn render_age(&self, time: Timestamp) -> Markup {
+        self.render_elapsed(|age| t!(self, "web-time-ago", age), time)
+    }
+
+    /// Returns the time left until a deadline, or the time since it passed.
+    pub fn deadline(&self, deadline: Timestamp, zone: &str) -> Countdown<'static> {
+        let clock = t!(self, "web-deadline-clock", time = self.format_short_time(deadline, zone));
+        let is_late = moment(deadline) <= self.now;
+
+        if is_late {
+            let duration = self.render_elapsed(str::to_owned, deadline);
+            return Countdown { label: t!(self, "web-deadline-passed"), duration, clock, is_late };
+        }
+        let duration = self.render_countdown(deadline);
+        Countdown { label: t!(self, "web-deadline-left"), duration, clock, is_late }
     }
 
     /// Like [`Self::format_day`], for a date written as YYYY-MM-DD. Returns `None` for other text.

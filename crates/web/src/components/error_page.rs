@@ -36,6 +36,7 @@ impl PageError {
 
         let text = match (self, self.reason()) {
             (Self::InvalidInput(text) | Self::FormTooLarge(text), _) => return capitalize(text),
+            (Self::MissingField(field), _) => return t!(context, "web-response-incomplete", field),
             (Self::NotFound, _) => t!("web-page-not-exist"),
             (Self::CrossSite, _) => t!("web-form-came-another-site"),
             (Self::TooLong, _) => t!("web-list-too-long-page"),

@@ -21,6 +21,7 @@ pub(crate) mod near;
 pub(crate) mod nearby_map;
 pub(crate) mod occupancy;
 pub(crate) mod offers;
+pub(crate) mod page;
 pub(crate) mod pathway;
 pub(crate) mod patients;
 pub(crate) mod places;

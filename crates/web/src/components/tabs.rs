@@ -1,17 +1,26 @@
-//! The tabs in the header of the ward's and the desk's portals, by job. The first tab is the user's
+//! The tabs of each portal. A ward's and a desk's depend on the user's job, and the first is their
 //! start page.
 
 use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
+use crate::ui::{Icon, TabLink};
 use i18n::{Message, t};
-use maud::{Markup, html};
 use wire::v1::Job;
 
 /// The URL of a portal's board for a user who starts elsewhere. Without a query, it would redirect
 /// to their start page.
 pub const BOARD_URL: &str = "?board=1";
 
-/// A section of a portal.
+/// A tab that every user of a portal has: its label, its icon and its pages. It opens the first.
+type Section = (Message, Icon, &'static [&'static str]);
+
+const CITIZEN_SECTIONS: &[Section] = &[(t!("web-workplace-citizen"), Icon::Home, &[""])];
+
+const OPERATIONS_SECTIONS: &[Section] = &[(t!("web-workplace-operations"), Icon::Home, &[""])];
+
+const AUDITOR_SECTIONS: &[Section] = &[(t!("web-workplace-auditor"), Icon::Home, &[""])];
+
+/// A section of the ward's or the desk's portal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     Desk,
@@ -82,6 +91,25 @@ impl Tab {
             Self::Report => (t!("web-report-tab"), &["report"]),
             Self::Import => (t!("web-import-tab"), &["import"]),
             Self::Menu => (t!("web-account-menu"), &["menu"]),
+        }
+    }
+
+    const fn icon(self) -> Icon {
+        match self {
+            Self::Desk | Self::Requests => Icon::Ambulance,
+            Self::Beds => Icon::Bed,
+            Self::Status => Icon::Live,
+            Self::Patients | Self::Day => Icon::People,
+            Self::Referrals => Icon::Swap,
+            Self::Week => Icon::Calendar,
+            Self::Calls => Icon::Phone,
+            Self::Schedule => Icon::Time,
+            Self::Care | Self::Medicines => Icon::Pill,
+            Self::Studies => Icon::Flask,
+            Self::Stock | Self::Documents => Icon::Document,
+            Self::Report => Icon::Chart,
+            Self::Import => Icon::Save,
+            Self::Menu => Icon::Home,
         }
     }
 
@@ -168,22 +196,36 @@ fn without_beds(mut tabs: Vec<Tab>) -> Vec<Tab> {
     [vec![Tab::Day, Tab::Requests], tabs].concat()
 }
 
-/// Renders the user's tabs, if they have any.
-pub fn render(context: &RequestContext<'_>) -> Option<Markup> {
-    let portal = context.portal?;
-    let tabs = for_user(context);
-    if tabs.is_empty() {
-        return None;
-    }
+/// Returns the links to the user's sections; none before they have signed in.
+pub fn links(context: &RequestContext<'_>) -> Vec<TabLink> {
     let here = context.page.as_str();
-    Some(html! { nav.tabs aria-label=(context.translate(portal)) {
-        @for tab in tabs {
-            @let (label, path) = tab.link(context);
-            @let current = (tab.page() == here).then_some("page");
-            @let current = current.or(tab.definition().1.contains(&here).then_some("true"));
-            a href=(path) aria-current=[current] { (label) }
+    let sections = match context.portal {
+        _ if context.caller.author.is_none() => return Vec::new(),
+        Some(Portal::Citizen) => CITIZEN_SECTIONS,
+        Some(Portal::Operations) => OPERATIONS_SECTIONS,
+        Some(Portal::Auditor) => AUDITOR_SECTIONS,
+        _ => {
+            let to_link = |tab: Tab| {
+                let (label, path) = tab.link(context);
+                TabLink::new(label, path, tab.definition().1.contains(&here)).icon(tab.icon())
+            };
+            return for_user(context).into_iter().map(to_link).collect();
         }
-    } })
+    };
+
+    let to_link = |(label, icon, pages): &Section| {
+        let path = context.home_path() + pages[0];
+        TabLink::new(context.translate(*label), path, pages.contains(&here)).icon(*icon)
+    };
+    sections.iter().map(to_link).collect()
+}
+
+/// Names the user's job, or their portal if they have none.
+pub fn job_label(context: &RequestContext<'_>) -> String {
+    match (current_job(context), context.portal) {
+        (Job::Unspecified, Some(portal)) => context.translate(portal).to_owned(),
+        (job, _) => context.cell_title(output::tables::accounts::job(job.into())),
+    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! In-process calls to the gRPC services, with the user's session and connection.
 
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, Required};
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -132,7 +132,7 @@ impl RequestContext<'_> {
         let name = facility_prefix(name).to_owned();
         let consistency = allow_stale();
         let fetched = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
-        Ok(fetched.facility.unwrap_or_default())
+        fetched.facility.required("facility")
     }
 
     /// Fetches the facilities that these resource names belong to.

@@ -14,6 +14,7 @@ use i18n::{Arguments, Language, Localize, Message, t};
 use ledger::model::Moment;
 use output::Cell;
 use prost::bytes::Bytes;
+use serde::de::DeserializeOwned;
 use std::fmt::Display;
 use std::net::IpAddr;
 use std::str::FromStr;
@@ -156,6 +157,15 @@ impl<'a> RequestContext<'a> {
     /// Returns whether the request is a POST.
     pub fn is_post(&self) -> bool {
         self.head.method == Method::POST
+    }
+
+    /// Parses the form, or the query of a GET request, into a struct. A URL with a missing or
+    /// invalid field gives "not found".
+    pub fn form<T: DeserializeOwned>(&self) -> Result<T, PageError> {
+        self.fields.deserialize().map_err(|field| match self.is_post() {
+            true => PageError::InvalidInput(t!(self, "web-form-field-invalid", field)),
+            false => PageError::NotFound,
+        })
     }
 
     /// Parses a field that the UI itself generates. A missing or invalid one gives "not found".

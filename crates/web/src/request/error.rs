@@ -24,6 +24,23 @@ pub enum PageError {
     CrossSite,
     /// A list RPC returned more than `PAGES_MAX` pages of results.
     TooLong,
+    /// A service's response lacks this field, or has an invalid value in it.
+    MissingField(&'static str),
+}
+
+/// Reads a field that a response must have.
+pub trait Required<T> {
+    /// Returns the value, or an error that names the field.
+    fn required(self, field: &'static str) -> Result<T, PageError>;
+}
+
+impl<T> Required<T> for Option<T> {
+    fn required(self, field: &'static str) -> Result<T, PageError> {
+        self.ok_or_else(|| {
+            tracing::error!(field, "response lacks a field that the page needs");
+            PageError::MissingField(field)
+        })
+    }
 }
 
 /// Turns "not permitted" into `None`, so that a page leaves out one part and shows the rest.
@@ -68,6 +85,7 @@ impl PageError {
             Self::InvalidInput(_) | Self::TooLong => StatusCode::BAD_REQUEST,
             Self::FormTooLarge(_) => StatusCode::PAYLOAD_TOO_LARGE,
             Self::NotFound => StatusCode::NOT_FOUND,
+            Self::MissingField(_) => StatusCode::BAD_GATEWAY,
             Self::CrossSite => StatusCode::FORBIDDEN,
             Self::Rpc(status) => match status.code() {
                 Code::Unavailable | Code::DeadlineExceeded => StatusCode::SERVICE_UNAVAILABLE,

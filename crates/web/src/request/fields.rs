@@ -1,5 +1,7 @@
 //! Name-value pairs in query strings, forms and cookies.
 
+use serde::Deserialize;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::str::FromStr;
@@ -7,6 +9,23 @@ use std::str::FromStr;
 /// A set of name-value pairs. An empty value is the same as an absent one.
 #[derive(Clone, Debug, Default)]
 pub struct Fields(BTreeMap<String, String>);
+
+/// A field of a form's struct that counts by its presence, such as a checkbox.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(from = "Option<IgnoredAny>")]
+pub struct Flag(bool);
+
+impl Flag {
+    pub const fn is_set(self) -> bool {
+        self.0
+    }
+}
+
+impl From<Option<IgnoredAny>> for Flag {
+    fn from(value: Option<IgnoredAny>) -> Self {
+        Self(value.is_some())
+    }
+}
 
 /// Creates a set with one field.
 pub fn with(name: &str, value: impl Display) -> Fields {
@@ -18,6 +37,21 @@ impl Fields {
     pub fn read(text: &[u8]) -> Self {
         let pairs = form_urlencoded::parse(text);
         pairs.fold(Self::default(), |fields, (name, value)| fields.with(&name, value))
+    }
+
+    /// Parses the fields into a struct, ignoring those that it lacks. The error is the name of the
+    /// first field that is missing or invalid.
+    pub fn deserialize<T: DeserializeOwned>(&self) -> Result<T, String> {
+        let query = self.to_string();
+        let fields = serde_urlencoded::Deserializer::new(form_urlencoded::parse(query.as_bytes()));
+
+        serde_path_to_error::deserialize(fields).map_err(|error| {
+            // serde names a missing field only in its message.
+            match error.inner().to_string().strip_prefix("missing field ") {
+                Some(name) => name.trim_matches('`').to_owned(),
+                None => error.path().to_string(),
+            }
+        })
     }
 
     /// Returns a field's value, or an empty string if it is absent.
@@ -65,5 +99,37 @@ impl Display for Fields {
         formatter.write_str(
             &form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.0).finish(),
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[derive(Debug, Deserialize)]
+    struct Form {
+        id: u64,
+        beds: Option<u8>,
+        confirm: Flag,
+    }
+
+    fn parse(query: &str) -> Result<Form, String> {
+        Fields::read(query.as_bytes()).deserialize()
+    }
+
+    #[test]
+    fn empty_field_is_absent() {
+        let form = parse("id=7&beds=&confirm=&request=x").unwrap();
+        assert_eq!((form.id, form.beds, form.confirm.is_set()), (7, None, false));
+
+        let form = parse("id=7&beds=0&confirm=on").unwrap();
+        assert_eq!((form.beds, form.confirm.is_set()), (Some(0), true));
+    }
+
+    #[test]
+    fn error_names_the_missing_or_invalid_field() {
+        for (query, field) in [("beds=1", "id"), ("id=x", "id"), ("id=1&beds=256", "beds")] {
+            assert_eq!(parse(query).unwrap_err(), field);
+        }
     }
 }

@@ -1,46 +1,15 @@
-//! The stylesheets and scripts. Each portal loads only its own, to keep a citizen's pages small.
+//! The stylesheets and scripts.
 
+use crate::settings::DEFAULT_COLOUR;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// Joins files of the `assets` folder.
-macro_rules! files {
-    ($($name:literal),*) => { concat!($(include_str!(concat!("../../assets/", $name))),*) };
+/// Embeds a file of the `assets` folder.
+macro_rules! asset {
+    ($name:literal) => {
+        include_str!(concat!("../../assets/", $name))
+    };
 }
-
-const COMMON_STYLE: &str = files!("cupo.css");
-const DEFAULT_LOGO: &str = files!("icon.svg");
-
-/// Each stylesheet's name and its own CSS, which is appended to the common CSS. Each portal has a
-/// stylesheet named after it, and `cupo.css` is for pages that need no sign-in.
-const STYLES: [(&str, &str); 6] = [
-    ("cupo.css", files!("map.css", "front.css", "help.css", "message.css")),
-    ("citizen.css", files!("care.css", "citizen.css")),
-    (
-        "desk.css",
-        files!("care.css", "referral.css", "desk.css", "nearby.css", "incident.css", "report.css"),
-    ),
-    (
-        "ward.css",
-        files!(
-            "care.css",
-            "referral.css",
-            "ward.css",
-            "clinic.css",
-            "nearby.css",
-            "incident.css",
-            "report.css"
-        ),
-    ),
-    ("operator.css", files!("map.css", "operator.css", "nearby.css", "incident.css", "report.css")),
-    ("auditor.css", files!("auditor.css", "report.css")),
-];
-
-const SCRIPTS: [(&str, &str); 3] = [
-    ("cupo.js", files!("cupo.js")),
-    ("desk.js", files!("desk.js")),
-    ("ward.js", files!("ward.js")),
-];
 
 /// A static file.
 pub(crate) struct Asset {
@@ -50,7 +19,7 @@ pub(crate) struct Asset {
 
 /// All static files, by name.
 pub(crate) struct Assets {
-    by_name: BTreeMap<String, Asset>,
+    by_name: BTreeMap<&'static str, Asset>,
     /// A hash of all files. Asset URLs include it and so change with the content, which lets
     /// browsers cache the assets indefinitely.
     pub hash: String,
@@ -59,19 +28,28 @@ pub(crate) struct Assets {
 impl Assets {
     /// Builds the files with the operator's colour and logo.
     pub fn new(colour: &str, logo: Option<&str>) -> Self {
-        let mut by_name = BTreeMap::new();
-        for (name, rules) in STYLES {
-            let rules: String =
-                COMMON_STYLE.lines().chain(rules.lines()).map(minify_css_line).collect();
-            let text = format!("{rules}:root{{--own:{colour}}}");
-            by_name.insert(name.to_owned(), Asset { media_type: "text/css; charset=utf-8", text });
-        }
-        for (name, script) in SCRIPTS {
-            let media_type = "text/javascript; charset=utf-8";
-            by_name.insert(name.to_owned(), Asset { media_type, text: script.to_owned() });
-        }
-        let text = logo.unwrap_or(DEFAULT_LOGO).to_owned();
-        by_name.insert("logo.svg".to_owned(), Asset { media_type: "image/svg+xml", text });
+        let common = minify(&[asset!("style/base.css"), asset!("style/components.css")]);
+        let common = common + &brand_tokens(colour);
+        let staff = minify(&[
+            asset!("style/staff.css"),
+            asset!("style/charts.css"),
+            asset!("style/layouts.css"),
+        ]);
+
+        let style = |text| Asset { media_type: "text/css; charset=utf-8", text };
+        let script =
+            |text: &str| Asset { media_type: "text/javascript; charset=utf-8", text: text.into() };
+        let logo = logo.unwrap_or(asset!("icon.svg")).to_owned();
+        let by_name = BTreeMap::from([
+            ("cupo.css", style(format!("{common}{staff}"))),
+            ("citizen.css", style(common)),
+            ("cupo.js", script(asset!("cupo.js"))),
+            ("live.js", script(asset!("live.js"))),
+            ("desk.js", script(asset!("desk.js"))),
+            ("ward.js", script(asset!("ward.js"))),
+            ("logo.svg", Asset { media_type: "image/svg+xml", text: logo }),
+        ]);
+
         let digest = by_name.values().fold(Sha256::new(), |all, one| all.chain_update(&one.text));
         let hash = digest.finalize()[..4].iter().map(|byte| format!("{byte:02x}")).collect();
         Self { by_name, hash }
@@ -79,13 +57,55 @@ impl Assets {
 
     /// Returns the file with this name.
     pub fn get(&self, name: &str) -> Option<&Asset> {
-        self.by_name.get(name)
+        // During an upgrade, a page from release 1.0.0 may request its portal's stylesheet.
+        let is_portal_style =
+            matches!(name, "desk.css" | "ward.css" | "operator.css" | "auditor.css");
+        self.by_name.get(if is_portal_style { "cupo.css" } else { name })
     }
 }
 
-/// Removes the indentation of a line of CSS. A line that does not end in punctuation keeps a space,
-/// because a value or selector continues on the next one.
-fn minify_css_line(line: &str) -> String {
-    let line = line.trim();
-    if line.ends_with([';', '{', '}', ',', '/']) { line.to_owned() } else { format!("{line} ") }
+/// Returns the rules that replace the default colour and its tints with the operator's.
+fn brand_tokens(colour: &str) -> String {
+    if colour == DEFAULT_COLOUR {
+        return String::new();
+    }
+
+    let tint = |percent: u8| format!("color-mix(in srgb,{colour} {percent}%,#fff)");
+    let light = format!("--tint:{};--own-mid:{};--own-pale:{}", tint(7), tint(40), tint(25));
+    format!(":root{{--own:{colour};{light}}}.dark{{--own:{}}}", tint(30))
+}
+
+/// Joins stylesheets, without their comments and the spaces that carry no meaning.
+fn minify(files: &[&str]) -> String {
+    let parts = files.iter().flat_map(|file| file.split("*/"));
+    let rules = parts.filter_map(|part| part.split("/*").next());
+
+    let mut text = String::new();
+    for word in rules.flat_map(str::split_whitespace) {
+        if !text.ends_with([';', '{', '}', ',', ':', '>']) && !word.starts_with(['{', '}', '>']) {
+            text.push(' ');
+        }
+        text.push_str(word);
+    }
+    text.trim_start().replace(";}", "}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn minified_rules_keep_their_meaning() {
+        let rules = "/* a */\n.a :is(b, i) > u {\n  top: calc(1px + 2%); /* b */\n}\n";
+        assert_eq!(minify(&[rules]), ".a :is(b,i)>u{top:calc(1px + 2%)}");
+    }
+
+    #[test]
+    fn both_stylesheets_have_the_operators_colour() {
+        let assets = Assets::new("#611232", None);
+
+        for name in ["cupo.css", "citizen.css"] {
+            assert!(assets.get(name).unwrap().text.contains(":root{--own:#611232;"), "{name}");
+        }
+    }
 }

@@ -1,0 +1,102 @@
+//! Small charts. The content security policy forbids inline styles, so sizes are SVG attributes
+//! and colours are classes.
+
+use maud::{Markup, Render, html};
+
+/// The percentages at which the colour of an occupancy changes.
+pub const OCCUPANCY_THRESHOLDS: [u32; 4] = [60, 70, 80, 90];
+
+/// The narrowest part of a time bar that has room for its minutes, in percent.
+const LABELLED_PERCENT_MIN: u32 = 9;
+
+/// Returns `part` as a rounded percentage of `total`, or `None` if the total is zero.
+pub fn percent(part: u32, total: u32) -> Option<u32> {
+    let part = u64::from(part);
+    let total = u64::from(total);
+    u32::try_from((part * 100 + total / 2).checked_div(total)?).ok()
+}
+
+/// Returns the class that colours an occupancy, from `o1` (lowest) to `o5`.
+pub fn occupancy_class(percent: u32) -> &'static str {
+    let step = OCCUPANCY_THRESHOLDS.iter().filter(|step| percent >= **step).count();
+    ["o1", "o2", "o3", "o4", "o5"][step]
+}
+
+/// Renders a figure beside a bar that fills this percentage of its scale.
+pub fn meter(figure: impl Render, percent: u32) -> Markup {
+    render_meter(figure.render(), percent, "mark")
+}
+
+/// Renders an occupancy as a percentage and a bar.
+pub fn occupancy_meter(percent: u32) -> Markup {
+    render_meter(html! { (percent) " %" }, percent, occupancy_class(percent))
+}
+
+fn render_meter(figure: Markup, percent: u32, class: &str) -> Markup {
+    html! { span.meter {
+        b.fig { (figure) }
+        svg aria-hidden="true" {
+            rect.track width="100%" height="100%" rx="4" {}
+            rect class=(class) width={ (percent.min(100)) "%" } height="100%" rx="4" {}
+        }
+    } }
+}
+
+/// Renders one entry of a chart's legend. `class` is that of the shapes that it explains.
+pub fn legend_entry(class: &str, label: impl Render) -> Markup {
+    html! { small.row.tight {
+        svg width="12" height="12" aria-hidden="true" {
+            rect class=(class) width="12" height="12" rx="3" {}
+        }
+        (label)
+    } }
+}
+
+/// The time until a patient is treated, against its limit. All figures are minutes.
+pub struct TimeBar {
+    /// The same figures in words, for screen readers.
+    pub description: String,
+    pub elapsed: u32,
+    pub travel: u32,
+    pub wait: u32,
+    pub limit: Option<u32>,
+    /// The bar's full width. The bars of one list share it.
+    pub scale: u32,
+    /// Whether the treatment is the second choice.
+    pub is_fallback: bool,
+}
+
+impl TimeBar {
+    fn position(&self, minutes: u32) -> u32 {
+        percent(minutes, self.scale).map_or(0, |percent| percent.min(100))
+    }
+
+    fn render_part(&self, class: &str, start: u32, minutes: u32) -> Markup {
+        let left = self.position(start);
+        let width = self.position(start.saturating_add(minutes)) - left;
+
+        html! {
+            rect class=(class) x={ (left) "%" } width={ (width) "%" } height="28" rx="3" {}
+            @if width >= LABELLED_PERCENT_MIN && class != "gone" {
+                text.inv[class == "mark"] x={ (left + width / 2) "%" } y="19" {
+                    (minutes) @if width >= 3 * LABELLED_PERCENT_MIN { " min" }
+                }
+            }
+        }
+    }
+}
+
+impl Render for TimeBar {
+    fn render(&self) -> Markup {
+        html! { svg.timebar.fallback[self.is_fallback] role="img" aria-label=(self.description) {
+            rect.track width="100%" height="28" rx="3" {}
+            (self.render_part("gone", 0, self.elapsed))
+            (self.render_part("mark", self.elapsed, self.travel))
+            (self.render_part("queue", self.elapsed.saturating_add(self.travel), self.wait))
+            @if let Some(limit) = self.limit {
+                @let x = format!("{}%", self.position(limit));
+                line.limit x1=(x) x2=(x) y1="-4" y2="32" {}
+            }
+        } }
+    }
+}

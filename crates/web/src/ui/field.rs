@@ -1,0 +1,250 @@
+//! Form fields and choices.
+
+use crate::ui::{Button, Icon, optional};
+use maud::{Markup, Render, html};
+use std::fmt::Display;
+
+#[derive(Default)]
+enum Control {
+    #[default]
+    TextArea,
+    Input(&'static str),
+    Select(Vec<(String, Markup)>),
+}
+
+/// A labelled control, with its hint and its error.
+#[derive(Default)]
+pub struct Field {
+    control: Control,
+    id: String,
+    name: String,
+    label: Markup,
+    value: Option<String>,
+    hint: Option<Markup>,
+    error: Option<Markup>,
+    button: Option<Button>,
+    min: Option<String>,
+    max: Option<String>,
+    max_length: Option<usize>,
+    accept: Option<&'static str>,
+    input_mode: Option<&'static str>,
+    autocomplete: Option<&'static str>,
+    is_required: bool,
+    has_focus: bool,
+    hides_label: bool,
+}
+
+impl Field {
+    /// Creates a field for several lines of text.
+    pub fn text_area(name: &str, label: impl Render) -> Self {
+        Self { id: name.into(), name: name.into(), label: label.render(), ..Self::default() }
+    }
+
+    /// Creates an input of an HTML type, such as `date`. The browser does not remember what is
+    /// typed, because staff share computers.
+    pub fn input(kind: &'static str, name: &str, label: impl Render) -> Self {
+        Self { control: Control::Input(kind), ..Self::text_area(name, label).autocomplete("off") }
+    }
+
+    /// Creates a field for one line of text.
+    pub fn text(name: &str, label: impl Render) -> Self {
+        Self::input("text", name, label)
+    }
+
+    /// Creates a field for a file of the types in `accept`.
+    pub fn file(name: &str, label: impl Render, accept: &'static str) -> Self {
+        Self { accept: Some(accept), autocomplete: None, ..Self::input("file", name, label) }
+    }
+
+    /// Creates a drop-down list from values and their labels.
+    pub fn select(
+        name: &str,
+        label: impl Render,
+        options: impl IntoIterator<Item = (impl Display, impl Render)>,
+    ) -> Self {
+        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.render()));
+        Self { control: Control::Select(options.collect()), ..Self::text_area(name, label) }
+    }
+
+    /// Sets the ID, for a page that has several fields of this name.
+    pub fn id(self, id: impl Display) -> Self {
+        Self { id: id.to_string(), ..self }
+    }
+
+    /// Sets the current value.
+    pub fn value(self, value: impl Display) -> Self {
+        Self { value: Some(value.to_string()), ..self }
+    }
+
+    /// Explains what to enter.
+    pub fn hint(self, hint: impl Render) -> Self {
+        Self { hint: Some(hint.render()), ..self }
+    }
+
+    /// Shows why the value was rejected, if it was.
+    pub fn error(self, error: Option<impl Render>) -> Self {
+        Self { error: error.map(|text| text.render()), ..self }
+    }
+
+    /// Puts a button beside the control.
+    pub fn button(self, button: Button) -> Self {
+        Self { button: Some(button), ..self }
+    }
+
+    /// Sets the lowest number or earliest date.
+    pub fn min(self, min: impl Display) -> Self {
+        Self { min: Some(min.to_string()), ..self }
+    }
+
+    /// Sets the highest number or latest date.
+    pub fn max(self, max: impl Display) -> Self {
+        Self { max: Some(max.to_string()), ..self }
+    }
+
+    /// Limits the number of characters.
+    pub fn max_length(self, length: usize) -> Self {
+        Self { max_length: Some(length), ..self }
+    }
+
+    /// Selects a phone's keyboard, such as `numeric`.
+    pub fn input_mode(self, mode: &'static str) -> Self {
+        Self { input_mode: Some(mode), ..self }
+    }
+
+    /// Lets the browser fill in this kind of value.
+    pub fn autocomplete(self, kind: &'static str) -> Self {
+        Self { autocomplete: Some(kind), ..self }
+    }
+
+    /// Makes the browser ask for a value.
+    pub fn required(self) -> Self {
+        Self { is_required: true, ..self }
+    }
+
+    /// Sets whether it has the focus when the page opens.
+    pub fn autofocus(self, has_focus: bool) -> Self {
+        Self { has_focus, ..self }
+    }
+
+    /// Keeps the label for screen readers only, as in a table's cell.
+    pub fn hide_label(self) -> Self {
+        Self { hides_label: true, ..self }
+    }
+
+    fn render_control(&self) -> Markup {
+        let Self { id, name, value, .. } = self;
+        let invalid = self.error.as_ref().map(|_| "true");
+        let hint = self.hint.as_ref().map(|_| format!("{id}-hint"));
+        let error = self.error.as_ref().map(|_| format!("{id}-error"));
+        let description = hint.into_iter().chain(error).reduce(|hint, error| hint + " " + &error);
+
+        html! { @match &self.control {
+            Control::Input(kind) => {
+                input.input type=(kind) id=(id) name=(name) value=[value] min=[&self.min]
+                    max=[&self.max] maxlength=[self.max_length] accept=[self.accept]
+                    inputmode=[self.input_mode] autocomplete=[self.autocomplete] spellcheck="false"
+                    required[self.is_required] autofocus[self.has_focus] aria-invalid=[invalid]
+                    aria-describedby=[description];
+            }
+            Control::TextArea => {
+                textarea.input id=(id) name=(name) maxlength=[self.max_length] autocomplete="off"
+                    required[self.is_required] autofocus[self.has_focus] aria-invalid=[invalid]
+                    aria-describedby=[description] { (optional(value.as_ref())) }
+            }
+            Control::Select(options) => {
+                select.input id=(id) name=(name) required[self.is_required]
+                    autofocus[self.has_focus] aria-invalid=[invalid]
+                    aria-describedby=[description] {
+                    @for (option, text) in options {
+                        option value=(option) selected[value.as_ref() == Some(option)] { (text) }
+                    }
+                }
+            }
+        } }
+    }
+}
+
+impl Render for Field {
+    fn render(&self) -> Markup {
+        html! { div.control {
+            label.sr[self.hides_label] for=(self.id) { (self.label) }
+            @if let Some(hint) = &self.hint { small id={ (self.id) "-hint" } { (hint) } }
+            @if let Some(button) = &self.button {
+                div.entry { (self.render_control()) (button) }
+            } @else {
+                (self.render_control())
+            }
+            @if let Some(error) = &self.error {
+                p.invalid id={ (self.id) "-error" } role="alert" { (Icon::Error) (error) }
+            }
+        } }
+    }
+}
+
+/// Renders a checkbox, which submits `1`.
+pub fn checkbox(name: &str, label: impl Render, is_checked: bool) -> Markup {
+    html! { label.check {
+        input type="checkbox" name=(name) value="1" checked[is_checked]; span { (label) }
+    } }
+}
+
+/// A group of radio buttons, shown as chips.
+pub struct Choices {
+    name: String,
+    legend: Markup,
+    options: Vec<(String, Markup)>,
+    value: Option<String>,
+    has_rows: bool,
+    is_required: bool,
+}
+
+impl Choices {
+    /// Creates a group from values and their labels.
+    pub fn new(
+        name: &str,
+        legend: impl Render,
+        options: impl IntoIterator<Item = (impl Display, impl Render)>,
+    ) -> Self {
+        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.render()));
+        Self {
+            name: name.into(),
+            legend: legend.render(),
+            options: options.collect(),
+            value: None,
+            has_rows: false,
+            is_required: false,
+        }
+    }
+
+    /// Selects the option with this value.
+    pub fn value(self, value: impl Display) -> Self {
+        Self { value: Some(value.to_string()), ..self }
+    }
+
+    /// Gives each option a row, for long labels.
+    pub fn rows(self) -> Self {
+        Self { has_rows: true, ..self }
+    }
+
+    /// Makes the browser ask for a choice.
+    pub fn required(self) -> Self {
+        Self { is_required: true, ..self }
+    }
+}
+
+impl Render for Choices {
+    fn render(&self) -> Markup {
+        html! { fieldset {
+            legend { (self.legend) }
+            div class=(if self.has_rows { "picks" } else { "chips" }) {
+                @for (value, text) in &self.options {
+                    label.choice[!self.has_rows] {
+                        input type="radio" name=(self.name) value=(value)
+                            required[self.is_required] checked[self.value.as_ref() == Some(value)];
+                        span { (text) }
+                    }
+                }
+            }
+        } }
+    }
+}

@@ -1,0 +1,123 @@
+//! Tags, counts and labelled facts.
+
+use crate::ui::{Icon, optional};
+use i18n::{Localize, t};
+use maud::{Markup, Render, html};
+use output::Cell;
+use output::tables::labels;
+
+/// A short state or capability.
+pub struct Tag {
+    class: &'static str,
+    icon: Option<Icon>,
+    text: Markup,
+}
+
+impl Tag {
+    /// Marks something available or confirmed.
+    pub fn good(text: impl Render) -> Self {
+        Self { class: "tag", icon: None, text: text.render() }
+    }
+
+    /// States a neutral fact.
+    pub fn plain(text: impl Render) -> Self {
+        Self { class: "tag plain", ..Self::good(text) }
+    }
+
+    /// Marks something that needs attention.
+    pub fn warning(text: impl Render) -> Self {
+        Self { class: "tag warn", ..Self::good(text).icon(Icon::Warning) }
+    }
+
+    /// Marks something that waits for another person.
+    pub fn pending(text: impl Render) -> Self {
+        Self { class: "tag pending", ..Self::good(text).icon(Icon::Time) }
+    }
+
+    /// Puts an icon before the text.
+    pub fn icon(self, icon: Icon) -> Self {
+        Self { icon: Some(icon), ..self }
+    }
+}
+
+impl Render for Tag {
+    fn render(&self) -> Markup {
+        html! { span class=(self.class) { (optional(self.icon)) span { (self.text) } } " " }
+    }
+}
+
+/// Renders a triage level with its colour and its name.
+pub fn triage(language: &impl Localize, level: i32) -> Markup {
+    match labels::triage(level) {
+        Cell::Label { names, .. } if level != 0 => {
+            triage_chip(level, crate::translation::capitalize(language.localize(names)))
+        }
+        _ => Tag::plain(t!(language, "web-not-triaged")).render(),
+    }
+}
+
+/// Renders a text in a triage level's colour. The text must name the level.
+pub fn triage_chip(level: i32, text: impl Render) -> Markup {
+    html! { span class={ "tri " (labels::triage(level).to_csv_field()) } { (text) } " " }
+}
+
+/// Renders a count beside a tab or heading. An urgent one needs an answer now.
+pub fn badge(count: impl Render, is_urgent: bool) -> Markup {
+    html! { " " span.badge.urgent[is_urgent] { (count) } }
+}
+
+/// Renders a person's initials in a disc.
+pub fn initials(name: &str) -> Markup {
+    // A title such as "Dra." is not part of the name.
+    let words = name.split_whitespace().filter(|word| !word.ends_with('.'));
+    let letters = words.filter_map(|word| word.chars().next().filter(|it| it.is_uppercase()));
+    let letters: String = letters.take(2).collect();
+
+    if letters.is_empty() { disc(Icon::User) } else { disc(letters) }
+}
+
+/// Renders an icon or a few letters in a disc.
+pub fn disc(content: impl Render) -> Markup {
+    html! { span.disc aria-hidden="true" { (content) } }
+}
+
+/// Renders a line of short facts that need no label. It skips empty ones.
+pub fn meta(facts: &[&dyn Render]) -> Markup {
+    let facts = facts.iter().map(|fact| fact.render()).filter(|fact| !fact.0.is_empty());
+    html! { " " span.meta { @for fact in facts { span { (fact) } " " } } }
+}
+
+/// Labelled values, side by side.
+#[derive(Default)]
+pub struct Facts(Vec<Markup>);
+
+impl Facts {
+    /// Adds a value, unless it is empty.
+    pub fn with(mut self, label: impl Render, value: impl Render) -> Self {
+        let value = value.render();
+        if !value.0.is_empty() {
+            self.0.push(html! { div { dt { (label) } " " dd { (value) } " " } });
+        }
+        self
+    }
+
+    /// Adds a value if there is one.
+    pub fn with_some(self, label: impl Render, value: Option<impl Render>) -> Self {
+        self.with(label, optional(value))
+    }
+
+    /// Renders the values as a card's rows, as in a clinical note.
+    pub fn rows(&self) -> Markup {
+        self.render_as("list record")
+    }
+
+    fn render_as(&self, class: &str) -> Markup {
+        html! { @if !self.0.is_empty() { dl class=(class) { @for fact in &self.0 { (fact) } } } }
+    }
+}
+
+impl Render for Facts {
+    fn render(&self) -> Markup {
+        self.render_as("facts")
+    }
+}

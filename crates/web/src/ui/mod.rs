@@ -1,0 +1,37 @@
+//! The design system: the components that pages are composed of. `gallery` shows them all.
+//!
+//! A component takes finished texts and calls no service. Its styles are in `assets/style`. Pages
+//! arrange components with the layout classes `stack`, `row`, `cols` and `chips`.
+
+mod button;
+mod card;
+mod chart;
+mod field;
+mod form;
+mod icon;
+mod label;
+mod navigation;
+mod notice;
+mod progress;
+mod row;
+mod table;
+
+pub use button::*;
+pub use card::*;
+pub use chart::*;
+pub use field::*;
+pub use form::*;
+pub use icon::*;
+pub use label::*;
+pub use navigation::*;
+pub use notice::*;
+pub use progress::*;
+pub use row::*;
+pub use table::*;
+
+use maud::{Markup, Render, html};
+
+/// Renders a value if there is one.
+pub fn optional(value: Option<impl Render>) -> Markup {
+    html! { @if let Some(value) = value { (value) } }
+}

@@ -1,0 +1,89 @@
+//! Tabs and menus.
+
+use crate::ui::{Icon, badge, optional};
+use i18n::{Localize, t};
+use maud::{Markup, Render, html};
+
+/// The entries that fit in the top bar of a laptop, and in the bottom bar of a phone.
+const TOP_ENTRIES_MAX: usize = 7;
+const BOTTOM_ENTRIES_MAX: usize = 4;
+
+/// A link to one of several sections or views.
+pub struct TabLink {
+    label: Markup,
+    url: String,
+    is_current: bool,
+    icon: Option<Icon>,
+    count: Markup,
+}
+
+impl TabLink {
+    pub fn new(label: impl Render, url: impl Into<String>, is_current: bool) -> Self {
+        Self { label: label.render(), url: url.into(), is_current, icon: None, count: html! {} }
+    }
+
+    /// Puts an icon before the label.
+    pub fn icon(self, icon: Icon) -> Self {
+        Self { icon: Some(icon), ..self }
+    }
+
+    /// Shows how many entries the section has.
+    pub fn count(self, count: usize, is_urgent: bool) -> Self {
+        Self { count: badge(count, is_urgent), ..self }
+    }
+}
+
+impl Render for TabLink {
+    fn render(&self) -> Markup {
+        html! { a href=(self.url) aria-current=[self.is_current.then_some("page")] {
+            (optional(self.icon)) (self.label) (self.count)
+        } }
+    }
+}
+
+/// Renders the tabs of a card.
+pub fn tabs(label: &str, links: impl IntoIterator<Item = TabLink>) -> Markup {
+    html! { nav.tabs aria-label=(label) { @for link in links { (link) } } }
+}
+
+/// Renders a switch between a few views of one page.
+pub fn view_switch(label: &str, links: impl IntoIterator<Item = TabLink>) -> Markup {
+    html! { nav.switch aria-label=(label) { @for link in links { (link) } } }
+}
+
+/// Renders a portal's sections for the top bar. A phone hides them.
+pub fn top_tabs(language: &impl Localize, label: &str, links: &[TabLink]) -> Markup {
+    html! { nav.sections aria-label=(label) { (fit_links(language, links, TOP_ENTRIES_MAX)) } }
+}
+
+/// Renders a portal's sections for the bottom of a phone.
+pub fn bottom_tabs(language: &impl Localize, label: &str, links: &[TabLink]) -> Markup {
+    html! { nav.tabbar aria-label=(label) { (fit_links(language, links, BOTTOM_ENTRIES_MAX)) } }
+}
+
+/// Renders at most `room` entries. If there are more links, the last entry is a menu of the rest.
+fn fit_links(language: &impl Localize, links: &[TabLink], room: usize) -> Markup {
+    let (shown, rest) = links.split_at(if links.len() > room { room - 1 } else { links.len() });
+
+    html! {
+        @for link in shown { (link) }
+        @if !rest.is_empty() {
+            details.more {
+                summary { (Icon::Down) (t!(language, "web-more")) }
+                div.card.menu { @for link in rest { (link) } }
+            }
+        }
+    }
+}
+
+/// Renders the less common actions under "More", or nothing if there are none. `actions` are
+/// buttons, with an `hr` before one that cannot be undone. A live update finds the menu by its ID,
+/// and keeps it open.
+pub fn action_menu(language: &impl Localize, id: &str, actions: Markup) -> Markup {
+    html! { @if !actions.0.is_empty() {
+        details.more id=(id) {
+            summary.btn { (t!(language, "web-more")) (Icon::Down) }
+            div.card.menu { (actions) }
+        }
+    } }
+}

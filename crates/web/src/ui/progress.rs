@@ -1,0 +1,85 @@
+//! Where a task stands: its steps, next action, deadline and history.
+
+use crate::ui::{Icon, disc};
+use maud::{Markup, Render, html};
+
+/// One step of a task.
+pub struct Step {
+    pub label: String,
+    /// When it happened, or what it still needs.
+    pub note: Markup,
+}
+
+/// Renders the steps side by side. Those before the index `current` are finished.
+pub fn steps(steps: &[Step], current: usize) -> Markup {
+    html! { ol.steps { @for (index, step) in steps.iter().enumerate() {
+        li aria-current=[(index == current).then_some("step")] {
+            @if index <= current { b { (step.label) } } @else { (step.label) }
+            " " small { (step.note) }
+        }
+    } } }
+}
+
+/// Renders the steps as a list, with only the current one's note.
+pub fn checklist(steps: &[Step], current: usize) -> Markup {
+    html! { ol.checklist { @for (index, step) in steps.iter().enumerate() {
+        @if index < current {
+            li.done { (disc(Icon::Ok)) (step.label) }
+        } @else if index == current {
+            li aria-current="step" {
+                (disc(index + 1)) div.grow.stack.tight { b { (step.label) } (step.note) }
+            }
+        } @else {
+            li { (disc(index + 1)) (step.label) }
+        }
+    } } }
+}
+
+/// What is missing, and the one button that does it.
+pub struct NextStep<'a> {
+    /// Whose turn it is.
+    pub turn: &'a str,
+    pub title: &'a str,
+    pub detail: Markup,
+    pub action: Markup,
+}
+
+impl Render for NextStep<'_> {
+    fn render(&self) -> Markup {
+        html! { section.next {
+            div.grow { small { (self.turn) } " " h2 { (self.title) } " " (self.detail) }
+            (self.action)
+        } }
+    }
+}
+
+/// The time until or since a deadline.
+pub struct Countdown<'a> {
+    pub label: &'a str,
+    pub duration: Markup,
+    /// The deadline as a clock time, which stays right without a script.
+    pub clock: String,
+    pub is_late: bool,
+}
+
+impl Render for Countdown<'_> {
+    fn render(&self) -> Markup {
+        html! { p.countdown.late[self.is_late] {
+            small { (self.label) } " " b { (self.duration) } " " small { (self.clock) }
+        } }
+    }
+}
+
+/// One entry of a history.
+pub struct TimelineEntry {
+    pub time: String,
+    pub title: String,
+    pub note: Markup,
+}
+
+/// Renders a history, newest first.
+pub fn timeline(entries: impl IntoIterator<Item = TimelineEntry>) -> Markup {
+    html! { ol.timeline { @for entry in entries {
+        li { span { (entry.time) } " " p { b { (entry.title) } " " small { (entry.note) } } }
+    } } }
+}

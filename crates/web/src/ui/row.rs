@@ -1,0 +1,147 @@
+//! The rows of lists, and the tiles that open a file or a slot.
+
+use crate::ui::{Icon, disc, meta, optional};
+use i18n::{Localize, t};
+use maud::{Markup, Render, html};
+
+/// A row of a worklist: who or what, its state, and an action.
+#[derive(Default)]
+pub struct Item {
+    lead: Markup,
+    title: Markup,
+    details: Markup,
+    end: Markup,
+    url: Option<String>,
+    is_selected: bool,
+}
+
+impl Item {
+    pub fn new(title: impl Render) -> Self {
+        Self { title: title.render(), ..Self::default() }
+    }
+
+    /// Creates a row that is one link. It must not contain links or buttons.
+    pub fn link(title: impl Render, url: impl Into<String>) -> Self {
+        Self { url: Some(url.into()), ..Self::new(title) }
+    }
+
+    /// Puts an icon, a disc or a chip before the title.
+    pub fn lead(self, lead: impl Render) -> Self {
+        Self { lead: lead.render(), ..self }
+    }
+
+    /// Sets whether the row is highlighted.
+    pub fn selected(self, is_selected: bool) -> Self {
+        Self { is_selected, ..self }
+    }
+
+    /// Adds a line of short facts under the title.
+    pub fn meta(self, facts: &[&dyn Render]) -> Self {
+        self.detail(meta(facts))
+    }
+
+    /// Adds content under the title.
+    pub fn detail(mut self, content: impl Render) -> Self {
+        content.render_to(&mut self.details.0);
+        self
+    }
+
+    /// Adds a tag or an action at the end of the row.
+    pub fn end(mut self, content: impl Render) -> Self {
+        content.render_to(&mut self.end.0);
+        self
+    }
+}
+
+impl Render for Item {
+    fn render(&self) -> Markup {
+        let content = html! {
+            (self.lead) div.grow { b { (self.title) } (self.details) } (self.end)
+        };
+
+        html! {
+            @if let Some(url) = &self.url {
+                li.linked { a.item.sel[self.is_selected] href=(url) { (content) (Icon::Next) } }
+            } @else {
+                li.item.sel[self.is_selected] { (content) }
+            }
+        }
+    }
+}
+
+/// A row that offers a destination.
+pub struct Destination<'a> {
+    /// The number of its pin on the map.
+    pub rank: usize,
+    pub is_recommended: bool,
+    pub name: &'a str,
+    pub meta: Markup,
+    /// Its capabilities and warnings.
+    pub chips: Markup,
+    pub time_bar: Markup,
+    /// The time of arrival or treatment.
+    pub time: String,
+    /// What happens at that time.
+    pub caption: Markup,
+    pub action: Markup,
+}
+
+impl Render for Destination<'_> {
+    fn render(&self) -> Markup {
+        html! { li.option.sel[self.is_recommended] {
+            div.what.row {
+                span.disc.rank { (self.rank) }
+                div.grow { b { (self.name) } (self.meta) p.chips { (self.chips) } }
+            }
+            (self.time_bar)
+            p.when { span.big { (self.time) } " " small { (self.caption) } }
+            (self.action)
+        } }
+    }
+}
+
+/// A tile that opens an attached file.
+pub struct Attachment<'a> {
+    pub title: &'a str,
+    pub url: &'a str,
+    pub meta: Markup,
+    /// The URL of a picture to show in place of the icon.
+    pub preview: Option<&'a str>,
+}
+
+impl Attachment<'_> {
+    pub fn render(&self, language: &impl Localize) -> Markup {
+        html! { a.file.preview[self.preview.is_some()] href=(self.url) {
+            @if let Some(picture) = self.preview { img src=(picture) alt=""; }
+            @else { (disc(Icon::Document)) }
+            span.grow { b { (self.title) } (self.meta) }
+            u.own { (t!(language, "web-open")) }
+        } }
+    }
+}
+
+/// The state of a slot in an agenda.
+#[derive(Clone, Copy)]
+pub enum Slot {
+    Free,
+    Booked,
+    Arrived,
+    Late,
+}
+
+impl Slot {
+    /// Renders the slot as a link. `status` names the state of a slot that has a patient.
+    pub fn render(self, url: &str, title: &str, status: Option<&str>) -> Markup {
+        let (class, icon) = match self {
+            Self::Free => ("slot open", Some(Icon::Plus)),
+            Self::Booked => ("slot", None),
+            Self::Arrived => ("slot arrived", Some(Icon::Time)),
+            Self::Late => ("slot late", Some(Icon::Warning)),
+        };
+
+        html! { a class=(class) href=(url) {
+            @if let Some(status) = status { b { (title) } small { (optional(icon)) (status) } }
+            @else { (optional(icon)) (title) }
+        } }
+    }
+}

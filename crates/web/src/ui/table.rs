@@ -1,0 +1,45 @@
+//! Data tables.
+
+use crate::ui::Icon;
+use maud::{Markup, Render, html};
+
+/// A table, which goes inside a card. It scrolls sideways on a narrow screen.
+pub struct Table {
+    label: String,
+    headings: Vec<Markup>,
+    rows: Markup,
+    is_stacked: bool,
+}
+
+impl Table {
+    /// Creates a table from its `tr` elements. `label` names it for screen readers.
+    pub fn new(label: &str, headings: &[&str], rows: Markup) -> Self {
+        let headings = headings.iter().map(|heading| html! { th scope="col" { (heading) } });
+        Self { label: label.to_owned(), headings: headings.collect(), rows, is_stacked: false }
+    }
+
+    /// Adds a column whose heading is a link that sorts by it, highest first.
+    pub fn sortable_column(mut self, heading: &str, url: &str, is_sorted: bool) -> Self {
+        self.headings.push(html! { th scope="col" aria-sort=[is_sorted.then_some("descending")] {
+            a.sort href=(url) { (heading) @if is_sorted { (Icon::Down) } }
+        } });
+        self
+    }
+
+    /// Wraps each row on a phone, so that its action stays in view. The headings are then hidden,
+    /// and a cell shows its `data-label`.
+    pub fn stacked(self) -> Self {
+        Self { is_stacked: true, ..self }
+    }
+}
+
+impl Render for Table {
+    fn render(&self) -> Markup {
+        html! { div.scroll role="group" tabindex="0" aria-label=(self.label) {
+            table.stacked[self.is_stacked] {
+                thead { tr { @for heading in &self.headings { (heading) } } }
+                tbody { (self.rows) }
+            }
+        } }
+    }
+}
