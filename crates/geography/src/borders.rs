@@ -1,6 +1,6 @@
 //! The states' outlines as positions, for maps of a region. They can be several kilometres off.
 
-use crate::outlines::outlines;
+use crate::outlines::{Outline, outlines};
 use std::sync::LazyLock;
 
 /// The cone constant of the outlines' Lambert projection, from its two standard parallels.
@@ -15,14 +15,20 @@ const POLE: [f64; 2] = [473.98, -4_414.55];
 /// The distance from the pole to the equator in map units, from the same fit.
 const EQUATOR_RADIUS: f64 = 5_651.55;
 
-static BORDERS: LazyLock<Vec<Vec<[f64; 2]>>> = LazyLock::new(|| {
-    outlines().flat_map(|outline| outline.path.split_terminator('z')).map(parse_polygon).collect()
-});
+static BORDERS: LazyLock<Vec<Vec<[f64; 2]>>> =
+    LazyLock::new(|| outlines().flat_map(Outline::polygons).collect());
 
 /// Returns a polygon for each state and large island. Each vertex is in degrees north and east.
 #[must_use]
 pub fn borders() -> &'static [Vec<[f64; 2]>] {
     &BORDERS
+}
+
+impl Outline {
+    /// Returns this state's part of [`borders`].
+    pub fn polygons(self) -> impl Iterator<Item = Vec<[f64; 2]>> {
+        self.path.split_terminator('z').map(parse_polygon)
+    }
 }
 
 /// Parses SVG path data with one absolute move and then relative lines, as in `M479 414l-1 2-6 3`.
