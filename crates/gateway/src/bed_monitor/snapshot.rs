@@ -2,11 +2,11 @@
 
 use ledger::View;
 use ledger::model::{
-    AgeGroup, Clues, FacilityId, FacilityStatus, InstitutionCode, Moment, NeedKind, Registered,
-    Revision, ServiceKind, ServiceStatus, Stage, Ward,
+    AgeGroup, Clues, FacilityId, FacilityStatus, InstitutionCode, Moment, NeedKind, Referral,
+    ReferralId, Registered, Revision, ServiceKind, ServiceStatus, Stage, Ward,
 };
 use occupancy::Beds;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::AddAssign;
 use wire::convert::capacity::freshness;
 use wire::v1::Freshness;
@@ -104,6 +104,8 @@ pub(crate) struct Snapshot {
     /// The number of bed referrals whose patient has yet to arrive, by bed area. Key 0 holds the
     /// total.
     pub travelling: BTreeMap<u8, u32>,
+    /// The referrals whose ward has yet to acknowledge the patient.
+    pub unacknowledged: BTreeSet<ReferralId>,
 }
 
 impl Snapshot {
@@ -136,18 +138,29 @@ impl Snapshot {
             }
             clinics += u32::from(ids.clone().any(|id| view.has_agendas(id)));
         }
-        let searching = count_referrals(view, [Stage::Requested, Stage::Searching, Stage::Offered]);
-        let travelling =
-            count_referrals(view, [Stage::Accepted, Stage::TransportArranged, Stage::Departed]);
-        let revision = view.revision();
-        let revision_time = view.moment();
-        Self { revision, revision_time, time: now, wards, clinics, searching, travelling }
+
+        let at = |stages: [Stage; 3]| stages.into_iter().flat_map(|it| view.referrals_at_stage(it));
+        let searching = count_referrals(at([Stage::Requested, Stage::Searching, Stage::Offered]));
+        let on_the_way = at([Stage::Accepted, Stage::TransportArranged, Stage::Departed]);
+        let on_the_way: Vec<_> = on_the_way.filter(|(_, it)| it.awaits_bed()).collect();
+        let unacknowledged = on_the_way.iter().filter(|(_, it)| it.awaits_acknowledgement());
+
+        Self {
+            revision: view.revision(),
+            revision_time: view.moment(),
+            time: now,
+            wards,
+            clinics,
+            searching,
+            travelling: count_referrals(on_the_way.iter().copied()),
+            unacknowledged: unacknowledged.map(|(id, _)| *id).collect(),
+        }
     }
 }
 
-fn count_referrals(view: &View, stages: [Stage; 3]) -> BTreeMap<u8, u32> {
+fn count_referrals<'a>(all: impl Iterator<Item = (ReferralId, &'a Referral)>) -> BTreeMap<u8, u32> {
     let mut counts = BTreeMap::new();
-    for (_, referral) in stages.into_iter().flat_map(|stage| view.referrals_at_stage(stage)) {
+    for (_, referral) in all {
         if let NeedKind::Bed { area, .. } = referral.need.kind {
             *counts.entry(area as u8).or_default() += 1;
             *counts.entry(0).or_default() += 1;

@@ -118,10 +118,20 @@ async fn call_to_the_former_ward_acknowledges_nothing() {
     let listed = client.list_referrals(query.clone()).await.expect("list").into_inner();
     assert_eq!(listed.referrals.len(), 1);
 
+    let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
+    let consistency =
+        Some(v1::Consistency { want: Some(v1::consistency::Want::MaxStaleness(hour)) });
+    let cached = v1::ListReferralsRequest { consistency, ..query.clone() };
+    // Outlast a snapshot that was taken before the referral.
+    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    let listed = client.list_referrals(cached.clone()).await.expect("list").into_inner();
+    assert_eq!(listed.referrals.len(), 1);
+
     client.acknowledge_referral(call(&awaited.ward)).await.expect("record the call");
     let given = get(&mut client, &name).await.acknowledgement.expect("an acknowledgement");
     assert_eq!((given.status(), given.author), (Telephoned, create().author));
     assert_eq!(client.list_referrals(query).await.expect("list").into_inner().referrals, []);
+    assert_eq!(client.list_referrals(cached).await.expect("list").into_inner().referrals, []);
 }
 
 async fn flood(world: &World, clues: &str) {

@@ -16,7 +16,8 @@ use router::ServiceIndex;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use wire::convert::{referral, referral_message};
-use wire::{names, v1};
+use wire::v1::consistency::Want;
+use wire::{names, time, v1};
 
 /// A referral's sort key: urgency, time and id.
 type SortKey = [u64; 3];
@@ -48,6 +49,15 @@ pub(crate) async fn list_referrals(
         Arc::default()
     } else {
         gateway.service_index.get(&view).await
+    };
+    // Dashboards poll this list, so they share the bed monitor's scan of the referrals.
+    let cached_ids = match consistency.and_then(|consistency| consistency.want) {
+        Some(Want::MaxStaleness(age)) if query.unacknowledged && query.asked.is_empty() => {
+            let age_max = time::duration("consistency.max_staleness", &age)?;
+            let snapshot = gateway.bed_monitor.snapshot(&view, gateway.now(&view), age_max).await;
+            Some(snapshot.unacknowledged.clone())
+        }
+        _ => None,
     };
     let is_match = |record: &Referral| {
         let here = origin.is_none_or(|id| is_same_facility(&view, record.origin, id));
@@ -83,6 +93,9 @@ pub(crate) async fn list_referrals(
         )
     } else if let Some(stage) = stage.and_then(referral::open_stage) {
         with_sort_keys(view.referrals_at_stage(stage), |record| [0, record.since.micros()], from)
+    } else if let Some(ids) = cached_ids {
+        let records = ids.into_iter().filter_map(|id| Some((id, view.referral(id)?)));
+        with_sort_keys(records, by_number, from)
     } else {
         with_sort_keys(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
