@@ -111,6 +111,30 @@ export const guards = {
     }
   },
 
+  async "live pages report an outage within 15 seconds, and keep their contents"(fixture) {
+    const { demo, desk, ward, operator } = fixture;
+    const users = Object.entries({ desk, ward, operator });
+    for (const [portal, user] of users) await user.open(`/web/${portal}/`);
+    const pages = users.map(([, user]) => user.page);
+    const headings = () => Promise.all(pages.map((page) => page.locator("h1, h2").allInnerTexts()));
+    /** @param {{state?: "hidden", timeout?: number}} options */
+    const waitForBanners = (options) =>
+      Promise.all(pages.map((page) => page.locator("#stale").waitFor(options)));
+
+    // First the pages' server loses its quorum, and then it stops responding.
+    for (const servers of [demo.servers.slice(1), demo.servers.slice(0, 1)]) {
+      const before = await headings();
+      for (const server of servers) process.kill(server, "SIGSTOP");
+      try {
+        await waitForBanners({ timeout: 15_000 });
+        assert.deepEqual(await headings(), before);
+      } finally {
+        for (const server of servers) process.kill(server, "SIGCONT");
+      }
+      await waitForBanners({ state: "hidden" });
+    }
+  },
+
   async "a live page recovers from kill -9, then external sign-in works"({ demo, visit }) {
     const ward = await visit();
     await ward.open("/web/ward/");

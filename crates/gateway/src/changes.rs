@@ -9,6 +9,7 @@ use ledger::model::{AttachmentId, AttachmentParent, CommitmentId, Moment, Prehas
 use ledger::{CareChange, Event, EventKind, View};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use wire::convert::referral_message;
@@ -51,6 +52,13 @@ impl ChangeNotifier {
             changed.changed().await.ok().map(|()| ((), (changed, permit)))
         });
         Some(changes.boxed())
+    }
+
+    /// Returns how old this node's data may be, or `None` if it has never heard from a quorum.
+    /// While that age grows, the lack of notifications does not mean that nothing changed.
+    #[must_use]
+    pub fn staleness(&self) -> Option<Duration> {
+        self.gateway.replica.staleness()
     }
 
     fn subscribers(&self) -> MutexGuard<'_, Subscribers> {

@@ -5,10 +5,12 @@ use crate::error::StartError;
 use auth::PublicCertificate;
 use configuration::Configuration;
 use futures::future::BoxFuture;
+use futures::stream::BoxStream;
 use gateway::{ChangeNotifier, Site};
 use replica::Clock;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tonic::service::Routes;
@@ -36,7 +38,19 @@ pub(super) fn public_certificate(
 
 /// Creates the node's web UI.
 pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: ChangeNotifier) -> impl Site {
-    WebSite(WebUi::new(settings, move || clock.now(), move |name| changes.subscribe(name)))
+    WebSite(WebUi::new(settings, move || clock.now(), NodeChanges(changes)))
+}
+
+struct NodeChanges(ChangeNotifier);
+
+impl web::Changes for NodeChanges {
+    fn subscribe(&self, name: String) -> Option<BoxStream<'static, ()>> {
+        self.0.subscribe(name)
+    }
+
+    fn staleness(&self) -> Option<Duration> {
+        self.0.staleness()
+    }
 }
 
 struct WebSite(WebUi);

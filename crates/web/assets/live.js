@@ -1,3 +1,13 @@
+// Refreshes a page's `data-live` parts, and shows a banner while it cannot. It dispatches `refresh`
+// on the window after an update, and `shift` when one adds or removes rows.
+
+/** How long the server may be silent, or take to send the page, before the banner shows. */
+const SILENCE_MS_MAX = 10_000;
+const RECONNECT_MS = 5000;
+const FETCH_TIMEOUT_MS = 30_000;
+/** How long after a tap the page stays as it is. */
+const TAP_MS = 700;
+
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 
@@ -11,7 +21,8 @@ const identify = (el) =>
 
 /** @param {HTMLElement} part @param {HTMLElement} next */
 function replace(part, next) {
-  for (const { id } of all("details[open]", part)) all(`#${id}`, next)[0]?.setAttribute("open", "");
+  for (const { id } of all("details[open][id]", part))
+    all(`#${CSS.escape(id)}`, next)[0]?.setAttribute("open", "");
   if (normalize(part.innerHTML) === normalize(next.innerHTML)) {
     const fresh = all("[name=request]", next);
     for (const [nth, el] of all("[name=request]", part).entries()) el.replaceWith(fresh[nth]);
@@ -19,75 +30,112 @@ function replace(part, next) {
   }
   const active = document.activeElement;
   const focused = active && part.contains(active) && identify(active);
-  const scrolled = all(".scroll", part).map((el) => el.scrollLeft);
-  if (all("li", part).length !== all("li", next).length) dispatchEvent(new Event("shift"));
+  const scrolled = all(".scroll", part).map((el) => ({ left: el.scrollLeft, top: el.scrollTop }));
+  if (all("li, tr", part).length !== all("li, tr", next).length) dispatchEvent(new Event("shift"));
   part.replaceChildren(...next.childNodes);
-  for (const [nth, el] of all(".scroll", part).entries()) el.scrollLeft = scrolled[nth];
+  for (const [nth, el] of all(".scroll", part).entries()) el.scrollTo(scrolled[nth]);
   if (!focused) return;
   const same = all("a, button, summary, [tabindex]", part).find((el) => identify(el) === focused);
   (same ?? all("[autofocus]", part)[0])?.focus({ preventScroll: true });
 }
 
-/** @param {string} address */
-function live(address) {
-  /** @type {EventSource | undefined} */
-  let stream;
-  let [receivedAt, pressedAt, due, busy, failed] = [0, 0, false, false, false];
-  async function refresh() {
-    if (!due || busy) return;
-    [due, busy] = [false, true];
-    try {
-      const response = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
-      if (response.redirected) location.assign(response.url);
-      const page = new DOMParser().parseFromString(await response.text(), "text/html");
-      failed = !response.ok;
-      // Do not update the page while the user is tapping.
-      if (Date.now() - pressedAt < 700) due = true;
-      else if (!failed) {
-        for (const el of all("[data-live]")) replace(el, page.getElementById(el.id) ?? el);
-        document.title = page.title;
-        dispatchEvent(new Event("refresh"));
-      }
-    } catch {
-      failed = true;
-    }
-    busy = false;
-    due ||= failed;
-    // A hidden tab's timers may run only once a minute.
-    if (document.hidden && !failed) refresh();
+const [main] = all("main");
+const loadedAt = Date.now();
+/** @type {EventSource | undefined} */
+let stream;
+let openedAt = 0;
+let receivedAt = loadedAt;
+let pressedAt = 0;
+/** When the refresh in progress started; 0 if there is none. */
+let requestedAt = 0;
+let isDue = false;
+let hasFailed = false;
+/** Whether the server has said that it is cut off from the cluster. */
+let isServerStale = false;
+
+async function refresh() {
+  if (!isDue || requestedAt || isServerStale) return;
+  isDue = false;
+  requestedAt = Date.now();
+
+  try {
+    const response = await fetch(location.href, { signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
+    if (response.redirected) location.assign(response.url);
+    const page = new DOMParser().parseFromString(await response.text(), "text/html");
+    // A server that is cut off may have left out the parts that it could not read.
+    hasFailed = !response.ok || isServerStale;
+    if (Date.now() - pressedAt < TAP_MS) isDue = true;
+    else if (!hasFailed) update(page);
+  } catch {
+    hasFailed = true;
   }
-  // A hidden tab closes its connection, because browsers allow only six over HTTP/1.1. A page
-  // that must alert its user opts out with `data-background`.
-  const isPaused = () => document.hidden && !all("[data-background]").length;
-  function open() {
-    stream?.close();
-    if (isPaused()) return;
-    receivedAt = Date.now();
-    stream = new EventSource(address);
-    stream.onmessage = ({ data }) => {
-      receivedAt = Date.now();
-      due ||= data === "changed";
-      refresh();
-    };
-    stream.onerror = () => {
-      due = true;
-    };
-  }
-  open();
-  document.addEventListener("visibilitychange", open);
-  addEventListener("pointerdown", () => {
-    pressedAt = Date.now();
-  });
-  setInterval(() => {
-    if (isPaused()) return;
-    const closed = stream?.readyState === EventSource.CLOSED;
-    all("#stale")[0].hidden = !failed && !closed;
-    if (Date.now() - receivedAt > (closed ? 5000 : 45000)) {
-      due = true;
-      open();
-    }
-    refresh();
-  }, 1000);
+
+  requestedAt = 0;
+  isDue ||= hasFailed;
+  // A hidden tab's timers may run only once a minute.
+  if (document.hidden && !hasFailed) refresh();
 }
 
-live(all("main")[0].dataset.stream ?? "");
+/** @param {Document} page */
+function update(page) {
+  // Parts that are not live may still use the icons that the new page lacks.
+  const icons = all("#icons symbol", page).filter(({ id }) => !document.getElementById(id));
+  all("#icons")[0].append(...icons);
+
+  for (const part of all("[data-live]")) replace(part, page.getElementById(part.id) ?? part);
+  document.title = page.title;
+  dispatchEvent(new Event("refresh"));
+}
+
+// A hidden tab closes its connection, because browsers allow only six over HTTP/1.1. A page that
+// must alert its user opts out with `data-background`.
+const isPaused = () => document.hidden && !all("[data-background]").length;
+
+function connect() {
+  stream?.close();
+  if (isPaused()) return;
+
+  openedAt = Date.now();
+  stream = new EventSource(main.dataset.stream ?? "");
+  stream.onmessage = ({ data }) => {
+    receivedAt = Date.now();
+    isServerStale = data === "stale";
+    isDue ||= data !== "alive";
+    refresh();
+  };
+  stream.onerror = () => {
+    // Only a refresh shows whether the server is gone or the session has ended.
+    hasFailed ||= isServerStale;
+    isServerStale = false;
+    isDue = true;
+  };
+}
+
+function watch() {
+  if (isPaused()) return;
+
+  const now = Date.now();
+  const isClosed = stream?.readyState === EventSource.CLOSED;
+  const isSilent = now - Math.min(receivedAt, requestedAt || now) > SILENCE_MS_MAX;
+  const isLive = !isClosed && !isSilent && !hasFailed && !isServerStale;
+  all("#stale")[0].hidden = isLive;
+  if (isLive) {
+    const since = Number(main.dataset.now) + (receivedAt - loadedAt) / 1000;
+    for (const age of all("#stale [data-since]")) age.dataset.since = `${since}`;
+  }
+
+  const idle = now - Math.max(openedAt, receivedAt);
+  if (idle > (isClosed ? RECONNECT_MS : SILENCE_MS_MAX)) connect();
+  refresh();
+}
+
+document.addEventListener("visibilitychange", () => {
+  // The silence of a paused tab is no outage.
+  if (stream?.readyState === EventSource.CLOSED && all("#stale")[0].hidden) receivedAt = Date.now();
+  connect();
+});
+addEventListener("pointerdown", () => {
+  pressedAt = Date.now();
+});
+connect();
+setInterval(watch, 1000);

@@ -2,9 +2,10 @@
 //! client.
 //!
 //! The entry point is [`WebUi`]. A request gets a context (`request`), is authenticated (`login`),
-//! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. They
-//! share `components`, and the pages of `care`. Their texts are the `web-*` messages of the `i18n`
-//! crate, and `translation` loads additional languages. `help` serves the user `guides`.
+//! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. Pages
+//! are composed of the design system in `ui`, and portals share `components` and the pages of
+//! `care`. Texts are the `web-*` messages of the `i18n` crate, and `translation` loads additional
+//! languages. `help` serves the user `guides`.
 //!
 //! Invariants: a page can read and do only what the user's session may, because it calls the
 //! services with that session; every page works without JavaScript; no URL identifies a person; a
@@ -48,4 +49,4 @@ mod ui;
 mod ward;
 
 pub use settings::{Settings, SettingsError};
-pub use state::WebUi;
+pub use state::{Changes, WebUi};

@@ -107,9 +107,12 @@ pub const REFERRAL_HISTORY_TIMEOUT: Duration = Duration::from_millis(750);
 /// The minimum interval between updates of a live screen.
 pub const LIVE_UPDATE_INTERVAL: Duration = Duration::from_millis(500);
 
-/// The keep-alive interval of an idle event stream. The page's script, `cupo.js`, treats the stream
-/// as lost after three intervals without an event.
-pub const LIVE_KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// The keep-alive interval of an idle event stream. The page's script, `live.js`, reports an outage
+/// after two and a half intervals without an event.
+pub const LIVE_KEEP_ALIVE: Duration = Duration::from_secs(4);
+
+/// How old a node's data may be before its live pages report an outage. An election takes less.
+pub const LIVE_STALENESS_MAX: Duration = Duration::from_secs(5);
 
 /// The maximum lifetime of a page's event stream. When the browser reconnects, its session is
 /// checked again and time-dependent content is refreshed.

@@ -232,6 +232,6 @@ web-deadline-left = Time left
 web-deadline-passed = Overdue by
 web-deadline-clock = Due: { $time }
 web-outage-title = No connection to the service
-web-outage-advice = This information is { $age } old. If it is urgent, use the telephone. Keep this page open: it will catch up by itself.
+web-outage-advice = This page has not been updated for { $age }. If it is urgent, use the telephone. Keep it open: it will catch up by itself.
 web-response-incomplete = The service sent an incomplete response (“{ $field }” is missing). Check whether the change was saved before you repeat it, and tell support.
 web-form-field-invalid = The field “{ $field }” is missing or invalid. Go back to the form and check it.

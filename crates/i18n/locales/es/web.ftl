@@ -210,6 +210,6 @@ web-deadline-left = Quedan
 web-deadline-passed = Venció hace
 web-deadline-clock = Límite: { $time }
 web-outage-title = Sin conexión con el servicio
-web-outage-advice = Estos datos son de hace { $age }. Si es urgente, llama por teléfono. No cierres esta página: se pondrá al día sola.
+web-outage-advice = Esta pantalla no se actualiza desde hace { $age }. Si es urgente, llama por teléfono. No la cierres: se pondrá al día sola.
 web-response-incomplete = El servicio dio una respuesta incompleta (falta «{ $field }»). Revisa si el cambio se guardó antes de repetirlo, y avisa a soporte.
 web-form-field-invalid = Falta el dato «{ $field }» o no es válido. Vuelve al formulario y revísalo.

@@ -2,16 +2,21 @@
 //! about what changed.
 
 use crate::components::layout;
-use crate::limits::{LIVE_KEEP_ALIVE, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL};
+use crate::limits::{
+    LIVE_KEEP_ALIVE, LIVE_STALENESS_MAX, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL,
+};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use futures::{StreamExt, stream};
 use std::convert::Infallible;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 const CHANGED_EVENT: &str = "retry: 1000\ndata: changed\n\n";
 const KEEP_ALIVE_EVENT: &str = "data: alive\n\n";
+/// Replaces the other events while the node is cut off from the quorum.
+const STALE_EVENT: &str = "data: stale\n\n";
 
 /// Returns a stream of changes to this resource, which the user must be allowed to see.
 pub fn resource_stream(context: &RequestContext<'_>, name: String) -> PageResult {
@@ -31,17 +36,22 @@ fn event_stream(
     on_idle: &'static str,
 ) -> PageResult {
     let full = || PageError::Rpc(tonic::Status::unavailable("too many open streams"));
-    let changes = (context.site.watch_changes)(name).ok_or_else(full)?;
+    let changes = context.site.changes.subscribe(name).ok_or_else(full)?;
     let later = stream::unfold(changes, move |mut changes| async move {
         sleep(LIVE_UPDATE_INTERVAL).await;
         let changed = timeout(wait, changes.next()).await;
         Some((changed.map_or(Some(on_idle), |changed| changed.map(|()| CHANGED_EVENT))?, changes))
     });
+
     // Send a change event first, in case something changed between loading the page and opening the
     // stream. Randomise the stream's lifetime, so that pages opened at the same time, such as after
     // a restart, do not all reconnect at once.
     let lifetime = LIVE_STREAM_LIFETIME.mul_f64(rand::random_range(0.5..1.0));
     let all = stream::iter([CHANGED_EVENT]).chain(later).take_until(sleep(lifetime));
-    let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));
+
+    let node = Arc::clone(&context.site.changes);
+    let is_current = move || node.staleness().is_some_and(|age| age <= LIVE_STALENESS_MAX);
+    let events = all.map(move |event| if is_current() { event } else { STALE_EVENT });
+    let body = axum::body::Body::from_stream(events.map(Ok::<_, Infallible>));
     Ok(layout::content_response("text/event-stream", body))
 }

@@ -33,8 +33,7 @@ impl Render for Icon {
     }
 }
 
-/// Renders the symbols of the icons in `content`. A live update may need others, so it replaces
-/// them too.
+/// Renders the symbols of the icons in `content`.
 pub fn icon_symbols(content: &Markup) -> Markup {
     let references = content.0.split("<use href=\"#").skip(1);
     let used: Vec<_> = references.filter_map(|rest| rest.split('"').next()).collect();
@@ -44,7 +43,7 @@ pub fn icon_symbols(content: &Markup) -> Markup {
     });
 
     html! {
-        svg.sr id="icons" aria-hidden="true" data-live {
+        svg.sr id="icons" aria-hidden="true" {
             @for symbol in symbols { (PreEscaped(symbol)) }
         }
     }
