@@ -63,6 +63,12 @@ export const downtimeTasks = {
     await reader.expectText("Guía de farmacia", "help");
   },
 
+  async "the demo has a gallery of the components"({ visit }) {
+    const reader = await visit({});
+    await reader.open("/web/components");
+    await reader.expectText("PatientBanner", "gallery");
+  },
+
   async "a desk saves the downtime sheet"({ desk, demo }) {
     await reportBeds(demo, 5);
     const { facility } = await demo.call("ward", "caller");

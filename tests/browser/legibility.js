@@ -8,8 +8,7 @@ export function findIllegibleText() {
   const range = document.createRange();
   for (let node = texts.nextNode(); node; node = texts.nextNode()) {
     const parent = node.parentElement;
-    if (!parent?.checkVisibility() || parent.closest("pre, code, textarea, .sr"))
-      continue;
+    if (!parent?.checkVisibility() || parent.closest("pre, code, textarea, .sr")) continue;
     const text = node.textContent ?? "";
     const leaked = text.match(code) ?? text.match(/\bweb(-[a-z]+){2,}/);
     if (leaked) found.add(`internal code: ${leaked[0]}`);

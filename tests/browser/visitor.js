@@ -68,7 +68,11 @@ export async function createVisitor(browser, address, options = {}) {
 
   /** Waits until the page's autofocus has taken effect. */
   async function waitForAutofocus() {
-    for (const until = Date.now() + TIMEOUT_MS; await page.evaluate(awaitsAutofocus); await sleep(20))
+    for (
+      const until = Date.now() + TIMEOUT_MS;
+      await page.evaluate(awaitsAutofocus);
+      await sleep(20)
+    )
       assert.ok(Date.now() < until, `nothing has the focus in ${page.url()}`);
   }
 
@@ -166,7 +170,10 @@ export async function createVisitor(browser, address, options = {}) {
     /** Reloads the page until it shows `text`. @param {string | RegExp} text */
     async reloadUntil(text, name = "") {
       const found = page.locator("main").filter({ hasText: text });
-      for (const until = Date.now() + TIMEOUT_MS; !(await isPresent(found)) && Date.now() < until; ) {
+      for (
+        const until = Date.now() + TIMEOUT_MS;
+        !(await isPresent(found)) && Date.now() < until;
+      ) {
         await page.waitForTimeout(300);
         await page.reload();
       }
@@ -251,7 +258,7 @@ async function auditPage(page, devtools, name) {
     `axe.run(${JSON.stringify(options)}).then((all) => all.violations)`,
   );
   found.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
-  const needsHelp = !/^\/(web\/(help\/.*)?)?$/.test(new URL(page.url()).pathname);
+  const needsHelp = !/^\/(web\/(help\/.*|components)?)?$/.test(new URL(page.url()).pathname);
   if (needsHelp && !(await page.locator('a[rel="help"][href*="#"]').count()))
     found.push(`no guide has a section for ${page.url()}`);
   const bytes = await pageBytes(page);

@@ -29,6 +29,7 @@ mod components;
 mod desk;
 mod downtime;
 mod front;
+mod gallery;
 mod guides;
 mod help;
 mod imports;

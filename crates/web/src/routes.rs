@@ -76,6 +76,7 @@ impl WebUi {
             }
             return match context.page.as_str() {
                 "" => Box::pin(crate::front::page(context)).await,
+                "components" => crate::gallery::page(context),
                 "emergency" => Box::pin(crate::front::emergency::page(context)).await,
                 "invitation" => Box::pin(accounts::invitation::page(context)).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
