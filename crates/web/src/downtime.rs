@@ -1,8 +1,9 @@
 //! The sheet of free beds and telephone numbers that staff save for an outage.
 
-use crate::components::{forms, layout, places};
+use crate::components::{layout, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Button, Icon, Notice};
 use i18n::t;
 use maud::html;
 use output::documents::Region;
@@ -17,13 +18,14 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             return download(context, state, facilities).await;
         }
     }
-    let body = html! { form.narrow {
+
+    let body = html! { form.stack {
         p { (t!(context, "web-downtime-hint")) }
-        @if !state.is_empty() { (forms::alert(t!(context, "web-downtime-no-hospitals"))) }
+        @if !state.is_empty() { (Notice::error(t!(context, "web-downtime-no-hospitals"))) }
         (places::state_select(context, context.chosen_state()))
-        div.actions { button.main { (t!(context, "web-downtime-download")) } }
+        p { (Button::submit(t!(context, "web-downtime-download")).icon(Icon::Save).main()) }
     } };
-    context.page(t!(context, "web-downtime-sheet"), body)
+    context.page(t!(context, "web-downtime-sheet"), ui::panel(body))
 }
 
 /// Fetches a state's facilities that have beds, even without a quorum.

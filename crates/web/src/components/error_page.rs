@@ -1,10 +1,11 @@
 //! Describes an error to the user and offers the next step.
 
-use crate::components::layout::Layout;
-use crate::components::{forms, help_link};
+use crate::components::help_link;
+use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Notice};
 use http::Response;
 use i18n::t;
 use maud::{Markup, html};
@@ -85,30 +86,35 @@ pub fn page_with_action(
     // A multipart form may exceed the size limit of an ordinary one.
     let multipart = "multipart/form-data";
     let encoding = context.header("content-type").starts_with(multipart).then_some(multipart);
+
+    let retry = t!(context, "web-try-again");
     let body = html! {
-        (forms::alert(&failure.message(context)))
-        @if can_repeat && context.is_post() {
-            p { (t!(context, "web-succeeded-already")) }
-            form method="post" enctype=[encoding] {
-                (forms::hidden_inputs(&context.fields))
-                button.main autofocus { (t!(context, "web-try-again")) }
+        (Notice::error(failure.message(context)))
+        @if can_repeat && context.is_post() { p { (t!(context, "web-succeeded-already")) } }
+        div.chips {
+            @if can_repeat && context.is_post() {
+                form method="post" enctype=[encoding] {
+                    (ui::hidden_inputs(&context.fields))
+                    (Button::submit(retry).main().autofocus(true))
+                }
+            } @else if can_repeat {
+                (Button::link(retry, "").main())
+            } @else if context.is_post() {
+                @let back = context.home_path() + &context.back_url();
+                (Button::link(t!(context, "web-go-back"), back).main().autofocus(true))
             }
-        } @else if can_repeat {
-            p { a.button.main href="" { (t!(context, "web-try-again")) } }
-        } @else if context.is_post() {
-            @let back = context.home_path() + &context.back_url();
-            p { a.button.main href=(back) autofocus { (t!(context, "web-go-back")) } }
+            (Button::link(t!(context, "web-go-home-page"), context.home_path()))
         }
         (action)
         @if failure.is_retryable() { p { (help_link::render_downtime(context)) } }
-        p { a href=(context.home_path()) { (t!(context, "web-go-home-page")) } }
     };
+
     let title = if failure.is_retryable() {
         t!("web-service-not-respond")
     } else {
         t!("web-request-could-not")
     };
-    let mut response = context.render_layout(context.translate(title), &Layout::default(), &body);
+    let mut response = Page::new(context.translate(title)).response(context, &body);
     *response.status_mut() = failure.status();
     response
 }

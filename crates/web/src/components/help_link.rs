@@ -12,7 +12,7 @@ use wire::v1::Job;
 /// Renders the link to the section that explains the current page, preferably in the user's guide.
 pub fn render(context: &RequestContext<'_>) -> Markup {
     // The rest of a message's link is a secret.
-    let page = context.page.split('/').next().unwrap_or_default();
+    let page = context.page.split_once('/').map_or(&*context.page, |(first, _)| first);
     if page == "help" {
         return html! {};
     }
