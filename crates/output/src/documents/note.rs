@@ -39,7 +39,7 @@ const fn field(
 }
 
 /// The form's fields, in printed order.
-pub static FORM_FIELDS: [FormField; 19] = [
+pub static FORM_FIELDS: [FormField; 20] = [
     field(
         "patient_name",
         "Nombre del paciente (5.9)",
@@ -66,6 +66,7 @@ pub static FORM_FIELDS: [FormField; 19] = [
         TEXT_CHARS_MAX,
         "EJEMPLO: Neumonía grave adquirida en la comunidad.",
     ),
+    field("allergies", "Alergias (en blanco: sin registrar)", false, TEXT_CHARS_MAX, ""),
     field(
         "substances",
         "Abuso y dependencia de tabaco, alcohol y otras sustancias psicoactivas (6.3.3.2)",
@@ -289,7 +290,9 @@ pub fn sample() -> String {
         let required =
             if field.is_required { "obligatorio / required" } else { "opcional / optional" };
         let FormField { key, label, characters_max: max, example, .. } = field;
-        write!(text, "\n# {label}: {required}, {max}\n{key} = \"{example}\"\n")
+        // Older versions reject this key, so a note has it only if its author fills it in.
+        let comment = if *key == "allergies" { "# " } else { "" };
+        write!(text, "\n# {label}: {required}, {max}\n{comment}{key} = \"{example}\"\n")
             .expect("writing to a string cannot fail");
     }
     text

@@ -13863,6 +13863,8 @@ pub struct NoteContent {
     pub licence: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "9")]
     pub findings: ::core::option::Option<Findings>,
+    #[prost(string, tag = "10")]
+    pub allergies: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ReferralNote {

@@ -75,13 +75,18 @@ pub(super) async fn list(context: &Context, id: u64) -> Result<Exit, CommandErro
     let request = v1::GetReferralNotesRequest { name: referral_name(id), author };
     let notes = request!(context, read, Details::get_referral_notes, request)?.notes;
     let mut rows = Vec::new();
-    for (number, entry) in (1..).zip(&notes) {
+    for (number, entry) in (1_u64..).zip(&notes) {
         let Some(content) = &entry.content else {
             context.print_notice(t!("note-withheld").into());
             continue;
         };
         for field in note::fields(entry.kind()) {
-            rows.push(field_row(number, entry.kind, field.name, note::text(content, field.name)));
+            let text = note::text(content, field.name);
+            if field.name == note::ALLERGIES && text.trim().is_empty() {
+                context.print_notice(t!("note-lacks-allergies", number));
+            } else {
+                rows.push(field_row(number, entry.kind, field.name, text));
+            }
         }
     }
     context.print_table(&FIELD, &rows)?;

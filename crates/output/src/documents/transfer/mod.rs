@@ -212,6 +212,7 @@ fn add_patient_section(document: &mut Document, form: &TransferForm) {
 fn add_clinical_section(document: &mut Document, form: &TransferForm) {
     document.add_section("Resumen clínico (6.3.3)");
     for key in [
+        "allergies",
         "reason",
         "diagnosis",
         "substances",

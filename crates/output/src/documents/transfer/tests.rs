@@ -24,6 +24,7 @@ fn full_form(words: usize) -> TransferForm {
         table.insert(key.into(), "evolución tórpida ".repeat(words).into());
     }
     table.insert("physician_name".into(), "Guadalupe Ñ. ".repeat(words.min(9)).into());
+    table.insert("allergies".into(), "Penicilina".into());
     let time = Some(Timestamp { seconds: 1_795_358_400, nanos: 0 });
     let referral = v1::Referral {
         id: 7,
@@ -119,6 +120,7 @@ fn form_contains_all_given_data() {
         "bookings/17",
         "número 3 (política 2)",
         "Negados.",
+        "Penicilina",
         "1234567",
         "Contrarreferencia",
         "(continúa)",
@@ -143,6 +145,6 @@ fn missing_note_leaves_space_for_handwriting() {
         Shape::CutLine { width, height, .. } if *width > 180_000 => Some(*height),
         _ => None,
     });
-    assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "boxes for handwriting");
+    assert_eq!(boxes.filter(|height| *height > 15_000).count(), 9 + 3, "boxes for handwriting");
     assert!(crate::drawing::pdf(&rendered).starts_with(b"%PDF"));
 }

@@ -6,6 +6,9 @@ use crate::v1::{NoteContent, NoteKind};
 use crate::{FieldError, Problem};
 use i18n::{Message, t};
 
+/// The name of the field for allergies. Older clients omit it, so empty means "not recorded".
+pub const ALLERGIES: &str = "allergies";
+
 /// A text field of a note.
 #[derive(Clone, Copy)]
 pub struct NoteField {
@@ -32,6 +35,7 @@ pub fn fields(kind: NoteKind) -> Vec<NoteField> {
         NoteKind::Transfer => vec![
             required("text", t!("note-field-reason")),
             required("diagnosis", t!("note-field-impression")),
+            optional(ALLERGIES, t!("note-field-allergies")),
             required("substances", t!("note-field-substances")),
             optional("treatment", t!("note-field-treatment-given")),
             optional("studies", t!("note-field-studies")),
@@ -58,10 +62,11 @@ pub fn fields(kind: NoteKind) -> Vec<NoteField> {
     fields
 }
 
-fn texts(content: &NoteContent) -> [(&'static str, &String); 8] {
+fn texts(content: &NoteContent) -> [(&'static str, &String); 9] {
     [
         ("text", &content.text),
         ("diagnosis", &content.diagnosis),
+        (ALLERGIES, &content.allergies),
         ("substances", &content.substances),
         ("treatment", &content.treatment),
         ("studies", &content.studies),
@@ -84,6 +89,7 @@ pub fn from_texts<'a>(lookup: impl Fn(&str) -> &'a str) -> NoteContent {
     NoteContent {
         text: read("text"),
         diagnosis: read("diagnosis"),
+        allergies: read(ALLERGIES),
         substances: read("substances"),
         treatment: read("treatment"),
         studies: read("studies"),
@@ -145,6 +151,9 @@ mod tests {
             (NoteKind::Transfer, "text", longest.as_str(), None),
             (NoteKind::Transfer, "text", "uno\r\ndos", None),
             (NoteKind::Transfer, "treatment", "", None),
+            (NoteKind::Transfer, ALLERGIES, "", None),
+            (NoteKind::Transfer, ALLERGIES, too_long.as_str(), Some(ALLERGIES)),
+            (NoteKind::Advice, ALLERGIES, "penicilina", Some(ALLERGIES)),
             (NoteKind::Transfer, "text", too_long.as_str(), Some("text")),
             (NoteKind::Transfer, "diagnosis", " ", Some("diagnosis")),
             (NoteKind::Transfer, "plan", "\u{1b}[2J", Some("plan")),
