@@ -70,7 +70,8 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     ),
     (
         "demo",
-        "agent auth calendar client configuration errors geography i18n identity input ledger occupancy output store synthetic wire",
+        "agent auth calendar client configuration errors figures geography i18n identity input \
+         ledger occupancy output store synthetic wire",
         "openraft sled",
     ),
     (

@@ -156,6 +156,10 @@ impl DemoRun<'_> {
         let manual_facility = self.issue_logins(&desk_session, &loaded).await?;
         let mut others = establishments(country);
         others.retain(|other| other.record.services.iter().any(|service| service.beds.is_some()));
+        let has_samples = !self.demo.check && !self.demo.no_sample_cases;
+        if has_samples {
+            super::past_figures::write(self.layout, &others, self.demo.seed, now)?;
+        }
         let own =
             others.extract_if(.., |own| samples::facility_name(own) == manual_facility).next();
         if let Some(own) = &own {
@@ -189,8 +193,7 @@ impl DemoRun<'_> {
         let rate = self.demo.rate;
         let seed = self.demo.seed;
         if let Some(own) = own
-            && !self.demo.check
-            && !self.demo.no_sample_cases
+            && has_samples
         {
             let cases = samples::run_sample_cases(Arc::clone(&desk_session), own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));

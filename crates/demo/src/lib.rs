@@ -22,6 +22,7 @@ pub mod hl7;
 mod layout;
 mod lock;
 mod logins;
+mod past_figures;
 mod past_occupancy;
 pub mod people;
 mod phone;

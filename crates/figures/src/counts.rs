@@ -21,17 +21,29 @@ pub enum Wait {
 /// A kind of count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Measure {
+    /// Waits that ended with a place.
     Served(Wait),
+    /// Waits that continue.
     Waiting(Wait),
+    /// Waits that ended without a place.
     Unserved(Wait),
+    /// Appointments that the patient came to.
     Attended,
+    /// Appointments that the patient missed.
     NoShow,
+    /// Accepted offers.
     Accepted,
+    /// Declined offers.
     Declined,
+    /// Offers that timed out.
     Unanswered,
+    /// The time with any suspension.
     DiversionSeconds,
+    /// Pathway patients who reached the preferred treatment in time.
     PathwayMet,
+    /// Pathway patients who did not.
     PathwayMissed,
+    /// Pathway patients who still wait after the limit.
     PathwayOverdue,
 }
 
@@ -57,6 +69,10 @@ impl Measure {
         Self::PathwayMissed,
         Self::PathwayOverdue,
     ];
+
+    pub(crate) fn index(self) -> usize {
+        Self::ALL.iter().position(|listed| *listed == self).expect("every measure is listed")
+    }
 
     /// Whether it describes the end of a day, so that days must not be added up.
     pub const fn is_snapshot(self) -> bool {

@@ -79,8 +79,7 @@ fn encode_section(rows: BTreeMap<(i64, Key), i64>) -> Vec<u8> {
     let mut differences = Vec::with_capacity(rows.len() * COLUMNS);
     let mut previous = [0; COLUMNS];
     for ((institution, Key { facility, measure, detail, bucket }), count) in rows {
-        let measure = Measure::ALL.iter().position(|listed| *listed == measure);
-        let measure = measure.expect("every measure is listed") as i64;
+        let measure = measure.index() as i64;
         let row = [institution, facility.into(), measure, detail.into(), bucket.into(), count];
         differences.extend((0..COLUMNS).map(|column| row[column] - previous[column]));
         previous = row;

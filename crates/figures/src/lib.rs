@@ -13,14 +13,16 @@ mod diversion;
 mod histogram;
 mod recorder;
 mod referrals;
+mod sample;
 mod storage;
 mod totals;
 mod tracker;
 mod visits;
 
 pub use catalogue::{Catalogue, Scope, Site};
-pub use counts::Wait;
+pub use counts::{Measure, Wait};
 pub use recorder::Recorder;
+pub use sample::{SampleHistory, SampleHospital, SampleSelection};
 pub use totals::{Share, Totals, WaitSummary};
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use crate::recorder::CHECKPOINT_REVISIONS;
 use crate::{Catalogue, Recorder, Scope, Share, Site, Totals, Wait, WaitSummary, day_file};
+use crate::{Measure, SampleHistory, SampleHospital};
 use ledger::model::*;
 use ledger::{Event, EventKind, ReferralEvent, ScheduleEvent};
 use std::sync::Arc;
@@ -444,4 +445,27 @@ fn merged_records_wait_as_one_patient() {
     ];
     let summary = totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None);
     assert_eq!((summary.waiting, summary.unserved), (1, 0));
+}
+
+#[test]
+fn sample_history_covers_only_its_own_hospitals_before_the_records_begin() {
+    let directory = tempfile::tempdir().expect("a directory");
+    let load = || SampleHistory::load(directory.path()).expect("readable");
+    assert!(load().is_none());
+
+    let clues = Clues::parse("ASSSA000013").expect("a CLUES");
+    let mut history = SampleHistory::default();
+    history.add_hospital(clues, SampleHospital { name: "Invented".into(), ..Default::default() });
+    history.add_count(Day(FIRST - 1), Measure::NoShow, 0, 0, 7);
+    history.add_count(Day(FIRST), Measure::NoShow, 0, 0, 100);
+    history.save(directory.path()).expect("writable");
+    let select = |name: &str, scope: &Scope| {
+        load()?.select(&Country, [(FacilityId(1), clues, name)].into_iter(), scope, Day(FIRST))
+    };
+    assert!(select("Real", &COUNTRY).is_none());
+    assert!(select("Invented", &Scope::Facilities(vec![FacilityId(2)])).is_none());
+
+    let mut sum = Totals::default();
+    select("Invented", &COUNTRY).expect("a history").add_to(&mut sum, Day(0)..=Day(FIRST));
+    assert_eq!(sum.no_shows().count, 7);
 }

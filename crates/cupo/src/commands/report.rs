@@ -64,6 +64,9 @@ pub async fn run(context: &Context, command: ReportCommand) -> Result<Exit, Comm
     if report.first_recorded_date > report.first_date {
         context.print_notice(t!("report-records-begin", day = report.first_recorded_date));
     }
+    if !report.last_sample_date.is_empty() {
+        context.print_notice(t!("report-sample-history", day = report.last_sample_date));
+    }
     let rows = match command {
         Show(_) => [report.figures, report.breakdown].concat(),
         Trend(_) => report.trend,

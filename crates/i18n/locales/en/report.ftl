@@ -3,6 +3,7 @@
 report-institution-unknown = must be an institution of the catalogue; leave it empty for all
 report-first-date-too-late = must be { $last } or earlier, because the period ends then
 report-records-begin = The records begin on { $day }.
+report-sample-history = Sample history: the figures up to { $day } are invented.
 report-time-to-acceptance = time to acceptance
 report-time-to-bed = time to a bed
 report-time-to-appointment = time to an appointment

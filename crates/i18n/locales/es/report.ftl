@@ -3,6 +3,7 @@
 report-institution-unknown = debe ser una institución del catálogo; déjalo vacío para incluir todas
 report-first-date-too-late = debe ser { $last } o antes, porque ese día termina el periodo
 report-records-begin = Los registros comienzan el { $day }.
+report-sample-history = Historial de muestra: las cifras hasta el { $day } son inventadas.
 report-time-to-acceptance = tiempo de aceptación
 report-time-to-bed = tiempo a cama
 report-time-to-appointment = tiempo hasta la cita

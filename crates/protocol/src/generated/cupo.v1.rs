@@ -33445,6 +33445,8 @@ pub struct GetReportResponse {
     pub breakdown: ::prost::alloc::vec::Vec<Figure>,
     #[prost(message, repeated, tag = "11")]
     pub hospitals: ::prost::alloc::vec::Vec<Figure>,
+    #[prost(string, tag = "12")]
+    pub last_sample_date: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Figure {

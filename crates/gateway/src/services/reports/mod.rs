@@ -11,7 +11,7 @@ use crate::errors::ApiError;
 use crate::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};
 use crate::state::GatewayState;
-use figures::{Recorder, Scope, Totals};
+use figures::{Recorder, SampleHistory, Scope, Totals};
 use geography::STATES;
 use ledger::View;
 use ledger::model::{Day, FacilityId, Moment};
@@ -21,6 +21,7 @@ use replica::Instant;
 use replica::history::HistoryError;
 use std::collections::BTreeSet;
 use std::io;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use wire::limits::REPORT_COUNT_MIN;
 use wire::v1::ErrorReason;
@@ -44,6 +45,7 @@ struct Query {
     period: Period,
     caller: CallerIdentity,
     now: Moment,
+    data_directory: Option<PathBuf>,
 }
 
 async fn get_report(
@@ -55,13 +57,14 @@ async fn get_report(
     let now = gateway.now(&view);
     let (scope, display_name) = parse_scope(&view, &call.caller, input)?;
     let period = Period::parse(&input.first_date, &input.last_date, Day::from_moment(now))?;
-    let query = Query { scope, display_name, period, caller: call.caller, now };
+    let data = gateway.settings.data_directory.as_deref();
+    let data_directory = data.map(Path::to_path_buf);
+    let query = Query { scope, display_name, period, caller: call.caller, now, data_directory };
     let requested = view.revision().0;
     drop(view);
     require_whole_journal(gateway)?;
 
     let started = Instant::now();
-    let data = gateway.settings.data_directory.as_deref();
     loop {
         let query = query.clone();
         let step = gateway.figures.step(&gateway.replica, data, move |recorder, view| {
@@ -125,8 +128,21 @@ impl Query {
     fn run(self, recorder: &mut Recorder, view: &View) -> io::Result<v1::GetReportResponse> {
         let now = self.now.max(view.moment());
         let first_recorded = recorder.first_day().unwrap_or(Day::from_moment(now));
-        let mut add_up =
-            |period: Period| recorder.totals(view, &self.scope, period.first..=period.last, now);
+        let history = self.data_directory.as_deref().map_or(Ok(None), SampleHistory::load)?;
+        let sample = history.and_then(|history| {
+            let all = view.facilities_from(FacilityId(0));
+            let all = all.map(|(id, it)| (id, it.clues, &*it.profile.name));
+            history.select(view, all, &self.scope, first_recorded)
+        });
+        let first_recorded = sample.as_ref().map_or(first_recorded, |it| *it.days.start());
+
+        let mut add_up = |period: Period| -> io::Result<Totals> {
+            let mut totals = recorder.totals(view, &self.scope, period.first..=period.last, now)?;
+            if let Some(sample) = &sample {
+                sample.add_to(&mut totals, period.first..=period.last);
+            }
+            Ok(totals)
+        };
         let mut whole = Totals::default();
         let mut trend = Vec::new();
         let recorded = Period { first: self.period.first.max(first_recorded), ..self.period };
@@ -146,6 +162,7 @@ impl Query {
             first_date: time::day_text(self.period.first),
             last_date: time::day_text(self.period.last),
             first_recorded_date: time::day_text(first_recorded),
+            last_sample_date: sample.map_or_else(String::new, |it| time::day_text(*it.days.end())),
             min_count: REPORT_COUNT_MIN,
             figures: suppression::totals(rows::headline(&whole, self.period)),
             previous: suppression::totals(previous),
