@@ -151,6 +151,7 @@ web-desk-series-consent-until = The consent is valid until { $day }.
 web-desk-visits-booked = Visits booked: { $booked } of { $visits_count }
 
 web-desk-search-box = Search by CURP, credential, booking, referral or name
+web-desk-home = Home
 web-desk-no-such-number = This desk has no case with the number { $id }. Check the number, or find the patient by CURP or credential.
 web-desk-no-such-name = No patient with an active case at this facility has that name. To serve someone else, scan their credential or type their CURP.
 web-desk-matching-patients = Patients with that name

@@ -140,6 +140,7 @@ web-desk-series-consent-until = El consentimiento vale hasta el { $day }.
 web-desk-visits-booked = Citas reservadas: { $booked } de { $visits_count }
 
 web-desk-search-box = Buscar por CURP, credencial, folio, referencia o nombre
+web-desk-home = Inicio
 web-desk-no-such-number = Esta mesa no tiene un caso con el número { $id }. Revisa el número, o busca al paciente por su CURP o credencial.
 web-desk-no-such-name = Ningún paciente con un caso activo en esta unidad tiene ese nombre. Para atender a otra persona, escanea su credencial o escribe su CURP.
 web-desk-matching-patients = Pacientes con ese nombre

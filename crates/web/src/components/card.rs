@@ -1,10 +1,11 @@
 //! Identifies a person from a scanned credential or a typed identifier.
 
-use crate::components::forms;
+use crate::components::tabs::BOARD_URL;
 use crate::request::calls::person_reference;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Icon};
 use i18n::t;
 use identity::{Day, PresentationTime, SignedCredential};
 use input::values;
@@ -17,21 +18,24 @@ use wire::v1::person_reference::Person;
 /// input is read as a scanned credential.
 const TYPED_CHARACTERS_MAX: usize = 36;
 
-/// Renders the desk's search box, once the user is signed in at a facility. It is a POST form,
+/// Renders the desk's home link and search box, once the user is signed in. It is a POST form,
 /// because what is typed may identify a person.
 pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Markup {
     let label = t!(context, "web-desk-search-box");
-    let (value, need) = match has_focus {
-        true => (context.fields.text("card"), context.fields.only(&["need"])),
-        false => Default::default(),
-    };
-    let line = html! {
-        input id="find" type="search" name="card" value=(value) required autofocus[has_focus]
-            autocomplete="off" spellcheck="false" aria-label=(label) placeholder=(label);
-        button { (t!(context, "web-desk-open-2")) }
-    };
+    let home = context.home_path();
+    let typed = context.fields.only(if has_focus { &["card", "need"] } else { &[] });
+
     html! { @if !context.caller.facility.is_empty() {
-        div.find role="search" { (forms::form(&context.home_path(), need, line)) }
+        a.home.row.tight href={ (home) (BOARD_URL) } {
+            (Icon::Home) span { (t!(context, "web-desk-home")) }
+        }
+        form.find role="search" method="post" action=(home) {
+            (ui::post_inputs(typed.only(&["need"])))
+            input.input id="find" type="search" name="card" value=(typed.text("card")) required
+                autofocus[has_focus] autocomplete="off" spellcheck="false" aria-label=(label)
+                placeholder=(label);
+            (Button::submit(html! { span { (t!(context, "web-desk-open-2")) } }).icon(Icon::Find))
+        }
     } }
 }
 

@@ -16,6 +16,7 @@ use tonic::body::Body;
 #[derive(Default)]
 pub struct Page<'a> {
     title: &'a str,
+    tab_alert: Markup,
     subtitle: Markup,
     actions: Markup,
     header: Markup,
@@ -52,6 +53,11 @@ impl<'a> Page<'a> {
     /// Uses the whole width, and gives the `body` these classes of `layouts.css`.
     pub fn layout(self, layout: &'static str) -> Self {
         Self { layout, is_wide: true, ..self }
+    }
+
+    /// Puts a warning before the title in the browser's tab.
+    pub fn tab_alert(self, text: &str) -> Self {
+        Self { tab_alert: html! { (text) " · " }, ..self }
     }
 
     /// Puts a line under the title.
@@ -120,7 +126,9 @@ impl<'a> Page<'a> {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
-                    title { (self.title) " · " (context.site.settings.config.name) }
+                    title {
+                        (self.tab_alert) (self.title) " · " (context.site.settings.config.name)
+                    }
                     link rel="stylesheet" href=(context.asset_url(stylesheet));
                     link rel="icon" href=(context.asset_url("logo.svg"));
                     @for script in scripts.into_iter().flatten() {

@@ -3,6 +3,7 @@
 use super::summary::has_age_mismatch;
 use super::{case, outcome, referral, reservation, ward_call};
 use crate::components::layout::Layout;
+use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
 use crate::components::{card, datetime, forms};
 use crate::limits::ROWS_MAX;
@@ -216,6 +217,15 @@ pub async fn page_with_counts(
         &sidebar_layout(layout),
         &add_counts_sidebar(context, &counts, &body),
     ))
+}
+
+/// Renders a page with a sidebar that shows the size of each worklist.
+pub async fn page_with_sidebar(
+    context: &RequestContext<'_>,
+    page: Page<'_>,
+    body: Markup,
+) -> PageResult {
+    page.render(context, body)
 }
 
 fn sidebar_layout(layout: Layout<'_>) -> Layout<'_> {
