@@ -6,6 +6,8 @@ cd "$(dirname "$0")"
 missing=()
 command -v "${CHROMIUM:-chromium}" chromium-headless-shell >/dev/null ||
   missing+=(chromium-headless-shell fonts-dejavu-core)
+# What fits on a screen depends on the font.
+fc-list --quiet 'Liberation Sans' 2>/dev/null || missing+=(fontconfig fonts-liberation)
 command -v java >/dev/null || missing+=(default-jre-headless)
 command -v npm >/dev/null || missing+=(nodejs npm)
 if [ "${#missing[@]}" != 0 ]; then

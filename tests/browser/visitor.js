@@ -284,7 +284,9 @@ export function auditResults() {
   const folder = mkdtempSync(join(tmpdir(), "cupo-html-"));
   for (const [name, html] of audited) writeFileSync(join(folder, `${name}.html`), html);
   const jar = join(import.meta.dirname, "node_modules/vnu-jar/build/dist/vnu.jar");
-  const checked = spawnSync("java", ["-jar", jar, "--errors-only", folder], { encoding: "utf8" });
+  // The optimising compiler would cost more time than it saves in so short a run.
+  const flags = ["-XX:TieredStopAtLevel=1", "-jar", jar, "--errors-only", folder];
+  const checked = spawnSync("java", flags, { encoding: "utf8" });
   rmSync(folder, { recursive: true });
   if (checked.status !== 0)
     problems.push(`Nu checker: ${checked.error ?? checked.stdout + checked.stderr}`);
