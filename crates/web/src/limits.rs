@@ -67,8 +67,23 @@ pub const TIMES_SHOWN: usize = 64;
 /// exceeds [`TIMES_SHOWN`] because several practitioners' slots can start at the same time.
 pub const SLOTS_FETCHED: i32 = client::limits::PAGE_SIZE_MAX;
 
-/// The number of each relative's appointments on the home page. Their own page has the rest.
-pub const RELATIVE_VISITS_SHOWN: usize = 2;
+/// Maximum number of pending matters on a citizen's home page, the most urgent first.
+pub const PENDING_SHOWN: usize = 10;
+
+/// The number of appointments on a page of a patient's list, so that it stays within 40 KB.
+pub const VISITS_SHOWN: usize = 20;
+
+/// The number of consents on a page of a patient's list, so that it stays within 40 KB.
+pub const CONSENTS_SHOWN: usize = 6;
+
+/// Maximum number of specialties listed with their descriptions. A search finds the others.
+pub const SPECIALTIES_SHOWN: usize = 16;
+
+/// The number of nearer places that a patient's search names although it cannot book them.
+pub const NEARER_PLACES_SHOWN: usize = 2;
+
+/// The number of viewers on a page of a patient's access log, so that it stays within 40 KB.
+pub const ACCESS_VIEWERS_SHOWN: usize = 8;
 
 /// The number of lines on a page of a patient's access log, so that it stays within 40 KB.
 pub const ACCESS_LINES_SHOWN: usize = 30;

@@ -2,12 +2,13 @@
 
 web-citizen-bring-credential-curp = Bring your credential or CURP. If you cannot come, cancel so that another patient can use the slot.
 web-citizen-add-my-calendar = Add to my calendar
-web-citizen-directions-map = Directions (map)
+web-citizen-directions-map = Directions
 web-citizen-reschedule-appointment = Reschedule the appointment
 web-citizen-download-signed-receipt = Download the signed receipt
 web-citizen-consent-coverage-booking = The consent or coverage that this booking depended on has ended. Let us know by { $due } whether you want to keep it, or you may lose it.
 # Button for a booking whose consent or coverage has ended.
 web-citizen-keep = Keep this booking
+web-citizen-want-place = Do you want this place?
 # Button for a booking whose consent or coverage has ended.
 web-citizen-release = Give up this booking
 web-citizen-back-my-appointments = Back to my appointments
@@ -19,6 +20,61 @@ web-citizen-confirmed-attendance = You have confirmed your attendance.
 web-citizen-appointment = What is the appointment for?
 web-citizen-teleconsultation = What is the teleconsultation for?
 web-citizen-another-specialty = Another specialty
+web-citizen-find = Search
+web-citizen-find-specialty = Find the specialty
+web-citizen-find-specialty-hint = For example: heart, children, teeth.
+web-citizen-no-specialty-found = We could not find that specialty. Try another word, or search for "general practice".
+web-citizen-specialty-ignored-words = and for the with appointment doctor have hurts need
+web-citizen-specialty-words =
+    GENERAL_PRACTICE: Cold, cough, fever, check-up;
+    FAMILY_MEDICINE: Your usual visit, prescriptions, blood pressure, diabetes;
+    INTERNAL_MEDICINE: Internist, chronic illness;
+    PAEDIATRICS: Babies, children, kids;
+    GYNAECOLOGY_OBSTETRICS: Women, pregnancy, womb, smear test;
+    GENERAL_SURGERY: Surgeon, operation, hernia, gallbladder;
+    ORTHOPAEDICS: Bones, knee, back, fracture;
+    CARDIOLOGY: Heart, high blood pressure;
+    DERMATOLOGY: Skin, rash, acne, hair;
+    ENDOCRINOLOGY: Diabetes, sugar, thyroid, hormones;
+    GASTROENTEROLOGY: Stomach, belly, liver, heartburn;
+    GERIATRICS: Older people, elderly;
+    HAEMATOLOGY: Blood, anaemia;
+    INFECTIOUS_DISEASES: Infections, HIV;
+    NEPHROLOGY: Kidneys, dialysis;
+    PULMONOLOGY: Lungs, asthma;
+    NEUROLOGY: Headache, migraine, epilepsy, memory;
+    NEUROSURGERY: Brain or spine operation;
+    OPHTHALMOLOGY: Eyes, sight, glasses;
+    MEDICAL_ONCOLOGY: Cancer, chemotherapy;
+    OTOLARYNGOLOGY: Ears, nose, throat;
+    PSYCHIATRY: Mental health, depression, addiction;
+    CLINICAL_PSYCHOLOGY: Therapy, anxiety, sadness;
+    RHEUMATOLOGY: Arthritis, joints;
+    UROLOGY: Urine, prostate, bladder;
+    REHABILITATION: Physical therapy, physiotherapy;
+    ALLERGY_IMMUNOLOGY: Allergies, hives;
+    VASCULAR_SURGERY: Veins, circulation;
+    PLASTIC_SURGERY: Scars;
+    CARDIOTHORACIC_SURGERY: Heart or lung operation;
+    PAEDIATRIC_SURGERY: Operation for children;
+    COLOPROCTOLOGY: Bowel, piles;
+    SURGICAL_ONCOLOGY: Cancer or tumour operation;
+    RADIATION_ONCOLOGY: Cancer, radiotherapy;
+    MAXILLOFACIAL_SURGERY: Jaw;
+    DENTISTRY: Dentist, teeth, toothache;
+    MEDICAL_GENETICS: Inherited illness;
+    NEONATOLOGY: Newborn or premature baby;
+    PAIN_PALLIATIVE_CARE: Chronic pain;
+    ANAESTHESIOLOGY: Anaesthesia before an operation;
+    RADIOLOGY: Scans, X-rays;
+    CLINICAL_NUTRITION: Dietitian, weight, obesity;
+    PREVENTIVE_MEDICINE: Vaccines;
+    OCCUPATIONAL_MEDICINE: Work injuries;
+    PAEDIATRIC_NEUROLOGY: Children's brain and development;
+    PAEDIATRIC_CARDIOLOGY: Children's heart;
+    MATERNAL_FETAL_MEDICINE: High-risk pregnancy;
+    AUDIOLOGY: Hearing, ears, voice, speech;
+web-citizen-other-facility = At another facility
 web-citizen-i-prefer-remote = I prefer a remote consultation
 web-citizen-i-prefer-go-person = I prefer to go in person
 web-citizen-where-should-we-search = Where should we search?
@@ -29,7 +85,10 @@ web-citizen-we-could-not-get = We could not get your location: type your postcod
 web-citizen-continue = Continue
 web-citizen-when-come = When can you come?
 web-citizen-where-day = Where, and on which day?
-web-citizen-belongs-another = This facility belongs to another institution: we will ask for your consent.
+web-citizen-belongs-another = Another institution: we will ask for your consent.
+web-citizen-nearer-places = Nearer, at another institution
+web-citizen-nearer-book-separately = You must consent first. To do so, book a new appointment there on its own, or call the facility.
+web-citizen-nearer-ask-patient = The patient must consent first, at the counter or with their own verified account.
 web-citizen-more-days-facility = More days at this facility
 web-citizen-no-appointments-available = No appointments are available for this service in the next six months.
 web-citizen-no-appointments-available-time = No appointments are available at that time, but there are at others:
@@ -59,6 +118,7 @@ web-citizen-see-code-account-verified = To see your code, have your account veri
 web-citizen-code-cannot-shown = Your code cannot be shown here. Use your printed credential or your CURP.
 
 web-citizen-my-family = My family
+web-citizen-add-relative = Add
 web-citizen-appointment-2 = Who is the appointment for?
 web-citizen-me = For me
 web-citizen-another-person = It is for another person
@@ -79,6 +139,9 @@ web-citizen-must-rescheduled = Must be rescheduled
 web-citizen-check-studies = Check your studies
 web-citizen-we-looking-place = We are looking for a place for you
 web-citizen-more = More
+web-citizen-tab-home = Home
+web-citizen-tab-credential = Credential
+web-citizen-tab-own = My page
 web-citizen-menu-care = Care
 web-citizen-menu-account = Account
 web-citizen-menu-privacy = Privacy
@@ -93,7 +156,11 @@ web-citizen-pending-list = Waiting for an appointment: see the position
 web-citizen-consents = Consents
 web-citizen-another-institution-serve = Another institution can serve you only with your consent, by court order or in an emergency.
 web-citizen-not-given-consent = You have not given any consent.
-web-citizen-bookings-depend = Bookings that depend on this consent: { $commitments_count }. If you withdraw it, you decide whether to keep them.
+web-citizen-bookings-depend =
+    { $commitments_count ->
+        [one] { $commitments_count } booking depends on this consent. If you revoke it, you decide whether to keep the booking.
+       *[other] { $commitments_count } bookings depend on this consent. If you revoke it, you decide whether to keep them.
+    }
 web-citizen-withdraw-consent = Withdraw this consent
 # Button to report a consent that the patient did not give.
 web-citizen-not-me = This was not me
@@ -105,7 +172,7 @@ web-citizen-staff-recorded-consents = Staff recorded consents in your name: revi
 web-citizen-court-order-issued = Court order { $case_number }, issued by { $issuer }.
 web-citizen-accessed-data = Who accessed the data
 web-citizen-newest-first-excluding-own = Newest first, excluding your own activity.
-web-citizen-no-access-others-part = There is no access by others in this part of the log.
+web-citizen-no-access-others-part = Only you appear here.
 web-citizen-legal-basis = Legal basis: { $right }
 web-citizen-see-older-entries = See older entries
 
@@ -122,11 +189,21 @@ web-citizen-see-slot-available = See the slot available for you
 web-citizen-leave-list = Leave the list
 
 web-citizen-hello = Hello, { $name }
+web-citizen-next-visit = Next appointment
+web-citizen-all-visits =
+    { $count ->
+        [one] See the appointment
+       *[other] See all { $count } appointments
+    }
 web-citizen-acting-for = You are acting for { $name }
 web-citizen-emergency-rooms = Emergency rooms near me
 web-citizen-today = Today
 web-citizen-tomorrow = Tomorrow
-web-citizen-in-days = In { $days } days
+web-citizen-in-days =
+    { $days ->
+        [one] In { $days } day
+       *[other] In { $days } days
+    }
 # Button to reschedule an appointment.
 web-citizen-change = Change
 web-citizen-book = Book
@@ -139,7 +216,11 @@ web-citizen-near-usual-clinic = Near the usual clinic
 web-citizen-near-postcode = Near postcode { $postcode }
 web-citizen-choose-day-time = Choose a day and time
 web-citizen-one-slot = 1 slot
-web-citizen-slots = { $count } slots
+web-citizen-slots =
+    { $count ->
+        [one] { $count } slot
+       *[other] { $count } slots
+    }
 web-citizen-first-days = Earliest days
 web-citizen-more-days = More days
 web-citizen-choose-doctor = Choose a doctor
@@ -199,9 +280,14 @@ web-citizen-change-clinic = Change clinic
 web-citizen-remove = Remove
 web-citizen-which-clinic = Which is the usual clinic?
 web-citizen-no-clinic-in-state = Your institution has no outpatient facility in { $state }.
-web-citizen-service-count = Outpatient services: { $count }
+web-citizen-service-count =
+    { $count ->
+        [one] { $count } kind of visit
+       *[other] { $count } kinds of visit
+    }
 web-citizen-choose-this-clinic = Choose this clinic
 web-citizen-more-clinics = See more facilities
+web-citizen-see-more = See more
 
 web-citizen-verify-phone = Verify the mobile number
 web-citizen-verify-phone-why = We will send a code to the number ending in { $digits }. With a verified number, you can identify yourself with a code, for example to give consent at a counter. So can anyone who uses that phone.
@@ -222,7 +308,15 @@ web-citizen-account-limited = This page shows only the appointments that you boo
 web-citizen-only-refused = These attempts were refused, and revealed none of your data.
 web-citizen-one-access = 1 entry, on { $day }
 # Summarises a group of entries in the log of who accessed the patient's data.
-web-citizen-accesses = { $count } entries, the latest on { $day }
-web-citizen-times-that-day = { $count } times that day
+web-citizen-accesses =
+    { $count ->
+        [one] { $count } entry, on { $day }
+       *[other] { $count } entries, the latest on { $day }
+    }
+web-citizen-times-that-day =
+    { $count ->
+        [one] { $count } time that day
+       *[other] { $count } times that day
+    }
 web-citizen-undid-cancellation = Undid the cancellation of booking { $id }
 web-citizen-unknown-viewer = Someone you do not recognise? Review your consents

@@ -381,7 +381,7 @@ word-basis-kind-judicial-order = judicial order
 word-basis-kind-emergency = emergency
 word-basis-kind-consent-request = pending request
 # Legal basis of a booking that stays in place after its original basis ended.
-word-basis-kind-kept = kept by the person
+word-basis-kind-kept = kept booking
 # Generic name of an event in this category, in the audit journal.
 word-person-change-person = person
 word-person-change-person-registered = person registered

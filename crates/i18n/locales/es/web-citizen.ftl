@@ -2,11 +2,12 @@
 
 web-citizen-bring-credential-curp = Lleva tu credencial o tu CURP. Si no puedes ir, cancela para que otra persona use tu lugar.
 web-citizen-add-my-calendar = Agregar a mi calendario
-web-citizen-directions-map = Cómo llegar (mapa)
+web-citizen-directions-map = Cómo llegar
 web-citizen-reschedule-appointment = Reprogramar la cita
 web-citizen-download-signed-receipt = Descargar el comprobante firmado
 web-citizen-consent-coverage-booking = Terminó el consentimiento o la derechohabiencia con que se hizo esta reserva. Dinos antes del { $due } si deseas conservarla; de lo contrario, podrías perderla.
 web-citizen-keep = Conservar esta reserva
+web-citizen-want-place = ¿Quieres este lugar?
 web-citizen-release = Renunciar a esta reserva
 web-citizen-back-my-appointments = Volver a mis citas
 web-citizen-replaces-number = Esta cita sustituye al folio { $number }. Agrégala otra vez a tu calendario.
@@ -17,6 +18,61 @@ web-citizen-confirmed-attendance = Ya confirmaste tu asistencia.
 web-citizen-appointment = ¿Para qué es la cita?
 web-citizen-teleconsultation = ¿Para qué es la teleconsulta?
 web-citizen-another-specialty = Otra especialidad
+web-citizen-find = Buscar
+web-citizen-find-specialty = Busca la especialidad
+web-citizen-find-specialty-hint = Por ejemplo: corazón, niños, dientes.
+web-citizen-no-specialty-found = No encontramos esa especialidad. Prueba con otra palabra, o busca «medicina general».
+web-citizen-specialty-ignored-words = con del las los mis para por que una cita doctor doctora médico duele tengo quiero
+web-citizen-specialty-words =
+    GENERAL_PRACTICE: Gripa, tos, fiebre, chequeo;
+    FAMILY_MEDICINE: Tu consulta de siempre, recetas, presión, diabetes;
+    INTERNAL_MEDICINE: Internista, enfermedades crónicas;
+    PAEDIATRICS: Bebés, niñas y niños;
+    GYNAECOLOGY_OBSTETRICS: Mujer, embarazo, matriz, papanicolaou;
+    GENERAL_SURGERY: Cirujano, operación, hernia, vesícula;
+    ORTHOPAEDICS: Huesos, rodilla, espalda, fractura;
+    CARDIOLOGY: Corazón, presión alta;
+    DERMATOLOGY: Piel, manchas, acné, cabello;
+    ENDOCRINOLOGY: Diabetes, azúcar, tiroides, hormonas;
+    GASTROENTEROLOGY: Estómago, panza, hígado, gastritis;
+    GERIATRICS: Adultos mayores, tercera edad;
+    HAEMATOLOGY: Sangre, anemia;
+    INFECTIOUS_DISEASES: Infecciones, VIH;
+    NEPHROLOGY: Riñones, diálisis;
+    PULMONOLOGY: Pulmones, asma;
+    NEUROLOGY: Cabeza, migraña, epilepsia, memoria;
+    NEUROSURGERY: Operación de cerebro o columna;
+    OPHTHALMOLOGY: Ojos, vista, lentes, oculista;
+    MEDICAL_ONCOLOGY: Cáncer, quimioterapia;
+    OTOLARYNGOLOGY: Oídos, nariz, garganta;
+    PSYCHIATRY: Salud mental, depresión, adicciones;
+    CLINICAL_PSYCHOLOGY: Terapia, ansiedad, tristeza;
+    RHEUMATOLOGY: Artritis, articulaciones;
+    UROLOGY: Orina, próstata, vejiga;
+    REHABILITATION: Terapia física, fisioterapia;
+    ALLERGY_IMMUNOLOGY: Alergólogo, ronchas, defensas;
+    VASCULAR_SURGERY: Várices, venas, circulación;
+    PLASTIC_SURGERY: Cicatrices;
+    CARDIOTHORACIC_SURGERY: Operación de corazón o pulmón;
+    PAEDIATRIC_SURGERY: Operación de niños;
+    COLOPROCTOLOGY: Colon, hemorroides;
+    SURGICAL_ONCOLOGY: Operación de cáncer o tumor;
+    RADIATION_ONCOLOGY: Cáncer, radioterapia;
+    MAXILLOFACIAL_SURGERY: Mandíbula, quijada;
+    DENTISTRY: Dentista, odontología, dientes, muelas;
+    MEDICAL_GENETICS: Enfermedades hereditarias;
+    NEONATOLOGY: Bebés recién nacidos o prematuros;
+    PAIN_PALLIATIVE_CARE: Dolor crónico;
+    ANAESTHESIOLOGY: Anestesia antes de una operación;
+    RADIOLOGY: Radiografías, rayos X;
+    CLINICAL_NUTRITION: Nutriólogo, dieta, peso, obesidad;
+    PREVENTIVE_MEDICINE: Vacunas;
+    OCCUPATIONAL_MEDICINE: Riesgos de trabajo;
+    PAEDIATRIC_NEUROLOGY: Cerebro y desarrollo de niños;
+    PAEDIATRIC_CARDIOLOGY: Corazón de niños;
+    MATERNAL_FETAL_MEDICINE: Embarazo de alto riesgo;
+    AUDIOLOGY: Sordera, oídos, voz, lenguaje;
+web-citizen-other-facility = En otra unidad
 web-citizen-i-prefer-remote = Prefiero una consulta a distancia
 web-citizen-i-prefer-go-person = Prefiero ir en persona
 web-citizen-where-should-we-search = ¿Dónde buscamos?
@@ -27,7 +83,10 @@ web-citizen-we-could-not-get = No pudimos obtener tu ubicación: escribe tu cód
 web-citizen-continue = Continuar
 web-citizen-when-come = ¿Cuándo puedes asistir?
 web-citizen-where-day = ¿Dónde y qué día?
-web-citizen-belongs-another = Esta unidad es de otra institución: te pediremos tu consentimiento.
+web-citizen-belongs-another = Es de otra institución: te pediremos tu consentimiento.
+web-citizen-nearer-places = Más cerca, en otra institución
+web-citizen-nearer-book-separately = Falta tu consentimiento. Para darlo, agenda ahí una cita nueva, por separado, o llama a la unidad.
+web-citizen-nearer-ask-patient = Falta el consentimiento del paciente. Puede darlo en la ventanilla o con su propia cuenta verificada.
 web-citizen-more-days-facility = Ver más días en esta unidad
 web-citizen-no-appointments-available = No hay citas disponibles para este servicio en los próximos seis meses.
 web-citizen-no-appointments-available-time = No hay citas en ese horario, pero sí en otros:
@@ -57,6 +116,7 @@ web-citizen-see-code-account-verified = Para ver tu código, verifica tu cuenta.
 web-citizen-code-cannot-shown = Aquí no se puede mostrar tu código. Usa tu credencial impresa o tu CURP.
 
 web-citizen-my-family = Mi familia
+web-citizen-add-relative = Agregar
 web-citizen-appointment-2 = ¿Para quién es la cita?
 web-citizen-me = Para mí
 web-citizen-another-person = Es para otra persona
@@ -76,6 +136,9 @@ web-citizen-must-rescheduled = Debe reprogramarse
 web-citizen-check-studies = Revisa tus estudios
 web-citizen-we-looking-place = Estamos buscando un lugar para ti
 web-citizen-more = Más opciones
+web-citizen-tab-home = Inicio
+web-citizen-tab-credential = Credencial
+web-citizen-tab-own = Lo mío
 web-citizen-menu-care = Atención médica
 web-citizen-menu-account = Cuenta
 web-citizen-menu-privacy = Privacidad
@@ -90,7 +153,11 @@ web-citizen-pending-list = En espera de una cita: consulta el turno
 web-citizen-consents = Consentimientos
 web-citizen-another-institution-serve = Otra institución solo puede atenderte con tu consentimiento, por orden judicial o en una urgencia.
 web-citizen-not-given-consent = No has otorgado ningún consentimiento.
-web-citizen-bookings-depend = Reservas que dependen de este consentimiento: { $commitments_count }. Si lo revocas, tú decides si las conservas.
+web-citizen-bookings-depend =
+    { $commitments_count ->
+        [one] { $commitments_count } reserva depende de este consentimiento. Si lo revocas, tú decides si la conservas.
+       *[other] { $commitments_count } reservas dependen de este consentimiento. Si lo revocas, tú decides si las conservas.
+    }
 web-citizen-withdraw-consent = Revocar este consentimiento
 web-citizen-not-me = No fui yo
 web-citizen-not-give-consent-we = Si no diste este consentimiento, lo revocamos y avisamos a auditoría.
@@ -101,7 +168,7 @@ web-citizen-staff-recorded-consents = El personal registró consentimientos a tu
 web-citizen-court-order-issued = Orden judicial { $case_number }, emitida por { $issuer }.
 web-citizen-accessed-data = Quién consultó los datos
 web-citizen-newest-first-excluding-own = Lo más reciente primero, sin incluir tu propia actividad.
-web-citizen-no-access-others-part = No hay accesos de otras personas en esta parte de la bitácora.
+web-citizen-no-access-others-part = Aquí no aparece nadie más que tú.
 web-citizen-legal-basis = Fundamento: { $right }
 web-citizen-see-older-entries = Ver anteriores
 
@@ -118,11 +185,21 @@ web-citizen-see-slot-available = Ver el lugar disponible para ti
 web-citizen-leave-list = Salir de la lista
 
 web-citizen-hello = Hola, { $name }
+web-citizen-next-visit = Próxima cita
+web-citizen-all-visits =
+    { $count ->
+        [one] Ver la cita
+       *[other] Ver las { $count } citas
+    }
 web-citizen-acting-for = Actúas en nombre de { $name }
 web-citizen-emergency-rooms = Urgencias cerca de mí
 web-citizen-today = Hoy
 web-citizen-tomorrow = Mañana
-web-citizen-in-days = En { $days } días
+web-citizen-in-days =
+    { $days ->
+        [one] En { $days } día
+       *[other] En { $days } días
+    }
 web-citizen-change = Cambiar
 web-citizen-book = Agendar
 web-citizen-more-visits = Ver todas sus citas ({ $hidden } más)
@@ -134,7 +211,11 @@ web-citizen-near-usual-clinic = Cerca de la clínica habitual
 web-citizen-near-postcode = Cerca del código postal { $postcode }
 web-citizen-choose-day-time = Elige día y hora
 web-citizen-one-slot = 1 lugar
-web-citizen-slots = { $count } lugares
+web-citizen-slots =
+    { $count ->
+        [one] { $count } lugar
+       *[other] { $count } lugares
+    }
 web-citizen-first-days = Días más próximos
 web-citizen-more-days = Más días
 web-citizen-choose-doctor = Elegir médico
@@ -194,9 +275,14 @@ web-citizen-change-clinic = Cambiar de clínica
 web-citizen-remove = Quitar
 web-citizen-which-clinic = ¿Cuál es la clínica habitual?
 web-citizen-no-clinic-in-state = Tu institución no tiene unidades con consulta en { $state }.
-web-citizen-service-count = Tipos de consulta: { $count }
+web-citizen-service-count =
+    { $count ->
+        [one] { $count } tipo de consulta
+       *[other] { $count } tipos de consulta
+    }
 web-citizen-choose-this-clinic = Elegir esta clínica
 web-citizen-more-clinics = Ver más unidades
+web-citizen-see-more = Ver más
 
 web-citizen-verify-phone = Verifica el celular
 web-citizen-verify-phone-why = Enviaremos un código al número que termina en { $digits }. Con el celular verificado puedes identificarte con un código, por ejemplo para dar tu consentimiento en la ventanilla. Quien use ese celular también podrá hacerlo.
@@ -214,7 +300,15 @@ web-citizen-account-limited = Aquí solo ves las citas que agendaste con esta cu
 
 web-citizen-only-refused = Estos intentos se rechazaron y no revelaron tus datos.
 web-citizen-one-access = 1 registro, el { $day }
-web-citizen-accesses = { $count } registros; el último, el { $day }
-web-citizen-times-that-day = { $count } veces ese día
+web-citizen-accesses =
+    { $count ->
+        [one] { $count } registro, el { $day }
+       *[other] { $count } registros; el último, el { $day }
+    }
+web-citizen-times-that-day =
+    { $count ->
+        [one] { $count } vez ese día
+       *[other] { $count } veces ese día
+    }
 web-citizen-undid-cancellation = Deshizo la cancelación del folio { $id }
 web-citizen-unknown-viewer = ¿No reconoces a alguien? Revisa tus consentimientos

@@ -1,17 +1,18 @@
 //! The page of one appointment: its slip and the patient's actions.
 
-use super::{book, clinic, details, family};
+use super::{book, clinic, details, family, pending};
 use crate::components::booking::{self, BookingView};
-use crate::components::layout::{self, Layout};
-use crate::components::{consent, datetime, forms, teleconsultation};
+use crate::components::page::Page;
+use crate::components::{consent, datetime, hours, layout, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::portal::HOME;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use output::drawing::QrImage;
+use prost_types::Timestamp;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status, Disposal};
 
@@ -26,74 +27,132 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         found => found?,
     };
     let details = details::fetch_own(context).await;
-    if booking.commitment.person == context.caller.person {
-        booking.patient_name.clone_from(&details.full_name);
-    }
-    let commitment = &booking.commitment;
-    let id = with("id", booking.commitment.id);
     let remote = teleconsultation::details(context, &booking).await?;
-    let mut successor = None;
+
     // A booking that was moved before feature level 9 does not name the booking that replaced it,
     // so search the patient's bookings for that one.
-    if commitment.status() == Status::Transferred && commitment.transferred_to.is_empty() {
+    let old = &mut booking.commitment;
+    if old.status() == Status::Transferred && old.transferred_to.is_empty() {
         let mut own = super::fetch_own_permissions(context).await?.commitments.into_iter();
-        successor =
-            own.find(|entry| last_segment(&entry.transferred_from) == commitment.id.to_string());
+        if let Some(new) = own.find(|it| last_segment(&it.transferred_from) == old.id.to_string()) {
+            old.transferred_to = new.name;
+        }
     }
-    let is_confirmed = commitment.status() == Status::Booked
-        && !commitment.stranded
-        && commitment.undecided_time.is_none();
+
+    render(context, &booking, details.as_ref(), &remote)
+}
+
+fn render(
+    context: &RequestContext<'_>,
+    booking: &BookingView,
+    details: Option<&v1::PersonDetails>,
+    remote: &Markup,
+) -> PageResult {
+    let entry = &booking.commitment;
+    let title = booking.title(context);
+    let is_booked = entry.status() == Status::Booked;
+    let is_confirmed = is_booked && !entry.stranded && entry.undecided_time.is_none();
+    let when = html! { @if let Some(start) = entry.slot_start_time {
+        b { (capitalize(&context.date_time(start, booking.zone()))) }
+        br; (context.zone_label(booking.zone()))
+    } };
+    let patient =
+        details.filter(|it| entry.person == context.caller.person && !it.full_name.is_empty());
+
     let body = html! {
-        @if is_confirmed { (confirmation(context, &booking)) }
+        @if is_confirmed { (ui::success_panel(&title, when)) } @else { h1 { (title) } }
+        (booking.alerts(context))
         @if context.fields.has("clinic") {
-            (forms::success(t!(context, "web-citizen-clinic-saved")))
+            (Notice::success(t!(context, "web-citizen-clinic-saved")))
         }
-        @if let Some(new) = successor {
-            @let label = t!(context, "web-booking-see-new-appointment-number", successor = new.id);
-            p { a.button.main href=(booking::url(new.id)) { (label) } }
+        @if is_confirmed && entry.attending_time.is_some() {
+            (Notice::success(t!(context, "web-citizen-confirmed-attendance")))
         }
-        @if commitment.undecided_time.is_some() { (keep_or_release_form(context, &booking)) }
-        @if is_confirmed && !booking.is_from_home() {
-            (booking.slip_with_number(context, &number_with_qr_code(context, commitment.id)))
-        } @else { (booking.slip(context)) }
+        (consent::request_card(context, booking))
+        (ui::optional(question(context, booking)))
         (remote)
-        (consent::request_card(context, &booking))
-        @if commitment.status() == Status::Held && booking.pending_consent_request().is_none() {
-            (booking.hold_buttons(context))
+        (slip(context, booking, patient, is_confirmed))
+        @if is_booked && !entry.transferred_from.is_empty() {
+            @let number = last_segment(&entry.transferred_from);
+            small { (t!(context, "web-citizen-replaces-number", number)) }
         }
-        @if commitment.status() == Status::Booked {
-            (actions(context, &booking))
-            (next_booking_tips(context, &booking, &details))
+        @if is_confirmed && !booking.is_from_home() {
+            small { (t!(context, "web-citizen-bring-credential-curp")) }
         }
-        @if family::is_page_available(context, "receipt") {
-            p.screen {
-                a href=(id.to_url("receipt")) {
-                    (t!(context, "web-citizen-download-signed-receipt"))
-                }
-            }
+        @if is_booked && !details::has_contact(details)
+            && family::is_page_available(context, "details") {
+            (Button::link(t!(context, "web-citizen-add-contact"), "details").quiet())
         }
-        p.screen { a href=(HOME) { (t!(context, "web-citizen-back-my-appointments")) } }
+        (ui::action_bar(html! {
+            @for button in actions(context, booking) { (button) }
+            (ui::action_menu(context, "more", rare_actions(context, booking, details)))
+        }))
     };
-    let layout = Layout { hides_title: is_confirmed, ..Layout::default() };
-    Ok(context.render_layout(&booking.title(context), &layout, &body))
+    Page::new(&title).own_heading().render(context, body)
 }
 
-fn confirmation(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
-    let start = booking.commitment.slot_start_time;
-    html! { div.confirmed {
-        // The page's heading already says this to screen readers.
-        p.large aria-hidden="true" { (booking.title(context)) }
-        @if start.is_some() { p { (capitalize(&context.date_time(start, booking.zone()))) } }
-    } }
+fn slip(
+    context: &RequestContext<'_>,
+    booking: &BookingView,
+    patient: Option<&v1::PersonDetails>,
+    is_confirmed: bool,
+) -> Card {
+    let entry = &booking.commitment;
+    let zone = booking.zone();
+    let is_from_home = booking.is_from_home();
+    let has_code = is_confirmed && !is_from_home;
+    let number = html! { div.pad.row {
+        @if has_code {
+            img src=(with("id", entry.id).to_url("slip.png")) width="116" height="116"
+                alt=(t!(context, "web-citizen-slip-qr-code", id = entry.id));
+        }
+        p {
+            small { (t!(context, "web-booking-number")) } span.big { (entry.id) }
+            @if has_code { small { (t!(context, "web-citizen-show-code-reception")) } }
+        }
+    } };
+
+    let deadline = match entry.status() {
+        Status::Held => Some(t!(context, "web-booking-hold-expires")),
+        Status::Booked if entry.slot_start_time.is_none() => {
+            Some(t!(context, "web-booking-arrive"))
+        }
+        _ => None,
+    };
+    let deadline = deadline.zip(entry.deadline_time).map(|(label, time)| {
+        Item::new(label)
+            .lead(Icon::Time)
+            .meta(&[&context.date_time(time, zone), &context.zone_label(zone)])
+    });
+    let role = t!(context, "web-booking-patient");
+    // In a teleconsultation, the practitioner's room can be in another facility.
+    let shows_room = !is_from_home && booking.destination().name == booking.facility.name;
+    let rows = [
+        entry.slot_start_time.filter(|_| !is_confirmed).map(|start| time_row(context, start, zone)),
+        patient.map(|it| Item::new(&it.full_name).lead(Icon::Card).meta(&[&role])),
+        Some(service_row(context, booking.kind(), booking.practitioner.as_ref(), shows_room)),
+        Some(hours::facility_row(booking.destination(), is_from_home)),
+        deadline,
+    ];
+    Card::default().id("slip").part(number).list(rows.into_iter().flatten())
 }
 
-fn number_with_qr_code(context: &RequestContext<'_>, id: u64) -> Markup {
-    html! { dd.ticket {
-        img src=(with("id", id).to_url("slip.png")) width="116" height="116"
-            alt=(t!(context, "web-citizen-slip-qr-code", id));
-        span.large { (id) }
-        small { (t!(context, "web-citizen-show-code-reception")) }
-    } }
+/// Renders when an appointment starts.
+pub fn time_row(context: &RequestContext<'_>, start: Timestamp, zone: &str) -> Item {
+    let when = capitalize(&context.date_time(start, zone));
+    Item::new(when).lead(Icon::Calendar).meta(&[&context.zone_label(zone)])
+}
+
+/// Renders an appointment's specialty and doctor.
+pub fn service_row(
+    context: &RequestContext<'_>,
+    kind: Option<v1::ServiceKind>,
+    doctor: Option<&v1::DisplayName>,
+    shows_room: bool,
+) -> Item {
+    let name = ui::optional(doctor.map(|it| &it.text));
+    let room = ui::optional(doctor.filter(|_| shows_room).map(|it| &it.room));
+    Item::new(context.kind_label(kind)).lead(Icon::User).meta(&[&name, &room])
 }
 
 /// Returns a PNG with the QR code of the booking number in the `id` field. The booking itself is
@@ -103,101 +162,127 @@ pub async fn qr_code(context: &RequestContext<'_>) -> PageResult {
     Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
 }
 
-fn keep_or_release_form(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
-    let commitment = &booking.commitment;
-    let id = with("id", booking.commitment.id);
-    let times = [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
-    let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
-    html! {
-        (forms::alert(&t!(context, "web-citizen-consent-coverage-booking", due)))
-        div.actions {
-            (forms::main_button("decide", id.clone().with("keep", 1),
-                t!(context, "web-citizen-keep")))
-            (forms::button("decide", id, t!(context, "web-citizen-release")))
-        }
+/// Asks whether the patient wants a held place, or keeps a booking whose legal basis has ended.
+fn question(context: &RequestContext<'_>, booking: &BookingView) -> Option<Markup> {
+    let entry = &booking.commitment;
+    let id = with("id", entry.id);
+    let ask = |detail, action| {
+        let turn = t!(context, "web-citizen-needs-answer");
+        let title = t!(context, "web-citizen-want-place");
+        Some(html! { (NextStep { turn, title, detail, action }) })
+    };
+
+    if let Some(due) = pending::decision_deadline(entry) {
+        let due = context.date_time(due, booking.zone());
+        let keep = Button::submit(t!(context, "web-citizen-keep")).main();
+        let buttons = html! {
+            (keep.post("decide", id.clone().with("keep", 1)))
+            (Button::submit(t!(context, "web-citizen-release")).post("decide", id))
+        };
+        return ask(html! { (t!(context, "web-citizen-consent-coverage-booking", due)) }, buttons);
     }
+    if entry.status() != Status::Held || booking.pending_consent_request().is_some() {
+        return None;
+    }
+    if !entry.referral.is_empty() {
+        return Some(html! { (Notice::warning(t!(context, "web-booking-hospital-yet-accept"))) });
+    }
+
+    let hold = id.with("fencing", entry.fencing);
+    let confirm = Button::submit(t!(context, "web-booking-confirm")).main();
+    let buttons = html! {
+        @if !entry.stranded { (confirm.post("confirm", hold.clone())) }
+        (Button::submit(t!(context, "web-booking-release-place")).post("release", hold))
+    };
+    let number = last_segment(&entry.replaces);
+    let replaces = t!(context, "web-booking-confirming-replaces-appointment", number);
+    ask(html! { @if !number.is_empty() { (replaces) } }, buttons)
 }
 
-/// Renders suggestions that ease the next booking: adding a phone for reminders, and choosing a
-/// usual clinic.
-fn next_booking_tips(
+/// Returns the link to the page on which the patient picks another time for this appointment.
+pub fn change_button(context: &RequestContext<'_>, entry: &v1::Commitment) -> Button {
+    let url = with("service", &entry.service).with("move", entry.id).to_url("hours");
+    Button::link(t!(context, "web-citizen-change"), url).main_if(entry.stranded)
+}
+
+/// Returns the actions that are always in view: at most three.
+fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Vec<Button> {
+    let entry = &booking.commitment;
+    let successor = last_segment(&entry.transferred_to);
+    if !successor.is_empty() {
+        let label = match entry.slot_start_time {
+            Some(_) => t!(context, "web-booking-see-new-appointment-number", successor),
+            None => t!(context, "web-booking-see-new-bed").to_owned(),
+        };
+        return vec![Button::link(label, booking::url(successor)).main()];
+    } else if hours::has_ended(booking) {
+        let label = t!(context, "web-citizen-book-another-appointment");
+        return vec![Button::link(label, "book").main()];
+    } else if entry.status() != Status::Booked {
+        return Vec::new();
+    }
+
+    let mut buttons = Vec::new();
+    let stands = !entry.stranded && entry.undecided_time.is_none();
+    if stands && entry.slot_start_time.is_some() {
+        let can_join = booking.teleconsultation.iter().any(|it| !it.video_link.is_empty());
+        let url = with("id", entry.id).to_url("calendar");
+        let calendar = Button::link(t!(context, "web-citizen-add-my-calendar"), url);
+        buttons.extend((!can_join).then(|| calendar.icon(Icon::Calendar).main()));
+    }
+    if let Some(at) = booking.destination().position.filter(|_| stands && !booking.is_from_home()) {
+        // The external map gets only the facility's position, and only if the user opens it.
+        let map = with("mlat", at.latitude).with("mlon", at.longitude).with("zoom", 16);
+        let url = map.to_url("https://www.openstreetmap.org/");
+        buttons.push(Button::link(t!(context, "web-citizen-directions-map"), url));
+    }
+    buttons.extend(entry.slot_start_time.map(|_| change_button(context, entry)));
+    buttons
+}
+
+fn rare_actions(
     context: &RequestContext<'_>,
     booking: &BookingView,
-    details: &v1::PersonDetails,
+    details: Option<&v1::PersonDetails>,
 ) -> Markup {
-    let facility = &booking.facility;
-    let is_other_clinic = details.home_facility != facility.name
-        && clinic::is_outpatient(facility, &booking.commitment.service);
-    html! { @if family::is_page_available(context, "details") { div.screen {
-        @if is_other_clinic {
-            @let fields = with("facility", &facility.name).with("id", booking.commitment.id);
-            (forms::form("clinic", fields, html! {
-                button.wide { (t!(context, "web-citizen-save-usual-clinic")) }
-            }))
-        }
-        @if details.phone.is_empty() && details.email.is_empty() {
-            p { a href="details" { (t!(context, "web-citizen-add-contact")) } }
-        }
-    } } }
-}
+    let BookingView { commitment: entry, facility, .. } = booking;
+    let id = with("id", entry.id);
+    let upcoming = entry.slot_start_time.filter(|start| context.now < datetime::moment(*start));
+    let search = book::nearby_search_fields(facility, &entry.service);
+    let can_be_usual = details.is_none_or(|details| details.home_facility != facility.name)
+        && clinic::is_outpatient(facility, &entry.service)
+        && family::is_page_available(context, "clinic");
 
-/// Returns the URL of the page on which the patient picks another time for this appointment.
-pub fn reschedule_url(commitment: &v1::Commitment) -> String {
-    with("service", &commitment.service).with("move", commitment.id).to_url("hours")
-}
-
-fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
-    let calendar = with("id", booking.commitment.id).to_url("calendar");
-    let commitment = &booking.commitment;
-    let is_remote = booking.is_from_home();
-    let is_appointment = commitment.slot_start_time.is_some();
-    let is_upcoming = context.now < datetime::moment(commitment.slot_start_time);
     html! {
-        @if !is_remote { p { (t!(context, "web-citizen-bring-credential-curp")) } }
-        @if !commitment.transferred_from.is_empty() {
-            p {
-                (t!(context, "web-citizen-replaces-number",
-                    number = last_segment(&commitment.transferred_from)))
+        @if entry.status() == Status::Booked {
+            @if upcoming.is_some() && entry.attending_time.is_none() && !entry.stranded {
+                (Button::submit(t!(context, "web-citizen-confirm-my-attendance"))
+                    .post("attend", id.clone()))
             }
+            @if let Some((search, start)) = search.zip(upcoming) {
+                (Button::link(t!(context, "web-citizen-look-earlier-date"),
+                    search.with("move", entry.id).with("before", start.seconds).to_url("book")))
+            }
+            @if !entry.series.is_empty() {
+                @let query = with("service", &entry.service).with("move", entry.id);
+                (Button::link(t!(context, "web-booking-reschedule-following"),
+                    query.with("following", 1).to_url("hours")))
+            }
+            @if !entry.study.is_empty() {
+                @let url = with("id", last_segment(&entry.study)).to_url("study");
+                (Button::link(t!(context, "web-care-see-study"), url))
+            }
+            @if can_be_usual {
+                (Button::submit(t!(context, "web-citizen-save-usual-clinic"))
+                    .post("clinic", id.clone().with("facility", &facility.name)))
+            }
+            (Button::print(t!(context, "web-booking-print")))
         }
-        @if commitment.attending_time.is_some() {
-            (forms::success(t!(context, "web-citizen-confirmed-attendance")))
+        @if family::is_page_available(context, "receipt") {
+            (Button::link(t!(context, "web-citizen-download-signed-receipt"), id.to_url("receipt")))
         }
-        div.actions.pairs {
-            @if is_appointment && !commitment.stranded {
-                a.button.main href=(calendar) { (t!(context, "web-citizen-add-my-calendar")) }
-                @if commitment.attending_time.is_none() && is_upcoming {
-                    (forms::button("attend", with("id", commitment.id),
-                        t!(context, "web-citizen-confirm-my-attendance")))
-                }
-            }
-            @if !is_remote {
-                @if let Some(position) = booking.destination().position {
-                    // Link to an external map. Nothing is sent there unless the user follows the
-                    // link, and then only the facility's position.
-                    @let map = with("mlat", position.latitude)
-                        .with("mlon", position.longitude)
-                        .with("zoom", 16);
-                    a.button href=(map.to_url("https://www.openstreetmap.org/")) { (t!(context,
-                        "web-citizen-directions-map")) }
-                }
-            }
-            @if is_appointment {
-                a.button.main[commitment.stranded] href=(reschedule_url(commitment)) {
-                    (t!(context, "web-citizen-reschedule-appointment"))
-                }
-            }
-            @if let Some(search) =
-                book::nearby_search_fields(&booking.facility, &commitment.service)
-                && is_upcoming
-            {
-                @let start = datetime::moment(commitment.slot_start_time).seconds();
-                @let search = search.with("move", commitment.id).with("before", start);
-                a.button href=(search.to_url("book")) {
-                    (t!(context, "web-citizen-look-earlier-date"))
-                }
-            }
-            (booking.common_buttons(context))
+        @if entry.status() == Status::Booked {
+            hr; (Button::link(t!(context, "web-booking-cancel-booking"), id.to_url("cancel")))
         }
     }
 }

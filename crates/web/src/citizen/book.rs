@@ -1,316 +1,177 @@
 //! The booking wizard, one question per page. The answers so far are in the URL, so Back and links
 //! work.
 
-use super::{clinic, dates, details, family, location};
-use crate::components::datetime::{self, DAY_SECONDS};
-use crate::components::hours::{self, TimePreference};
-use crate::components::{forms, near, places};
-use crate::limits::{PLACES_SHOWN, SEARCH_AHEAD_DAYS};
+use super::{clinic, details, family, location, results, specialties};
+use crate::components::datetime::DAY_SECONDS;
+use crate::components::page::Page;
+use crate::components::{hours, near, places};
+use crate::limits::{SEARCH_AHEAD_DAYS, SPECIALTIES_SHOWN};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
-use i18n::t;
-use maud::{Markup, html};
+use crate::request::fields::{Fields, Flag, with};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Picker};
+use i18n::{Message, t};
+use ledger::model::Moment;
+use maud::html;
 use output::tables::labels;
-use wire::convert::service::is_study;
+use serde::Deserialize;
+use std::fmt::Display;
 use wire::v1::need::Kind;
-use wire::v1::{self, BasisKind, Specialty, service_kind};
+use wire::v1::{self, Specialty, service_kind};
 
-/// The most common specialties, listed first.
-const COMMON_SPECIALTIES: [Specialty; 5] = [
-    Specialty::FamilyMedicine,
-    Specialty::GeneralPractice,
-    Specialty::Paediatrics,
-    Specialty::GynaecologyObstetrics,
-    Specialty::Dentistry,
-];
+/// The answers that the user has given so far.
+#[derive(Deserialize)]
+pub struct Answers {
+    #[serde(rename = "for")]
+    specialty: Option<i32>,
+    /// The specialty of a second visit on the same day.
+    pub also: Option<i32>,
+    /// Whether to ask for that second specialty.
+    more: Flag,
+    /// The words with which the user looks for a specialty.
+    find: Option<String>,
+    elsewhere: Flag,
+    near: Flag,
+    pub remote: Flag,
+    pub part: Option<usize>,
+    #[serde(rename = "move")]
+    pub moves: Flag,
+    /// The time, in seconds, before which the appointment must start.
+    pub before: Option<u64>,
+}
 
-/// Returns the answers that the user has given so far in the booking wizard.
-pub fn wizard_answers(context: &RequestContext<'_>) -> Fields {
+impl Answers {
+    /// Builds the care need.
+    pub fn need(&self, context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
+        let horizon = context.now.plus_seconds(SEARCH_AHEAD_DAYS * DAY_SECONDS);
+        let latest_time = wire::time::timestamp(self.before.map_or(horizon, Moment::from_seconds));
+        let specialty = self.specialty.ok_or(PageError::NotFound)?;
+        let slot = v1::SlotNeed { specialty, latest_time, ..Default::default() };
+
+        let kind = if self.remote.is_set() { Kind::Teleconsultation } else { Kind::Outpatient };
+        let near = Some(near::position(context)?);
+        Ok(v1::Need { kind: Some(kind(slot)), near, ..Default::default() })
+    }
+
+    /// Returns the link that switches between a visit in person and a remote one.
+    pub fn remote_link(&self, context: &RequestContext<'_>) -> Item {
+        match self.remote.is_set() {
+            true => link(context, t!("web-citizen-i-prefer-go-person"), "remote", ""),
+            false => link(context, t!("web-citizen-i-prefer-remote"), "remote", 1),
+        }
+    }
+}
+
+/// Returns the answers that the next page keeps.
+pub fn query(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
-/// Returns the URL of the next question, with this answer added.
-fn next_question_url(
-    context: &RequestContext<'_>,
-    name: &str,
-    answer: impl std::fmt::Display,
-) -> String {
-    wizard_answers(context).with(name, answer).to_url("book")
+/// Returns a link to the wizard with one answer changed.
+pub fn link(context: &RequestContext<'_>, text: Message, name: &str, value: impl Display) -> Item {
+    Item::link(context.translate(text), query(context).with(name, value).to_url("book"))
 }
 
-/// Renders the booking wizard's first unanswered question.
+/// Shows the first unanswered question. The patient's usual clinic is offered before any search.
 pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
-    if !context.fields.has("for") {
-        first_question(context).await
-    } else if context.fields.has("more") {
-        specialty_page(context, "also")
+    let answers: Answers = context.form()?;
+
+    if answers.specialty.is_none() {
+        let clinic = match [answers.elsewhere, answers.remote, answers.near].map(Flag::is_set) {
+            [false, false, false] => {
+                clinic::fetch_own(context, details::fetch_own(context).await.as_ref()).await
+            }
+            _ => None,
+        };
+        specialty_page(context, &answers, clinic.as_ref())
+    } else if answers.more.is_set() {
+        specialty_page(context, &answers, None)
     } else if near::name(context).is_none() {
-        location_page(context).await
-    } else if !context.fields.has("part") {
-        let parts = TimePreference::ALL.iter().zip(0..);
-        let parts = parts.map(|(part, number)| {
-            (context.translate(*part), next_question_url(context, "part", number))
-        });
-        context.page(t!(context, "web-citizen-when-come"), forms::link_list(parts))
+        let details = details::fetch_own(context).await;
+        let clinic = clinic::fetch_own(context, details.as_ref()).await.and_then(|it| it.position);
+        let form = location::form(context, &query(context), details.as_ref(), clinic);
+        context.page(t!(context, "web-citizen-where-should-we-search"), form)
+    } else if answers.part.is_none() {
+        let parts = hours::TIME_PREFERENCES.into_iter().enumerate();
+        let parts = parts.map(|(index, text)| link(context, text, "part", index));
+        context.page(t!(context, "web-citizen-when-come"), Card::default().list(parts))
     } else {
-        places_page(context).await
+        results::page(context, &answers).await
     }
 }
 
-/// Renders the wizard's first question: a choice among the services of the patient's usual clinic,
-/// each linked to its free times. If the patient has no usual clinic or wants to search elsewhere,
-/// it asks for a specialty instead.
-async fn first_question(context: &RequestContext<'_>) -> PageResult {
-    if ["elsewhere", "remote", "near"].iter().any(|name| context.fields.has(name)) {
-        return specialty_page(context, "for");
-    }
-    let Some(clinic) = clinic::fetch_own(context, &details::fetch_own(context).await).await else {
-        return specialty_page(context, "for");
-    };
-    let mut services: Vec<_> = clinic::outpatient_services(&clinic)
-        .filter(|(_, specialty)| !is_study(*specialty))
-        .map(|(service, specialty)| {
-            let rank = COMMON_SPECIALTIES.iter().position(|common| i32::from(*common) == specialty);
-            (rank.unwrap_or(usize::MAX), context.kind_label(service.kind), &service.name)
-        })
-        .collect();
-    services.sort();
-    let link = |(_, label, service)| (label, with("service", service).to_url("hours"));
-    let (remote_label, remote_url) = toggle_remote_link(context);
-    let body = html! {
-        p {
-            (t!(context, "web-citizen-at-usual-clinic")) " " strong { (clinic.display_name) }
-            @if family::is_page_available(context, "clinic") {
-                " · " a href=(clinic::CHOOSE_URL) { (t!(context, "web-citizen-change-clinic")) }
-            }
-        }
-        (forms::link_list(services.into_iter().map(link)))
-        h2 { (t!(context, "web-citizen-something-else")) }
-        (forms::link_list([
-            (t!(context, "web-citizen-search-other-facilities"), "book?elsewhere=1".to_owned()),
-            (remote_label, remote_url),
-            (t!(context, "web-citizen-another-person"), "whom".to_owned()),
-        ]))
-    };
-    context.page(t!(context, "web-citizen-appointment"), body)
-}
-
-async fn location_page(context: &RequestContext<'_>) -> PageResult {
-    let details = details::fetch_own(context).await;
-    let position = clinic::fetch_own(context, &details).await.and_then(|clinic| clinic.position);
-    let body = html! {
-        @if let Some(position) = position {
-            @let to = next_question_url(context, "near", location::format_position(position));
-            p { a.button.wide href=(to) { (t!(context, "web-citizen-near-usual-clinic")) } }
-        }
-        (location::location_form(context, "book", &wizard_answers(context), &details.postcode))
-    };
-    context.page(t!(context, "web-citizen-where-should-we-search"), body)
-}
-
-fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
-    match context.fields.has("remote") {
-        true => (
-            t!(context, "web-citizen-i-prefer-go-person"),
-            next_question_url(context, "remote", ""),
-        ),
-        false => {
-            (t!(context, "web-citizen-i-prefer-remote"), next_question_url(context, "remote", 1))
-        }
-    }
-}
-
-/// Asks the user for a specialty. The answer is stored in the URL parameter named `field`.
-fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
-    let choice = |specialty: Specialty| {
-        (
-            context.cell_title(labels::specialty(specialty.into())),
-            next_question_url(context, field, i32::from(specialty)),
-        )
-    };
-    let all = (1..=i32::from(u8::MAX)).filter(|number| !is_study(*number));
-    let all = all.filter_map(|number| Specialty::try_from(number).ok());
-    let mut others: Vec<_> =
-        all.filter(|specialty| !COMMON_SPECIALTIES.contains(specialty)).map(choice).collect();
-    others.sort();
-    let (label, to) = toggle_remote_link(context);
-    let body = html! {
-        (forms::link_list(COMMON_SPECIALTIES.map(choice)))
-        details {
-            summary { (t!(context, "web-citizen-another-specialty")) } (forms::link_list(others))
-        }
-        @if field == "for" {
-            p { a href=(to) { (label) } }
-            p { a href="whom" { (t!(context, "web-citizen-another-person")) } }
-        }
-    };
-    let first = if context.fields.has("remote") {
-        t!("web-citizen-teleconsultation")
-    } else {
-        t!("web-citizen-appointment")
-    };
-    let title = if field == "for" { first } else { t!("web-citizen-other-visit") };
-    context.page(context.translate(title), body)
-}
-
-/// Builds the care need from the answers so far.
-pub fn need_from_answers(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
-    let position = near::position(context)?;
-    let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
-    let latest = before.unwrap_or(context.now.plus_seconds(SEARCH_AHEAD_DAYS * DAY_SECONDS));
-    let latest_time = wire::time::timestamp(latest);
-    let slot = v1::SlotNeed {
-        specialty: context.required_field("for")?,
-        latest_time,
-        ..Default::default()
-    };
-    let kind = if context.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
-    Ok(v1::Need { kind: Some(kind(slot)), near: Some(position), ..Default::default() })
-}
-
-async fn places_page(context: &RequestContext<'_>) -> PageResult {
-    let need = Some(need_from_answers(context)?);
-    let moves = context.fields.has("move");
-    let need_label = context.need_label(need.as_ref());
-    let also = context.fields.parsed::<i32>("also");
-    let search = async |hours| {
-        rpc!(
-            context,
-            Bookings.search_places(SearchPlacesRequest {
-                need: need.clone(),
-                hours,
-                // Include places that need the patient's consent only for a verified account and a
-                // single new booking. Consent cannot be requested when moving an appointment or
-                // booking two on the same day.
-                ask: context.caller.verified && !moves && also.is_none(),
-                same_day: also.into_iter().collect(),
-                limit: PLACES_SHOWN,
-                days: 3,
-            })
-        )
-    };
-    let mut response = search(hours::preferred_hours(context)).await?;
-    let is_other_hour = response.candidates.is_empty() && hours::preferred_hours(context).is_some();
-    if is_other_hour {
-        response = search(None).await?;
-    }
-    let remedies = response.remedies.unwrap_or_default();
-    let nearest = match remedies.waiting_list.as_str() {
-        "" => None,
-        service => Some(context.facility(service).await?),
-    };
-    let options = alternative_links(context, is_other_hour, remedies.nowhere);
-    let sooner = context.fields.has("before");
-    let later = if !sooner && also.is_none() { remedies.later } else { None };
-    let body = html! {
-        p {
-            (need_label)
-            @if let Some(also) = also { " + " (context.cell_title(labels::specialty(also))) }
-        }
-        @if is_other_hour && !response.candidates.is_empty() {
-            p { strong { (t!(context, "web-citizen-no-appointments-available-time")) } }
-        }
-        @if response.exclusions.iter().any(|it| it.reason() == v1::ExclusionReason::OrderRequired) {
-            p.hint { (t!(context, "web-citizen-more-with-order")) }
-        }
-        @for candidate in &response.candidates {
-            (candidate_card(context, candidate, !is_other_hour))
-        }
-        @if response.candidates.is_empty() {
-            p {
-                strong {
-                    (context.translate(if sooner {
-                        t!("web-citizen-no-earlier-slot-right")
-                    } else {
-                        t!("web-citizen-no-appointments-available")
-                    }))
-                }
-            }
-            @if let Some(later) = later { (candidate_card(context, &later, false)) }
-            @if let Some(nearest) = nearest {
-                p {
-                    (t!(context, "web-citizen-nearest-facility-offers")) " "
-                    (places::facility_label(&nearest))
-                }
-            }
-        } @else {
-            h2 { (t!(context, "web-citizen-none-work")) }
-        }
-        (forms::link_list(options))
-    };
-    context.page(t!(context, "web-citizen-where-day"), body)
-}
-
-/// Returns links to other searches, for when none of the places shown suits the user.
-fn alternative_links(
+/// Asks for a specialty. One that `clinic` offers leads straight to its free times.
+fn specialty_page(
     context: &RequestContext<'_>,
-    is_other_hour: bool,
-    nowhere: bool,
-) -> Vec<(&'static str, String)> {
-    let mut options = vec![(
-        t!(context, "web-citizen-search-near-another-town"),
-        next_question_url(context, "near", ""),
-    )];
-    if !is_other_hour && hours::preferred_hours(context).is_some() {
-        let url = next_question_url(context, "part", 0);
-        options.push((t!(context, "web-citizen-search-time"), url));
-    }
-    options.extend((!nowhere).then(|| {
-        (t!(context, "web-citizen-join-waiting-list"), wizard_answers(context).to_url("wait"))
-    }));
-    if context.fields.parsed::<i32>("also").is_some() {
-        options.push((
-            t!(context, "web-citizen-search-first-only"),
-            next_question_url(context, "also", ""),
-        ));
-    } else if !context.fields.has("move") {
-        options.push(toggle_remote_link(context));
-        let in_person = !context.fields.has("remote");
-        options.extend(in_person.then(|| {
-            (t!(context, "web-citizen-i-need-another-visit"), next_question_url(context, "more", 1))
-        }));
-    }
-    options
-}
-
-fn candidate_card(
-    context: &RequestContext<'_>,
-    place: &v1::Candidate,
-    matches_hours: bool,
-) -> Markup {
-    let needs_consent = place.basis() == BasisKind::ConsentRequest;
-    let query = context.fields.only(if matches_hours { &["part", "move"] } else { &["move"] });
-    let query = query.with("service", &place.service);
-    let query = if needs_consent { query.with("ask", 1) } else { query };
-    let slot = |candidate: &v1::Candidate| {
-        with("service", &candidate.service)
-            .with("start", datetime::moment(candidate.start_time).micros())
+    answers: &Answers,
+    clinic: Option<&v1::Facility>,
+) -> PageResult {
+    let (field, title) = match (answers.specialty, answers.remote.is_set()) {
+        (Some(_), _) => ("also", t!("web-citizen-other-visit")),
+        (None, true) => ("for", t!("web-citizen-teleconsultation")),
+        (None, false) => ("for", t!("web-citizen-appointment")),
     };
-    html! {
-        div.card {
-            h2 { (place.facility_display_name) }
-            p {
-                (places::institution_label(&place.institution)) " · " (context.travel_label(place))
-            }
-            @if needs_consent { p.hint { (t!(context, "web-citizen-belongs-another")) } }
-            @if let Some(other) = place.same_day.first() {
-                @for candidate in [place, other] { p {
-                    (context.kind_label(candidate.kind)) br;
-                    strong { (context.date_time(candidate.start_time, &candidate.time_zone)) }
-                } }
-                @let to = slot(place).with("then", slot(other)).to_url("check");
-                p { a.button href=(to) { (t!(context, "web-citizen-choose-two")) } }
-            } @else {
-                (dates::day_picker(context, &query, &place.days, None))
-                p {
-                    a href=(query.to_url("hours")) {
-                        (t!(context, "web-citizen-more-days-facility"))
-                    }
-                }
-            }
+    let query = query(context).with(field, "");
+    let name = |specialty: Specialty| context.cell_title(labels::specialty(specialty.into()));
+    let services: Vec<_> = clinic.into_iter().flat_map(clinic::outpatient_services).collect();
+
+    let mut listed = match (&answers.find, clinic) {
+        (Some(text), _) => specialties::search(context, text),
+        (None, None) => specialties::COMMON.to_vec(),
+        (None, Some(_)) => {
+            let rare = specialties::all().filter(|it| !specialties::COMMON.contains(it));
+            let all = specialties::COMMON.into_iter().chain(rare);
+            all.filter(|it| services.iter().any(|(_, own)| *own == *it as i32)).collect()
         }
+    };
+    listed.truncate(SPECIALTIES_SHOWN);
+    let mut rows = Vec::new();
+    for &specialty in &listed {
+        let row = |url| {
+            let words = specialties::everyday_words(context, specialty);
+            Item::link(name(specialty), url).detail(html! { small { (ui::optional(words)) } })
+        };
+        let mut own = services.iter().filter(|(_, own)| *own == specialty as i32).peekable();
+        if own.peek().is_none() {
+            let search = row(query.clone().with(field, specialty as i32).to_url("book"));
+            let tag = clinic.map(|_| ui::Tag::plain(t!(context, "web-citizen-other-facility")));
+            rows.push(search.detail(ui::optional(tag)));
+        }
+        rows.extend(own.map(|(service, _)| row(with("service", &service.name).to_url("hours"))));
     }
+
+    let mut others: Vec<_> = specialties::all().filter(|it| !listed.contains(it)).collect();
+    others.sort_by_cached_key(|specialty| name(*specialty));
+    let others = others.into_iter().map(|it| Button::submit(name(it)).value(field, it as i32));
+    let search = Field::input("search", "find", t!(context, "web-citizen-find-specialty"))
+        .hint(t!(context, "web-citizen-find-specialty-hint"))
+        .value(context.fields.text("find"))
+        .button(Button::submit(t!(context, "web-citizen-find")).icon(Icon::Find));
+    let can_change = clinic.is_some() && family::is_page_available(context, "clinic");
+    let options = [
+        clinic.map(|_| link(context, t!("web-citizen-search-other-facilities"), "elsewhere", 1)),
+        Some(answers.remote_link(context)),
+        Some(Item::link(t!(context, "web-citizen-another-person"), "whom")),
+        can_change.then(|| Item::link(t!(context, "web-citizen-change-clinic"), clinic::URL)),
+    ];
+
+    let body = html! {
+        form action="book" { (ui::hidden_inputs(&context.fields.clone().with("find", ""))) (search) }
+        @if rows.is_empty() { (Notice::warning(t!(context, "web-citizen-no-specialty-found"))) }
+        (Card::default().id("specialties").list(rows))
+        @if clinic.is_none() {
+            (ui::disclosure("others", t!(context, "web-citizen-another-specialty"), false,
+                Picker::Names.form("book", &query, others)))
+        }
+        @if answers.specialty.is_none() {
+            h2 { (t!(context, "web-citizen-something-else")) }
+            (Card::default().list(options.into_iter().flatten()))
+        }
+    };
+    let subtitle = html! { @if let Some(clinic) = clinic {
+        (t!(context, "web-citizen-at-usual-clinic")) " " (clinic.display_name)
+    } };
+    Page::new(context.translate(title)).subtitle(subtitle).render(context, body)
 }
 
 /// Returns booking wizard answers that search for the same kind of appointment as `service`, near
@@ -321,6 +182,7 @@ pub fn nearby_search_fields(facility: &v1::Facility, service: &str) -> Option<Fi
         service_kind::Kind::Outpatient(specialty) => (specialty, ""),
         service_kind::Kind::Teleconsultation(specialty) => (specialty, "1"),
     };
-    let near = facility.position.map(location::format_position).unwrap_or_default();
-    Some(with("for", specialty).with("remote", remote).with("near", near).with("part", 0))
+
+    let near = facility.position.map(location::format_position);
+    Some(with("for", specialty).with("remote", remote).with_some("near", near).with("part", 0))
 }

@@ -1,12 +1,16 @@
 //! The last step of booking: the patient reviews the chosen slot, and books it.
 
+use super::appointment;
 use crate::components::booking::{self, BookingView};
-use crate::components::{datetime, forms, hours, layout, staff, teleconsultation};
-use crate::request::calls::single_candidate;
+use crate::components::hours::{self, SlotQuery};
+use crate::components::{layout, places, staff};
+use crate::request::calls::{facility_prefix, linearizable, single_candidate};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
+use crate::ui::{self, Button, Card, Notice};
 use i18n::t;
+use ledger::model::Moment;
 use maud::html;
 use wire::v1::{self, ErrorReason};
 
@@ -21,118 +25,145 @@ const SLOT_UNAVAILABLE_REASONS: [ErrorReason; 7] = [
     ErrorReason::SideCannotFollow,
 ];
 
-/// Renders the page on which the user reviews the chosen slot before booking it. A user who returns
-/// here after booking is redirected to the booking.
+struct Review {
+    slot: v1::Slot,
+    facility: v1::Facility,
+    replaced: Option<BookingView>,
+    practitioner: Option<v1::DisplayName>,
+    is_from_home: bool,
+    /// The time zone in which the patient attends.
+    zone: String,
+    /// Whether the first of two visits on one day is booked.
+    has_first: bool,
+}
+
+/// Shows the chosen slot before it is booked. A user who returns here after booking is redirected
+/// to the booking.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let slot = hours::find_slot(context).await?;
+    let query: SlotQuery = context.form()?;
+    let replaced = BookingView::from_move_field(context).await?;
+    if let Some(ended) = replaced.as_ref().filter(|it| hours::has_ended(it)) {
+        return hours::redirect_to_outcome(context, ended).await;
+    }
+
+    // Several doctors' slots can start together, so compare the time and not the slot.
+    let start = wire::time::timestamp(Moment::from_micros(context.required_field("start")?));
     let own = super::fetch_own_permissions(context).await?.commitments;
-    if let Some(taken) = own.iter().find(|candidate| {
-        slot.as_ref().is_some_and(|slot_found| slot_found.name == candidate.place)
-    }) {
+    let mut booked = own.iter().filter(|it| it.service == query.service && !it.stranded);
+    let is_chosen_doctor = |it: &v1::Commitment| query.by.is_none_or(|by| by == it.practitioner);
+    if let Some(taken) = booked.find(|it| it.slot_start_time == start && is_chosen_doctor(it)) {
         return layout::redirect(&booking::url(taken.id));
     }
-    let mut facility = context.facility(context.fields.text("service")).await?;
-    let start = ledger::model::Moment::from_micros(context.required_field("start")?);
-    let day = datetime::zone(&facility.time_zone).to_local(start).date;
-    let query =
-        context.fields.only(&["service", "ask", "move", "following", "then", "second", "by"]);
-    let query = query.with("day", day);
+
+    let facility = context.facility(&query.service).await?;
+    let day = hours::local_date(start.ok_or(PageError::NotFound)?, &facility.time_zone);
+    let choice = query.choice(context).with("day", day);
+    let slot = hours::find_slot(context).await?;
     let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
-        return redirect_to_other_slots(&query);
+        return layout::redirect(&choice.with("taken", 1).to_url("hours"));
     };
-    let replaced = BookingView::from_move_field(context).await?;
-    let home_zone =
-        teleconsultation::home_zone(context, &facility, &slot.service, replaced.as_ref()).await;
-    // The slip shows its facility's zone.
-    if let Some(zone) = home_zone {
-        facility.time_zone = zone;
+
+    let is_from_home =
+        replaced.as_ref().map_or(places::is_remote(slot.kind), BookingView::is_from_home);
+    let unit = replaced.as_ref().and_then(BookingView::home_facility);
+    let mut zone = unit.unwrap_or(&facility).time_zone.clone();
+    if is_from_home
+        && unit.is_none()
+        && context.caller.verified
+        && let Ok(stored) = context.fetch_details(&context.caller.person, linearizable()).await
+        && !stored.home_time_zone.is_empty()
+    {
+        zone = stored.home_time_zone;
     }
+
     let resource = staff::practitioner_resource(&slot.service, slot.practitioner);
-    let names = (slot.practitioner > 0).then(|| resource.clone());
-    let names = context.fetch_staff_names(names.into_iter().collect()).await;
-    let practitioner = booking::practitioner_lines(context, names.get(&resource), false);
-    let submit_button =
-        html! { button.main.wide { (t!(context, "web-citizen-book-appointment")) } };
+    let names = Vec::from_iter((slot.practitioner > 0).then(|| resource.clone()));
+    let practitioner = context.fetch_staff_names(names).await.get(&resource).cloned();
+    let is_here = |booking: &v1::Commitment| facility_prefix(&booking.service) == facility.name;
+    let has_first = query.second.is_set() && own.iter().any(is_here);
+    let facility = unit.filter(|_| !is_from_home).cloned().unwrap_or(facility);
+
+    let review = Review { slot, facility, replaced, practitioner, is_from_home, zone, has_first };
+    render(context, &query, &review, &choice)
+}
+
+fn render(
+    context: &RequestContext,
+    query: &SlotQuery,
+    view: &Review,
+    choice: &Fields,
+) -> PageResult {
+    let Review { slot, zone, .. } = view;
+    let rows = [
+        appointment::time_row(context, slot.start_time.required("start_time")?, zone),
+        appointment::service_row(context, slot.kind, view.practitioner.as_ref(), false),
+        hours::facility_row(&view.facility, view.is_from_home),
+    ];
+    let fields = choice.clone().with("place", &slot.name).with("then", context.fields.text("then"));
+    let submit = Button::submit(t!(context, "web-citizen-book-appointment")).main();
+
     let body = html! {
-        @if query.has("second") { (forms::success(t!(context, "web-first-appointment-booked"))) }
-        @if let Some(old) = &replaced {
-            dl.slip { (old.slip_after_move(context, &facility, &slot)) (practitioner) }
-            @let was = context.date_time(old.commitment.slot_start_time, old.zone());
-            p {
-                (t!(context, "web-citizen-replaces-appointment", was,
-                    clocks = context.zone_label(old.zone())))
-            }
+        @if view.has_first { (Notice::success(t!(context, "web-first-appointment-booked"))) }
+        @if let Some(old) = &view.replaced {
             @let times = [slot.start_time, slot.end_time];
-            (crate::care::move_warning(context, &old.commitment, times).unwrap_or_default())
-        } @else {
-            dl.slip {
-                (booking::slip_lines(context, &facility, &slot.service, slot.start_time))
-                (practitioner)
-            }
+            (ui::optional(crate::care::move_warning(context, &old.commitment, times)))
         }
-        @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
-        @if query.has("then") { p { (t!(context, "web-citizen-confirm-other-appointment")) } }
-        @if query.has("ask") { p { (t!(context, "web-citizen-belongs-another")) } }
-        (forms::form("check", query.clone().with("place", &slot.name), submit_button))
-        p {
-            a href=(query.to_url("hours")) { (t!(context, "web-citizen-choose-another-day-time")) }
-        }
+        (Card::default().list(rows))
+        @if let Some(old) = &view.replaced { @if let Some(was) = old.commitment.slot_start_time {
+            (Notice::warning(t!(context, "web-citizen-replaces-appointment",
+                was = context.date_time(was, old.zone()), clocks = context.zone_label(old.zone()))))
+        } }
+        (query.notices(context))
+        @if fields.has("then") { p { (t!(context, "web-citizen-confirm-other-appointment")) } }
+        @if query.ask.is_set() { p { (t!(context, "web-citizen-belongs-another")) } }
+        (ui::action_bar(submit.post("check", fields)))
+        (Button::link(t!(context, "web-citizen-choose-another-day-time"), choice.to_url("hours")))
     };
     context.page(t!(context, "web-citizen-check-appointment"), body)
 }
 
-/// Redirects from a slot that is no longer available to the other slots of its day.
-fn redirect_to_other_slots(query: &Fields) -> PageResult {
-    let query = query.only(&["service", "ask", "move", "following", "day", "second", "by"]);
-    layout::redirect(&query.with("taken", 1).to_url("hours"))
-}
-
 /// Books or moves an appointment, or holds the slot while consent is requested.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let query: SlotQuery = context.form()?;
     let place = context.fields.text("place");
-    let result = match context.fields.has("move") {
-        true => booking::move_to(context, place).await,
-        false => book(context, place).await.map(|granted| booking::grant_url(&granted)),
+    let result = match query.moves {
+        Some(_) => booking::move_to(context, place).await,
+        None => book(context, place, query.ask.is_set()).await,
     };
+
     let booked = match result {
-        Err(failure)
-            if failure
-                .reason()
-                .is_some_and(|reason| SLOT_UNAVAILABLE_REASONS.contains(&reason)) =>
-        {
-            return redirect_to_other_slots(&context.fields);
+        Err(error) if error.reason().is_some_and(|it| SLOT_UNAVAILABLE_REASONS.contains(&it)) => {
+            let others = query.choice(context).with_some("day", query.day);
+            return layout::redirect(&others.with("taken", 1).to_url("hours"));
         }
-        Err(failure) if context.fields.has("second") => {
-            let message = format!(
-                "{} {}",
-                t!(context, "web-first-appointment-booked"),
-                failure.message(context)
-            );
-            return Err(PageError::InvalidInput(message));
+        Err(error) if query.second.is_set() => {
+            let first = t!(context, "web-first-appointment-booked");
+            return Err(PageError::InvalidInput(format!("{first} {}", error.message(context))));
         }
         result => result?,
     };
+
     let then = Fields::read(context.fields.text("then").as_bytes()).with("second", 1);
-    layout::redirect(&match (then.has("start"), context.fields.has("second")) {
+    layout::redirect(&match (then.has("start"), query.second.is_set()) {
         (true, _) => then.to_url("check"),
-        (false, true) => crate::request::portal::HOME.to_owned(),
+        (false, true) => "visits".to_owned(),
         (false, false) => booked,
     })
 }
 
 /// Books a place or, if it needs the patient's consent, holds it and requests that consent. Search
 /// results show in advance that consent is needed, but a slot chosen at the patient's own clinic
-/// does not.
-async fn book(context: &RequestContext<'_>, place: &str) -> Result<v1::GrantResponse, PageError> {
+/// does not. Returns the URL of the booking.
+async fn book(context: &RequestContext<'_>, place: &str, asks: bool) -> Result<String, PageError> {
     let legs = vec![v1::Leg { candidates: single_candidate(place) }];
     let person = context.caller.person.clone();
-    if context.fields.has("ask") {
+    let ask_person = asks || context.caller.verified;
+
+    let granted = if asks {
         // Trying to book first would put a denied attempt in the patient's access log.
-        return rpc_write!(
-            context,
-            Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true })
-        );
-    }
-    let ask_person = context.caller.verified;
-    rpc_write!(context, Bookings.book(BookRequest { legs, person, ask_person }))
+        rpc_write!(context, Bookings.create_hold(CreateHoldRequest { legs, person, ask_person }))?
+    } else {
+        rpc_write!(context, Bookings.book(BookRequest { legs, person, ask_person }))?
+    };
+    Ok(booking::url(granted.grants.first().required("grants")?.id))
 }

@@ -1,12 +1,13 @@
 //! The patient's usual clinic, which the booking wizard offers first. It is the clinic stored in
 //! their details, or else the clinic of their last appointment.
 
-use super::{details, family, location};
-use crate::components::{booking, forms, layout, near, places};
+use super::{Paging, details, family, location};
+use crate::components::{booking, layout, near, places};
 use crate::limits::PLACES_SHOWN;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
 use std::cmp::Reverse;
@@ -15,7 +16,7 @@ use wire::v1::service_kind::Kind;
 use wire::v1::{self, commitment_change, event::Happening};
 
 /// The URL of the page for choosing a clinic. The server ignores the `choose` parameter.
-pub const CHOOSE_URL: &str = "clinic?choose=1";
+pub const URL: &str = "clinic?choose=1";
 
 /// Returns a facility's open outpatient services, each with its specialty.
 pub fn outpatient_services(facility: &v1::Facility) -> impl Iterator<Item = (&v1::Service, i32)> {
@@ -36,10 +37,10 @@ pub fn is_outpatient(facility: &v1::Facility, service: &str) -> bool {
 /// if a call fails: they can then still book by searching.
 pub async fn fetch_own(
     context: &RequestContext<'_>,
-    details: &v1::PersonDetails,
+    details: Option<&v1::PersonDetails>,
 ) -> Option<v1::Facility> {
     let has_services = |facility: &v1::Facility| outpatient_services(facility).next().is_some();
-    if !details.home_facility.is_empty() {
+    if let Some(details) = details.filter(|details| !details.home_facility.is_empty()) {
         return context.facility(&details.home_facility).await.ok().filter(has_services);
     }
     for service in booked_services(context).await.ok()?.iter().take(PLACES_SHOWN as usize) {
@@ -84,37 +85,31 @@ async fn services_in_history(context: &RequestContext<'_>) -> Result<Vec<String>
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let title = t!(context, "web-citizen-which-clinic");
     if near::name(context).is_none() {
-        let postcode = details::fetch_own(context).await.postcode;
-        return context.page(
-            title,
-            location::location_form(context, "clinic", &with("choose", 1), &postcode),
-        );
+        let details = details::fetch_own(context).await;
+        let form = location::form(context, &with("choose", 1), details.as_ref(), None);
+        return context.page(title, form);
     }
-    let from = near::position(context)?;
-    let (state, mut all) = location::own_facilities_near(context, from).await?;
+
+    let (state, mut all) = location::own_facilities_near(context).await?;
     all.retain(|facility| outpatient_services(facility).next().is_some());
-    let skip = context.fields.parsed::<usize>("skip").unwrap_or(0);
-    let count = PLACES_SHOWN as usize;
+    let (shown, more) = context.form::<Paging>()?.split(context, &all, PLACES_SHOWN as usize);
+
     let body = html! {
         @if all.is_empty() {
-            p { (t!(context, "web-citizen-no-clinic-in-state", state = state.name)) }
+            (Notice::warning(t!(context, "web-citizen-no-clinic-in-state", state = state.name)))
         }
-        @for facility in all.iter().skip(skip).take(count) { div.card {
-            h2 { (facility.display_name) }
-            p {
-                (places::institution_label(&facility.institution))
-                @if !facility.address.is_empty() { " · " (facility.address) }
+        @for facility in shown { (ui::panel(html! {
+            @let count = outpatient_services(facility).count();
+            div {
+                h2 { (facility.display_name) } small { (facility.address) }
+                (ui::meta(&[&places::institution_label(&facility.institution),
+                    &t!(context, "web-citizen-service-count", count)]))
             }
-            p.hint { (t!(context, "web-citizen-service-count",
-                count = outpatient_services(facility).count())) }
-            (forms::button("clinic", with("facility", &facility.name),
-                t!(context, "web-citizen-choose-this-clinic")))
-        } }
-        @if all.len().saturating_sub(skip) > count {
-            @let to = context.fields.only(&["near"]).with("skip", skip + count).to_url("clinic");
-            p { a href=(to) { (t!(context, "web-citizen-more-clinics")) } }
-        }
-        p { a href=(CHOOSE_URL) { (t!(context, "web-citizen-search-near-another-town")) } }
+            (Button::submit(t!(context, "web-citizen-choose-this-clinic"))
+                .post("clinic", with("facility", &facility.name)))
+        })) }
+        (more)
+        (Button::link(t!(context, "web-citizen-search-near-another-town"), URL).quiet())
     };
     context.page(title, body)
 }

@@ -4,6 +4,7 @@ use crate::components::{card, layout, places};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Notice};
 use i18n::{Message, t};
 use identity::{Credential, Day, SignedCredential};
 use maud::html;
@@ -48,22 +49,22 @@ fn sign_credential(
 /// Renders the user's coverage and credential code.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let person = fetch_own_person(context).await?;
+    let institutions = places::institution_labels(&person.institution_codes);
+
     let body = html! {
-        @if !person.institution_codes.is_empty() {
-            p {
-                (t!(context, "web-citizen-covered-institutions",
-                    institutions = places::institution_labels(&person.institution_codes)))
-            }
+        @if !institutions.is_empty() {
+            p.soft { (t!(context, "web-citizen-covered-institutions", institutions)) }
         }
         @match sign_credential(context, &person) {
             Ok(code) => {
-                img.code src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
-                p { (t!(context, "web-citizen-show-code-counter", days = QR_CODE_VALID_DAYS)) }
-                details {
-                    summary { (t!(context, "web-citizen-show-code-text")) } pre { (code.to_text()) }
-                }
+                (ui::panel(html! {
+                    img.qr src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
+                    p.n { (t!(context, "web-citizen-show-code-counter", days = QR_CODE_VALID_DAYS)) }
+                }))
+                (ui::disclosure("text", t!(context, "web-citizen-show-code-text"), false,
+                    html! { pre { (code.to_text()) } }))
             }
-            Err(reason) => { p { (context.translate(reason)) } }
+            Err(reason) => (Notice::warning(context.translate(reason))),
         }
     };
     context.page(t!(context, "web-citizen-my-credential"), body)

@@ -2,13 +2,14 @@
 //! under `for-KEY/`, where `KEY` identifies the representation.
 
 use super::{credential, details};
+use crate::components::layout;
 use crate::components::representatives::{self as shared, url_key};
-use crate::components::{forms, layout};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
-use i18n::{Message, t};
-use maud::{Markup, html};
+use crate::ui::{self, Card, Item};
+use i18n::t;
+use maud::html;
 use uuid::Uuid;
 use wire::v1::{self, RepresentationKind};
 
@@ -17,67 +18,49 @@ use wire::v1::{self, RepresentationKind};
 const OWN_ACCOUNT_PAGES: [&str; 6] =
     ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
-/// Pages about consents, history and details. A representative of the kind `Helper`, who may only
-/// book, cannot open them.
-const PAGES_DENIED_TO_HELPERS: [&str; 10] = [
-    "documents",
-    "permissions",
-    "seen",
-    "receipt",
-    "verify",
-    "details",
-    "forget",
-    "clinic",
-    "code",
-    "phone",
-];
+/// Pages about consents, history and details. Neither an unverified account nor a representative of
+/// the kind `Helper`, who may only book, can use them.
+const PRIVATE_PAGES: [&str; 9] =
+    ["documents", "permissions", "seen", "receipt", "details", "forget", "clinic", "code", "phone"];
+
 /// Pages that the services deny to a session that only one staff member vouched for.
 const RECORD_PAGES: [&str; 8] =
     ["medicines", "documents", "seen", "receipt", "subscription", "credential", "code", "phone"];
-/// Pages that need a verified account.
-const VERIFIED_ONLY_PAGES: [&str; 10] = [
-    "medicines",
-    "documents",
-    "subscription",
-    "credential",
-    "family",
-    "permissions",
-    "seen",
-    "receipt",
-    "details",
-    "clinic",
-];
+
+/// The other pages that need a verified account.
+const VERIFIED_ONLY_PAGES: [&str; 4] = ["medicines", "subscription", "credential", "family"];
+
+fn is_denied_to_helpers(page: &str) -> bool {
+    PRIVATE_PAGES.contains(&page) || matches!(page, "verify" | "profile")
+}
 
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.
 pub async fn act_as_representative(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
-    let representation = context
-        .caller
-        .represents
-        .iter()
-        .find(|entry| url_key(entry) == context.subject_key)
-        .cloned();
-    let representation = representation
-        .ok_or_else(|| context.input_error(t!("web-citizen-not-represent-person")))?;
-    switch_to(context, representation);
-    if !context.caller.verified && PAGES_DENIED_TO_HELPERS.contains(&context.page.as_str()) {
+    let found = context.caller.represents.iter().find(|it| url_key(it) == context.subject_key);
+    let found = found.ok_or_else(|| context.input_error(t!("web-citizen-not-represent-person")))?;
+    switch_to(context, found.clone())?;
+
+    if !context.caller.verified && is_denied_to_helpers(&context.page) {
         return Err(context.input_error(t!("web-citizen-only-patient")));
     }
     let is_available = !OWN_ACCOUNT_PAGES.contains(&context.page.as_str());
-    if is_available {
-        context.caller.display_name = details::fetch_own(context).await.full_name;
+    if is_available && let Some(details) = details::fetch_own(context).await {
+        context.caller.display_name = details.full_name;
     }
     Ok(is_available)
 }
 
-fn switch_to(context: &mut RequestContext<'_>, representation: v1::Representation) {
-    context.acting_for = Some(representation.clone());
-    context.present_patient = Uuid::from_slice(&representation.person).unwrap_or_default().into();
+fn switch_to(context: &mut RequestContext<'_>, to: v1::Representation) -> Result<(), PageError> {
+    context.present_patient = Uuid::from_slice(&to.person).ok().required("person")?.into();
     // A representative of the kind `Helper` cannot give consent, so treat them like an unverified
     // account, which cannot either.
-    context.caller.verified = representation.kind() != RepresentationKind::Helper;
-    context.caller.person = representation.person;
+    context.caller.verified = to.kind() != RepresentationKind::Helper;
+    context.caller.person = to.person.clone();
+    context.caller.display_name.clear();
     context.caller.represents.clear();
+    context.acting_for = Some(to);
+    Ok(())
 }
 
 /// A person whom the user represents.
@@ -86,44 +69,46 @@ pub struct Relative<'a> {
     pub context: RequestContext<'a>,
     /// The record that authorises the user to act for this person.
     pub representation: v1::Representation,
-    /// This person's details; empty if none are stored or the user may not see them.
-    pub details: v1::PersonDetails,
+    /// This person's name, if one is stored and the user may see it.
+    pub name: Option<String>,
+    age_years: Option<u32>,
 }
 
 impl<'a> Relative<'a> {
     /// Fetches the represented person of each representation in `all`.
-    pub async fn fetch_all(own: &RequestContext<'a>, all: &[v1::Representation]) -> Vec<Self> {
+    pub async fn fetch_all(
+        own: &RequestContext<'a>,
+        all: &[v1::Representation],
+    ) -> Result<Vec<Self>, PageError> {
         let mut relatives = Vec::new();
         for representation in all.iter().cloned() {
             let mut context = RequestContext::new(own.site, own.services.clone(), own.head.clone());
             context.token = own.token.clone();
             context.caller = own.caller.clone();
-            switch_to(&mut context, representation.clone());
+            switch_to(&mut context, representation.clone())?;
+
             let details = details::fetch_own(&context).await;
-            relatives.push(Self { context, representation, details });
+            let age_years = details.as_ref().and_then(|details| context.age_years(details));
+            let name = details.map(|details| details.full_name).filter(|name| !name.is_empty());
+            relatives.push(Self { context, representation, name, age_years });
         }
-        relatives
+        Ok(relatives)
     }
 
     /// Returns the relative's name or, if it is unknown, their relationship and short ID.
     pub fn label(&self) -> String {
-        match self.details.full_name.as_str() {
-            "" => shared::represented_label(&self.context, &self.representation),
-            name => name.to_owned(),
-        }
+        let unnamed = || shared::represented_label(&self.context, &self.representation);
+        self.name.clone().unwrap_or_else(unnamed)
     }
 
-    /// Returns the relationship and age to show beside the relative's name. It is empty if the name
-    /// is unknown.
+    /// Returns the relationship and age to show under the name; nothing without a name.
     pub fn description(&self) -> String {
-        if self.details.full_name.is_empty() {
-            return String::new();
-        }
         let relationship = shared::relationship(&self.context, &self.representation);
-        let age_years = self.context.age_years(&self.details);
-        match self.context.age_and_sex(&v1::CaseSummary { age_years, ..Default::default() }) {
-            age if age.is_empty() => relationship.to_owned(),
-            age => format!("{relationship}, {age}"),
+        let summary = v1::CaseSummary { age_years: self.age_years, ..Default::default() };
+        match (&self.name, self.age_years) {
+            (None, _) => String::new(),
+            (_, None) => relationship.to_owned(),
+            _ => format!("{relationship}, {}", self.context.age_and_sex(&summary)),
         }
     }
 
@@ -145,21 +130,23 @@ pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
     }
 
     match context.acting_for {
-        None => context.caller.verified || !VERIFIED_ONLY_PAGES.contains(&page),
-        Some(_) => {
-            !OWN_ACCOUNT_PAGES.contains(&page)
-                && (context.caller.verified || !PAGES_DENIED_TO_HELPERS.contains(&page))
-        }
+        Some(_) if OWN_ACCOUNT_PAGES.contains(&page) => false,
+        _ if context.caller.verified => true,
+        Some(_) => !is_denied_to_helpers(page),
+        None => !PRIVATE_PAGES.contains(&page) && !VERIFIED_ONLY_PAGES.contains(&page),
     }
 }
 
 /// Asks who the appointment is for.
 pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
-    let mut all = vec![(t!(context, "web-citizen-me").to_owned(), "book".to_owned())];
-    let relatives = Relative::fetch_all(context, &context.caller.represents).await;
-    all.extend(relatives.iter().map(|relative| (relative.label(), relative.url("book"))));
+    let relatives = Relative::fetch_all(context, &context.caller.represents).await?;
+
+    let mut rows = vec![Item::link(t!(context, "web-citizen-me"), "book")];
+    rows.extend(
+        relatives.iter().map(|relative| Item::link(relative.label(), relative.url("book"))),
+    );
     let body = html! {
-        (forms::link_list(all)) p.hint { (t!(context, "web-citizen-book-child-mother-another")) }
+        (Card::default().list(rows)) small { (t!(context, "web-citizen-book-child-mother-another")) }
     };
     context.page(t!(context, "web-citizen-appointment-2"), body)
 }
@@ -171,29 +158,17 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // to date.
     let represented =
         crate::request::caller::fetch_caller(context, &context.token).await?.represents;
-    let relatives = Relative::fetch_all(context, &represented).await;
-    let list = |title: Message, cards: Vec<Markup>| {
-        html! {
-            h2 { (context.translate(title)) }
-            @if cards.is_empty() { p { (t!(context, "web-citizen-nobody")) } }
-            @for card in cards { (card) }
-        }
-    };
+    let relatives = Relative::fetch_all(context, &represented).await?;
+
     let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
-    let others = relatives.iter().map(|relative| {
-        let title = match relative.description() {
-            description if description.is_empty() => relative.label(),
-            description => format!("{} · {description}", relative.label()),
-        };
-        card(title, &relative.representation)
-    });
-    let own = representatives
-        .iter()
-        .map(|entry| card(shared::representative_label(context, entry), entry));
     let body = html! {
-        p { (t!(context, "web-citizen-book-child-mother-another")) }
-        (list(t!("web-citizen-people-represent"), others.collect()))
-        (list(t!("web-citizen-representatives"), own.collect()))
+        (ui::panel(t!(context, "web-citizen-book-child-mother-another")))
+        h2 { (t!(context, "web-citizen-people-represent")) }
+        @if relatives.is_empty() { p.soft { (t!(context, "web-citizen-nobody")) } }
+        @for relative in &relatives { (card(relative.label(), &relative.representation)) }
+        h2 { (t!(context, "web-citizen-representatives")) }
+        @if representatives.is_empty() { p.soft { (t!(context, "web-citizen-nobody")) } }
+        @for entry in &representatives { (card(shared::representative_label(context, entry), entry)) }
     };
     context.page(t!(context, "web-citizen-my-family"), body)
 }

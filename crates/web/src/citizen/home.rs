@@ -1,226 +1,256 @@
-//! The home page: the patient's appointments, those of their family, and the other pages.
+//! The pages that the tabs open: the home page, all appointments, and the account's menu.
 
 use super::family::{self, Relative};
-use super::{appointment, attention, consents, dates, details};
+use super::pending::{self, Matter};
+use super::{Paging, appointment, details};
 use crate::components::booking::{self, BookingView};
-use crate::components::datetime;
-use crate::components::layout::Layout;
-use crate::limits::RELATIVE_VISITS_SHOWN;
+use crate::components::page::Page;
+use crate::components::{datetime, hours};
+use crate::limits::{PENDING_SHOWN, VISITS_SHOWN};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::ROOT;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
+use wire::v1::{self, CommitmentStatus as Status};
 
-/// Returns the action that a booking needs from its patient, if any.
-fn required_action(entry: &v1::Commitment) -> Option<Message> {
-    let awaits_consent = entry.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
-    let needs_answer = entry.status() == Status::Held
-        && (awaits_consent || entry.referral.is_empty())
-        || entry.undecided_time.is_some();
-    if needs_answer {
-        Some(t!("web-citizen-needs-answer"))
-    } else if entry.stranded {
-        Some(t!("web-citizen-must-rescheduled"))
-    } else if entry.study_needs_rebooking {
-        Some(t!("web-citizen-check-studies"))
-    } else {
-        None
+/// One patient's part of the home page.
+struct Overview {
+    matters: Vec<Matter>,
+    /// The first visit that needs nothing from the patient.
+    next: Option<BookingView>,
+    visit_count: usize,
+}
+
+impl Overview {
+    async fn load(context: &RequestContext<'_>, lacks_contact: bool) -> Result<Self, PageError> {
+        let permissions = super::fetch_own_permissions(context).await?;
+        let mut matters = pending::fetch(context, &permissions, lacks_contact).await;
+        let visits = visits_by_date(context, permissions.commitments).await?;
+        matters.extend(visits.iter().filter_map(|visit| Matter::of_visit(context, visit)));
+
+        let visit_count = visits.len();
+        let next = visits.into_iter().find(|visit| Matter::of_visit(context, visit).is_none());
+        Ok(Self { matters, next, visit_count })
     }
 }
 
-/// Returns a patient's visits: those that need an action, and then the rest by date.
-async fn visits(
+/// Sorts visits by date. Those whose time has passed without an outcome come last.
+async fn visits_by_date(
     context: &RequestContext<'_>,
     mut all: Vec<v1::Commitment>,
 ) -> Result<Vec<BookingView>, PageError> {
     all.sort_by_key(|entry| {
-        (required_action(entry).is_none(), datetime::moment(entry.slot_start_time))
+        let late_limit = entry.slot_end_time.map(|end| datetime::moment(end).plus_seconds(3_600));
+        (late_limit.is_some_and(|it| it < context.now), entry.slot_start_time.map(datetime::moment))
     });
     BookingView::group_into_visits(context, all).await
 }
 
-/// Renders the home page of the user, or of the person whom they act for.
+const fn title(context: &RequestContext<'_>) -> Message {
+    match context.acting_for {
+        None => t!("web-citizen-my-appointments"),
+        Some(_) => t!("web-citizen-appointments"),
+    }
+}
+
+/// Shows the home page of the user, or of the person whom they act for.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let permissions = super::fetch_own_permissions(context).await?;
-    let all = visits(context, permissions.commitments).await?;
-    let without_people = true;
+    let is_own = context.acting_for.is_none();
+    let details = if is_own { details::fetch_own(context).await } else { None };
+    let own = Overview::load(context, is_own && !details::has_contact(details.as_ref())).await?;
+
+    let mut family = Vec::new();
+    for relative in Relative::fetch_all(context, &context.caller.represents).await? {
+        // The representation may have ended since the user was authenticated.
+        let overview = none_if_forbidden(Overview::load(&relative.context, false).await)?;
+        family.extend(overview.map(|overview| (relative, overview)));
+    }
+
     let mut referrals = rpc_list!(
         context,
-        Referrals.list_referrals(ListReferralsRequest { without_people }).referrals
+        Referrals.list_referrals(ListReferralsRequest { without_people: true }).referrals
     );
-    referrals.retain(|entry| entry.stage() < Stage::Accepted);
-    let (title, own) = match context.acting_for {
-        None => (t!("web-citizen-my-appointments"), Some(details::fetch_own(context).await)),
-        Some(_) => (t!("web-citizen-appointments"), None),
-    };
-    let name = own.as_ref().and_then(|own| own.full_name.split_whitespace().next());
-    let waiting_lists = permissions.waiting_services.len();
-    let expects_messages = !all.is_empty() || waiting_lists > 0;
-    let lacks_contact = expects_messages
-        && own.as_ref().is_some_and(|own| own.phone.is_empty() && own.email.is_empty());
-    let pending = attention::section(context, waiting_lists, lacks_contact).await;
-    let (urgent, upcoming) =
-        all.split_at(all.partition_point(|visit| required_action(&visit.commitment).is_some()));
-    let family = family_section(context).await?;
-    let body = html! {
-        // The name stays out of the title, which browsers keep in their history.
-        @if let Some(name) = name { p.greeting { (t!(context, "web-citizen-hello", name)) } }
-        @if !context.caller.verified && context.acting_for.is_none() { p.hint {
-            (t!(context, "web-citizen-account-limited"))
-            @if context.caller.code_sign_in_enabled {
-                " " (t!(context, "web-citizen-phone-limited"))
-            }
-        } }
-        (consents::staff_consent_notice(context, &permissions.consents))
-        @for entry in urgent { (card(context, entry)) }
-        (pending)
-        @if all.is_empty() { p.empty { (t!(context, "web-citizen-no-appointments")) } }
-        @for entry in upcoming { (card(context, entry)) }
-        @for entry in &referrals {
-            div.card {
-                h2 { (t!(context, "web-citizen-we-looking-place")) }
-                p {
-                    (context.need_label(entry.need.as_ref())) ": "
-                    (context.cell_text(labels::referral_stage(entry.stage)))
-                }
-            }
-        }
-        p { a.button.main.wide href="book" { (t!(context, "web-citizen-book-appointment-2")) } }
-        (family)
-        p { a.button.wide href={ (ROOT) "emergency" } {
-            (t!(context, "web-citizen-emergency-rooms"))
-        } }
-        h2 { (t!(context, "web-citizen-more")) }
-        (menu(context))
-    };
-    let layout = Layout { hides_title: name.is_some(), ..Layout::default() };
-    Ok(context.render_layout(context.translate(title), &layout, &body))
+    referrals.retain(|entry| entry.stage() < v1::ReferralStage::Accepted);
+
+    let name = details.as_ref().and_then(|own| own.full_name.split_whitespace().next());
+    render(context, name, &own, &family, &referrals)
 }
 
-fn menu(context: &RequestContext<'_>) -> Markup {
-    let care = vec![
-        (t!("web-care-studies"), "studies"),
-        (t!("web-care-medicines"), "medicines"),
-        (t!("web-care-documents"), "documents"),
-        (t!("web-citizen-my-waiting-lists"), "waiting"),
-    ];
-    let account = vec![
-        (details::title(context), "details"),
-        (t!("web-citizen-my-credential"), "credential"),
-        (t!("web-citizen-my-family"), "family"),
-        (t!("web-appointments-calendar"), "subscription"),
-    ];
-    let privacy = vec![
-        (t!("web-citizen-consents"), "permissions"),
-        (t!("web-citizen-accessed-data"), "seen"),
-        (t!("web-verify-receipt"), "verify"),
-    ];
-    let mut groups = [
-        (t!("web-citizen-menu-care"), care),
-        (t!("web-citizen-menu-account"), account),
-        (t!("web-citizen-menu-privacy"), privacy),
-    ];
-    for (_, pages) in &mut groups {
-        pages.retain(|(_, to)| family::is_page_available(context, to));
+fn render(
+    context: &RequestContext<'_>,
+    name: Option<&str>,
+    own: &Overview,
+    family: &[(Relative<'_>, Overview)],
+    referrals: &[v1::Referral],
+) -> PageResult {
+    let mut matters: Vec<_> = own.matters.iter().map(|matter| (matter, None)).collect();
+    for (relative, overview) in family {
+        matters.extend(overview.matters.iter().map(|matter| (matter, Some(relative))));
     }
-    html! { @for (title, pages) in groups { @if !pages.is_empty() {
-        h3.hint { (context.translate(title)) }
-        ul.shortcuts { @for (label, to) in pages {
-            li { a href=(to) { (context.translate(label)) } }
-        } }
-    } } }
+    matters.sort_by_key(|(matter, _)| matter.urgency());
+
+    let rows = matters.iter().take(PENDING_SHOWN).map(|(matter, who)| matter.row(context, *who));
+    let searches = referrals.iter().map(|entry| {
+        let stage = context.cell_title(labels::referral_stage(entry.stage));
+        Item::new(t!(context, "web-citizen-we-looking-place"))
+            .meta(&[&context.need_label(entry.need.as_ref()), &stage])
+    });
+    let relatives = family.iter().map(|(relative, overview)| relative_row(relative, overview));
+    let add = Button::link(t!(context, "web-citizen-add-relative"), "family").quiet();
+    let care = [
+        (Icon::Pill, t!("web-care-medicines"), "medicines"),
+        (Icon::Flask, t!("web-care-studies"), "studies"),
+        (Icon::Document, t!("web-care-documents"), "documents"),
+    ];
+
+    // The name stays out of the title, which browsers keep in their history.
+    let title = context.translate(title(context));
+    let body = html! {
+        h1 { (name.map_or(title.into(), |name| t!(context, "web-citizen-hello", name))) }
+        (limited_account_notice(context))
+        @if !matters.is_empty() || !referrals.is_empty() {
+            (Card::new(t!(context, "web-citizen-pending")).id("pending").list(rows.chain(searches)))
+        }
+        @if let Some(visit) = &own.next { (next_visit(context, visit)) }
+        (book_button(context, own.visit_count))
+        @if own.visit_count > 1 {
+            a.n href="visits" { (t!(context, "web-citizen-all-visits", count = own.visit_count)) }
+        }
+        @if !family.is_empty() {
+            (Card::new(t!(context, "web-citizen-my-family")).id("family").aside(add)
+                .list(relatives))
+        }
+        (Button::link(t!(context, "web-citizen-emergency-rooms"), format!("{ROOT}emergency"))
+            .icon(Icon::Pin))
+        (menu(context, &care))
+    };
+    Page::new(title).own_heading().render(context, body)
 }
 
-fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
-    let entry = &booking.commitment;
-    let zone = booking.zone();
-    let start = entry.slot_start_time;
-    let url = booking::url(entry.id);
-    let date = start.map(|_| dates::local_date(start, zone));
-    html! { div.card {
-        @if let Some(text) = required_action(entry) { p.late { (context.translate(text)) } }
-        div.visit {
-            @if let Some(date) = date { (dates::date_tile(context, date)) }
-            div {
-                @if let Some(text) = date.and_then(|date| dates::days_until(context, date, zone)) {
-                    span.tag { (text) }
-                }
-                h2 { a href=(url) {
-                    @if let Some(date) = date {
-                        span.unseen { (capitalize(&context.format_day(date))) ", " }
-                        (datetime::format_hour(start, zone))
-                    } @else { (t!(context, "web-booking-number")) " " (entry.id) }
-                } }
-                @if booking.is_from_home() { p { (capitalize(&context.zone_label(zone))) } }
-                strong { (context.kind_label(booking.kind())) }
-                small { (booking.destination().display_name) }
-                @if let Some(practitioner) = &booking.practitioner { small { (practitioner.text) } }
-            }
-        }
-        @if date.is_some() && entry.status() == Status::Booked { div.pairs {
-            a.button href=(url) { (t!(context, "web-booking-view-appointment")) }
-            a.button href=(appointment::reschedule_url(entry)) {
-                (t!(context, "web-citizen-change"))
-            }
-        } }
-        @if entry.status() == Status::Arrived && booking.is_from_home() {
-            a.button.main href=(url) { (t!(context, "web-booking-view-appointment")) }
-        }
+fn limited_account_notice(context: &RequestContext<'_>) -> Markup {
+    let advice =
+        context.caller.code_sign_in_enabled.then(|| t!(context, "web-citizen-phone-limited"));
+    html! { @if !context.caller.verified && context.acting_for.is_none() {
+        (Notice::warning(t!(context, "web-citizen-account-limited")).advice(ui::optional(advice)))
     } }
 }
 
-/// Renders the people whom the user represents, each with their next appointments.
-async fn family_section(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    let mut rows = Vec::new();
-    for relative in Relative::fetch_all(context, &context.caller.represents).await {
-        // The representation may have ended since the user was authenticated.
-        if let Some(permissions) =
-            none_if_forbidden(super::fetch_own_permissions(&relative.context).await)?
-        {
-            let all = visits(&relative.context, permissions.commitments).await?;
-            rows.push(relative_row(context, &relative, &all));
-        }
+fn book_button(context: &RequestContext<'_>, visit_count: usize) -> Markup {
+    let button = Button::link(t!(context, "web-citizen-book-appointment-2"), "book");
+    let empty = ui::empty_state(Icon::Calendar, t!(context, "web-citizen-no-appointments"), "");
+    html! {
+        @if visit_count == 0 { (Card::default().part(empty)) }
+        (ui::action_bar(button.icon(Icon::Plus).main()))
     }
-    Ok(html! { @if !rows.is_empty() {
-        h2 { (t!(context, "web-citizen-my-family")) }
-        ul.rows.family { @for row in rows { li { (row) } } }
-    } })
 }
 
-fn relative_row(
-    context: &RequestContext<'_>,
-    relative: &Relative<'_>,
-    visits: &[BookingView],
-) -> Markup {
-    let name = relative.label();
-    let hidden = visits.len().saturating_sub(RELATIVE_VISITS_SHOWN);
-    html! {
-        div {
-            a href=(relative.url("")) { strong { (name) } }
-            small { (relative.description()) }
-            @if visits.is_empty() { small { (t!(context, "web-citizen-no-appointments")) } }
-        }
-        a.button href=(relative.url("book")) {
-            (t!(context, "web-citizen-book")) span.unseen { ": " (name) }
-        }
-        @for visit in visits.iter().take(RELATIVE_VISITS_SHOWN) { p {
-            @let entry = &visit.commitment;
-            @if let Some(text) = required_action(entry) {
-                span.late { (context.translate(text)) } br;
+fn next_visit(context: &RequestContext<'_>, visit: &BookingView) -> Card {
+    let entry = &visit.commitment;
+    let zone = visit.zone();
+    let Some(start) = entry.slot_start_time.filter(|_| entry.status() != Status::Held) else {
+        return Card::default().list([visit_row(context, visit)]);
+    };
+
+    let date = hours::local_date(start, zone);
+    let today = datetime::zone(zone).to_local(context.now).date;
+    let wait = date.day_number().0.checked_sub(today.day_number().0).map(|days| match days {
+        0 => Tag::good(t!(context, "web-citizen-today")),
+        1 => Tag::good(t!(context, "web-citizen-tomorrow")),
+        _ => Tag::good(t!(context, "web-citizen-in-days", days)),
+    });
+
+    let card = Card::new(t!(context, "web-citizen-next-visit")).id("next");
+    card.aside(ui::optional(wait.map(|tag| tag.icon(Icon::Time)))).body(html! {
+        div.row {
+            (ui::optional(hours::date_tile(context, date)))
+            div.grow {
+                p.big { (datetime::format_hour(start, zone)) }
+                @if visit.is_from_home() { small { (capitalize(&context.zone_label(zone))) } }
+                b { (context.kind_label(visit.kind())) }
+                small { (visit.destination().display_name) }
+                @if let Some(practitioner) = &visit.practitioner { small { (practitioner.text) } }
             }
-            a href=(relative.url(&booking::url(entry.id))) {
-                @if entry.slot_start_time.is_some() {
-                    (capitalize(&context.date_time(entry.slot_start_time, visit.zone())))
-                } @else { (t!(context, "web-booking-number")) " " (entry.id) }
-            }
-            small { (context.kind_label(visit.kind())) " · " (visit.destination().display_name) }
-        } }
-        @if hidden > 0 {
-            p { a href=(relative.url("")) { (t!(context, "web-citizen-more-visits", hidden)) } }
         }
+        div.cols {
+            (Button::link(t!(context, "web-booking-view-appointment"), booking::url(entry.id)))
+            @if entry.status() == Status::Booked { (appointment::change_button(context, entry)) }
+        }
+    })
+}
+
+fn visit_label(context: &RequestContext<'_>, visit: &BookingView) -> String {
+    match visit.commitment.slot_start_time {
+        Some(start) => capitalize(&context.date_time(start, visit.zone())),
+        None => visit.title(context),
     }
+}
+
+fn visit_row(context: &RequestContext<'_>, visit: &BookingView) -> Item {
+    if let Some(matter) = Matter::of_visit(context, visit) {
+        return matter.row(context, None);
+    }
+
+    Item::link(visit_label(context, visit), booking::url(visit.commitment.id)).detail(html! {
+        @if visit.is_from_home() { small { (capitalize(&context.zone_label(visit.zone()))) } }
+        p { (context.kind_label(visit.kind())) }
+        small { (visit.destination().display_name) }
+        @if visit.commitment.status() == Status::Held {
+            (Tag::pending(t!(context, "web-booking-hospital-yet-accept")))
+        }
+    })
+}
+
+fn relative_row(relative: &Relative<'_>, overview: &Overview) -> Item {
+    let context = &relative.context;
+    let next = overview.next.as_ref().map(|visit| visit_label(context, visit));
+    let book = html! { (t!(context, "web-citizen-book")) span.sr { ": " (relative.label()) } };
+
+    Item::new(html! { a href=(relative.url("")) { (relative.label()) } })
+        .lead(relative.name.as_deref().map_or_else(|| ui::disc(Icon::User), ui::initials))
+        .detail(html! { small { (relative.description()) } small { (ui::optional(next)) } })
+        .end(Button::link(book, relative.url("book")).quiet())
+}
+
+/// Lists all of the patient's appointments.
+pub async fn visits(context: &RequestContext<'_>) -> PageResult {
+    let commitments = super::fetch_own_permissions(context).await?.commitments;
+    let all = visits_by_date(context, commitments).await?;
+    let (shown, more) = context.form::<Paging>()?.split(context, &all, VISITS_SHOWN);
+
+    let links = [
+        (Icon::Time, t!("web-citizen-my-waiting-lists"), "waiting"),
+        (Icon::Calendar, t!("web-appointments-calendar"), "subscription"),
+    ];
+    let body = html! {
+        (limited_account_notice(context))
+        (Card::default().id("visits").list(shown.iter().map(|visit| visit_row(context, visit))))
+        (more)
+        (book_button(context, all.len()))
+        (menu(context, &links))
+    };
+    context.page(context.translate(title(context)), body)
+}
+
+/// Lists the pages about the patient's details and privacy.
+pub async fn account(context: &RequestContext<'_>) -> PageResult {
+    let links = [
+        (Icon::User, details::title(context), "details"),
+        (Icon::People, t!("web-citizen-my-family"), "family"),
+        (Icon::Shield, t!("web-citizen-consents"), "permissions"),
+        (Icon::Find, t!("web-citizen-accessed-data"), "seen"),
+        (Icon::Document, t!("web-verify-receipt"), "verify"),
+    ];
+    let body = html! { (limited_account_notice(context)) (menu(context, &links)) };
+    context.page(t!(context, "web-citizen-menu-account"), body)
+}
+
+fn menu(context: &RequestContext<'_>, links: &[(Icon, Message, &str)]) -> Card {
+    let available = links.iter().filter(|(.., page)| family::is_page_available(context, page));
+    Card::default().list(available.map(|&(icon, label, page)| {
+        Item::link(context.translate(label), page).lead(ui::disc(icon))
+    }))
 }

@@ -5,59 +5,60 @@ use crate::components::near;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
-use geography::{LocationMatches, State, Town};
+use crate::ui::{Button, Card, Icon, Item, Picker};
+use geography::{LocationMatches, State};
 use i18n::t;
 use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1::{self, Position};
-
-fn town_position(town: &Town) -> Position {
-    let degrees = |hundredths| f64::from(hundredths) / 100.0;
-    Position {
-        latitude: degrees(town.north_centidegrees),
-        longitude: degrees(-town.west_centidegrees),
-    }
-}
 
 /// Formats a position for the `near` field, to about a kilometre.
 pub fn format_position(position: Position) -> String {
     format!("{:.2},{:.2}", position.latitude, position.longitude)
 }
 
-/// Renders the controls with which the user picks a location. They open `page` with these fields
-/// plus `near`. The patient's postcode and the main towns of its state are offered as shortcuts.
-pub fn location_form(
+/// Renders the controls that open this page again with these fields plus `near`. The patient's
+/// clinic, their postcode and the main towns of its state are offered as shortcuts.
+pub fn form(
     context: &RequestContext<'_>,
-    page: &str,
     fields: &Fields,
-    postcode: &str,
+    details: Option<&v1::PersonDetails>,
+    clinic: Option<Position>,
 ) -> Markup {
-    let url = |position| fields.clone().with("near", format_position(position)).to_url(page);
+    let url = |at| fields.clone().with("near", format_position(at)).to_url(&context.page);
+    let clinic = clinic.map(|at| Item::link(t!(context, "web-citizen-near-usual-clinic"), url(at)));
+    let postcode = details.map(|details| details.postcode.as_str());
+    let home = postcode.and_then(|postcode| {
+        let LocationMatches::Exact(at) = geography::search_locations(postcode) else { return None };
+        let url = url(Position { latitude: at.latitude, longitude: at.longitude });
+        Some(Item::link(t!(context, "web-citizen-near-postcode", postcode), url))
+    });
+    let town_link = |town: &geography::Town| {
+        let latitude = f64::from(town.north_centidegrees) / 100.0;
+        let longitude = -f64::from(town.west_centidegrees) / 100.0;
+        Button::link(town.name, url(Position { latitude, longitude }))
+    };
+
     html! {
-        p { button.wide type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
-            (t!(context, "web-citizen-use-my-location"))
-        } }
-        @if let LocationMatches::Exact(home) = geography::search_locations(postcode) {
-            @let to = url(Position { latitude: home.latitude, longitude: home.longitude });
-            p { a.button.wide href=(to) { (t!(context, "web-citizen-near-postcode", postcode)) } }
+        (Card::default().list(clinic.into_iter().chain(home)))
+        button.btn type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
+            (Icon::Pin) (t!(context, "web-citizen-use-my-location"))
         }
-        (near::form(context, page, fields, t!(context, "web-citizen-continue")))
-        @if let Some(state) = geography::state_of_postcode(postcode) {
+        (near::form(context, &context.page, fields, t!(context, "web-citizen-continue")))
+        @if let Some(state) = postcode.and_then(geography::state_of_postcode) {
             h2 { (t!(context, "web-citizen-nearest-town")) }
-            div.pairs { @for town in state.towns {
-                a.button href=(url(town_position(town))) { (town.name) }
-            } }
+            (Picker::Names.render(state.towns.iter().map(town_link)))
         }
     }
 }
 
-/// Returns the Mexican state at a position, and the facilities in that state that belong to the
+/// Returns the Mexican state at `near`, and the facilities in that state that belong to the
 /// patient's institutions, by travel time. If the patient has no institution, returns all of the
 /// state's facilities.
 pub async fn own_facilities_near(
     context: &RequestContext<'_>,
-    from: Position,
 ) -> Result<(&'static State, Vec<v1::Facility>), PageError> {
+    let from = near::position(context)?;
     let state = match geography::search_locations(context.fields.text("near")) {
         LocationMatches::Exact(location) => location.state,
         LocationMatches::Suggestions(_) => {
@@ -65,14 +66,12 @@ pub async fn own_facilities_near(
         }
     };
     let institutions = credential::fetch_own_person(context).await?.institution_codes;
+
+    let prefix = state.clues_prefix.to_owned();
+    let near = Some(from);
     let mut all = rpc_list!(
         context,
-        Catalogue
-            .list_facilities(ListFacilitiesRequest {
-                state: state.clues_prefix.to_owned(),
-                near: Some(from)
-            })
-            .facilities
+        Catalogue.list_facilities(ListFacilitiesRequest { state: prefix.clone(), near }).facilities
     );
     all.retain(|facility| {
         institutions.is_empty()

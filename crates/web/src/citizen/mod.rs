@@ -2,20 +2,20 @@
 
 mod access_log;
 mod appointment;
-mod attention;
 mod book;
 mod calendar_entry;
 mod check;
 mod clinic;
 mod consents;
 mod credential;
-mod dates;
 mod details;
-mod doctors;
 mod family;
 mod home;
 mod location;
+mod pending;
 mod phone;
+mod results;
+mod specialties;
 mod times;
 mod waiting;
 
@@ -24,10 +24,16 @@ pub use family::act_as_representative;
 use crate::components::{booking, consent, receipt, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::Button;
+use i18n::t;
+use maud::{Markup, html};
+use serde::Deserialize;
 use wire::v1;
 
 routes! {
     GET "" => home::page;
+    GET "visits" => home::visits;
+    GET "profile" => home::account;
     GET "book" => book::next_question;
     GET "whom" => family::choose_patient;
     GET "family" => family::page;
@@ -75,4 +81,27 @@ async fn fetch_own_permissions(
     context: &RequestContext<'_>,
 ) -> Result<v1::GetPermissionsResponse, PageError> {
     context.fetch_permissions(&context.caller.person).await
+}
+
+/// The position in a list that is too long for one page.
+#[derive(Deserialize)]
+struct Paging {
+    #[serde(default)]
+    skip: usize,
+}
+
+impl Paging {
+    /// Returns this page's entries, and the link to the next page.
+    fn split<'a, T>(
+        &self,
+        context: &RequestContext,
+        all: &'a [T],
+        size: usize,
+    ) -> (&'a [T], Markup) {
+        let end = self.skip.saturating_add(size).min(all.len());
+        let url = context.fields.only(&["near"]).with("skip", end).to_url(&context.page);
+        let more = Button::link(t!(context, "web-citizen-see-more"), url);
+
+        (&all[self.skip.min(end)..end], html! { @if end < all.len() { (more) } })
+    }
 }

@@ -1,12 +1,12 @@
 //! Verifies the patient's phone with a one-time code.
 
 use super::details;
-use crate::components::forms::{self, TextInput};
-use crate::components::{datetime, layout};
+use crate::components::layout;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Field, Icon, Tag};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -14,20 +14,21 @@ use wire::v1::{self, send_code_request::Use};
 
 /// Renders whether the phone is verified and, if it is not, the button that sends a code.
 pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
-    let digits = details::last_phone_digits(details);
+    let Some(digits) = details::last_phone_digits(details) else { return html! {} };
     html! {
         @if details.phone_verified {
-            p { span.tag { (t!(context, "web-citizen-phone-verified", digits)) } }
+            p { (Tag::good(t!(context, "web-citizen-phone-verified", digits)).icon(Icon::Ok)) }
             @if details.sign_in_limited && context.caller.code_sign_in_enabled {
-                p.hint { (t!(context, "web-citizen-phone-limited")) }
+                small { (t!(context, "web-citizen-phone-limited")) }
             } @else if context.caller.code_sign_in_enabled {
-                p.hint { (t!(context, "web-citizen-phone-change-warning")) }
+                small { (t!(context, "web-citizen-phone-change-warning")) }
             }
-        } @else if !details.phone.is_empty() && context.caller.codes_enabled { div.card {
-            h2 { (t!(context, "web-citizen-verify-phone")) }
-            p { (t!(context, "web-citizen-verify-phone-why", digits)) }
-            (forms::button("code", Fields::default(), t!(context, "web-citizen-send-code")))
-        } }
+        } @else if context.caller.codes_enabled {
+            (Card::new(t!(context, "web-citizen-verify-phone")).body(html! {
+                small { (t!(context, "web-citizen-verify-phone-why", digits)) }
+                (Button::submit(t!(context, "web-citizen-send-code")).post("code", Fields::default()))
+            }))
+        }
     }
 }
 
@@ -36,7 +37,9 @@ pub async fn send_code(context: &RequestContext<'_>) -> PageResult {
     let person = reference_by_id(&context.caller.person);
     let code_use = Use::ConfirmPhone.into();
     let sent = rpc_write!(context, Messages.send_code(SendCodeRequest { person, code_use }))?;
-    layout::redirect(&with("until", datetime::moment(sent.expire_time).seconds()).to_url("phone"))
+    layout::redirect(
+        &with("until", sent.expire_time.required("expire_time")?.seconds).to_url("phone"),
+    )
 }
 
 /// Renders the form for entering the one-time code. The `until` field holds the code's expiry time.
@@ -57,29 +60,27 @@ pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
-    let details = details::fetch_own(context).await;
-    if details.phone.is_empty() || details.phone_verified {
+    let details = details::fetch_own(context).await.filter(|details| !details.phone_verified);
+    let Some(digits) = details.as_ref().and_then(details::last_phone_digits) else {
         return layout::redirect("details");
-    }
+    };
+
     let until = context.fields.parsed("until").map(Moment::from_seconds);
-    let input = TextInput {
-        name: "code",
-        label: t!(context, "web-citizen-code"),
-        hint: &t!(context, "web-citizen-code-sent", digits = details::last_phone_digits(&details)),
-        value: "",
-        error,
-        button: t!(context, "web-verify"),
-    };
-    let body = html! {
-        (forms::form("phone", context.fields.only(&["until"]), html! { (input) }))
-        @if let Some(until) = until { p.hint {
-            (t!(context, "web-citizen-code-expires")) " "
-            (context.render_countdown(wire::time::timestamp(until)))
-        } }
-        div.actions {
-            (forms::button("code", Fields::default(), t!(context, "web-citizen-send-another-code")))
-            a.button href="details" { (t!(context, "web-citizen-correct-number")) }
+    let code = Field::text("code", t!(context, "web-citizen-code"))
+        .hint(t!(context, "web-citizen-code-sent", digits))
+        .input_mode("numeric")
+        .autocomplete("one-time-code")
+        .button(Button::submit(t!(context, "web-verify")).main());
+    let again = Button::submit(t!(context, "web-citizen-send-another-code"));
+
+    let body = ui::panel(html! {
+        (ui::form("phone", context.fields.only(&["until"]),
+            code.required().autofocus(true).error(error)))
+        @if let Some(until) = until.and_then(wire::time::timestamp) {
+            small { (t!(context, "web-citizen-code-expires")) " " (context.render_countdown(until)) }
         }
-    };
+        (again.post("code", Fields::default()))
+        (Button::link(t!(context, "web-citizen-correct-number"), "details"))
+    });
     context.page(t!(context, "web-citizen-verify-phone"), body)
 }

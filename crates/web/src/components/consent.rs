@@ -2,12 +2,13 @@
 //! desk.
 
 use crate::components::booking::{self, BookingView};
-use crate::components::{datetime, events, forms, layout, places};
+use crate::components::{datetime, events, layout, places};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::Portal;
+use crate::ui::{Button, NextStep, Tag};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -48,25 +49,31 @@ pub fn has_single_witness(consent: &v1::Consent) -> bool {
 
 /// Whether the consent has neither expired nor been withdrawn.
 pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
-    let until = datetime::moment(consent.scope.as_ref().and_then(|scope| scope.until_time));
-    consent.revoke_time.is_none() && context.now < until
+    let until = consent.scope.as_ref().and_then(|scope| scope.until_time);
+    consent.revoke_time.is_none() && until.is_some_and(|end| context.now < datetime::moment(end))
+}
+
+/// Whether the consent is in force and has not been used up.
+pub fn is_usable(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
+    is_in_force(context, consent) && !consent.used
 }
 
 /// Renders the institutions, purposes and end date of a consent or a judicial order.
 pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
-    let scope = scope.cloned().unwrap_or_default();
+    let Some(scope) = scope else { return html! {} };
     // The end time is exclusive, so step back one microsecond: a consent that ends at midnight is
     // shown as valid through the day before.
-    let last = Moment::from_micros(datetime::moment(scope.until_time).micros().saturating_sub(1));
-    let until = context.format_date(timestamp(last), NO_FACILITY);
+    let last = scope.until_time.map(|end| datetime::moment(end).micros().saturating_sub(1));
+    let last = last.map(Moment::from_micros).and_then(timestamp);
+    let purposes = events::format_purposes(context, &scope.purposes);
+
     html! {
         h2 {
             (places::institution_labels(&scope.institution_codes))
             @if scope.institution_codes.is_empty() { (t!(context, "web-consent-all-institutions")) }
         }
-        p {
-            (t!(context, "web-consent-purposes-until",
-                purposes = events::format_purposes(context, &scope.purposes), until))
+        @if let Some(until) = last.map(|last| context.format_date(last, NO_FACILITY)) {
+            p { (t!(context, "web-consent-purposes-until", purposes, until)) }
         }
     }
 }
@@ -79,16 +86,14 @@ pub fn summary(
     directory: &FacilityDirectory,
 ) -> Markup {
     let day = |time| context.format_date(time, NO_FACILITY);
-    let granted = day(consent.grant_time);
-    let facility = directory.get(&consent.recorded_at);
+    let granted = consent.grant_time.filter(|_| is_staff_recorded(consent)).map(day);
+    let display_name = &directory.get(&consent.recorded_at).display_name;
+
     html! {
         (render_scope(context, consent.scope.as_ref()))
-        @if is_staff_recorded(consent) { p {
-            @if facility.name.is_empty() { (t!(context, "web-consent-staff-recorded", granted)) }
-            @else {
-                (t!(context, "web-consent-staff-recorded-2", display_name = facility.display_name,
-                    granted))
-            }
+        @if let Some(granted) = granted { small {
+            @if display_name.is_empty() { (t!(context, "web-consent-staff-recorded", granted)) }
+            @else { (t!(context, "web-consent-staff-recorded-2", display_name, granted)) }
             " "
             @if consent.evidence() == v1::Evidence::Credential {
                 (t!(context, "web-consent-credential-presented"))
@@ -101,27 +106,22 @@ pub fn summary(
             }
             @if has_single_witness(consent) { (t!(context, "web-consent-covers-booking-only")) }
         } }
-        @if consent.dispute_time.is_some() {
-            p {
-                strong {
-                    (t!(context, "web-consent-disputed-day", day = day(consent.dispute_time)))
-                }
-            }
-        } @else if consent.revoke_time.is_some() {
-            p { (t!(context, "web-consent-withdrawn-day", day = day(consent.revoke_time))) }
-        } @else if consent.used || !is_in_force(context, consent) {
-            p { (t!(context, "web-consent-no-longer-valid")) }
+        @if let Some(day) = consent.dispute_time.map(day) {
+            p { (Tag::warning(t!(context, "web-consent-disputed-day", day))) }
+        } @else if let Some(day) = consent.revoke_time.map(day) {
+            p { (Tag::plain(t!(context, "web-consent-withdrawn-day", day))) }
+        } @else if !is_usable(context, consent) {
+            p { (Tag::plain(t!(context, "web-consent-no-longer-valid"))) }
         }
     }
 }
 
 /// Returns when the consent that a hold requests would end.
 pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Moment {
-    let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
-    let last = context
-        .acting_for
-        .as_ref()
-        .and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
+    let ends = hold.commitment.slot_end_time.or(hold.commitment.grant_time);
+    let ends = ends.map_or(context.now, datetime::moment);
+    let acting_for = context.acting_for.as_ref();
+    let last = acting_for.and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
     consent_term::within_representation(consent_term::after_visit(ends), last)
 }
 
@@ -130,42 +130,36 @@ pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Mom
 pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
     let until = requested_expiry(context, hold);
-    let day = context.format_date(timestamp(until), &hold.commitment.time_zone);
+    let day = context.format_day(datetime::zone(&hold.commitment.time_zone).to_local(until).date);
     let all: BTreeSet<_> = hold
         .holds_awaiting_consent()
         .map(|entry| places::institution_label(&entry.facility.institution))
         .collect();
     let institutions = Vec::from_iter(all).join(", ");
     let fields = with("id", hold.commitment.id).with("question", number);
+
     let is_own = context.portal == Some(Portal::Citizen);
-    let [title, yes, no] = match is_own {
-        true => [
-            t!("web-consent-consent-needed"),
-            t!("web-consent-yes-i-consent"),
-            t!("web-consent-i-not-consent"),
-        ],
-        false => [
-            t!("web-consent-ask-patient"),
-            match hold.offers_hold_changes(context) {
-                true => t!("web-consent-patient-consents"),
-                false => t!("web-consent-record-only"),
-            },
-            t!("web-consent-patient-declines"),
-        ],
+    let (title, no) = match is_own {
+        true => (t!("web-consent-consent-needed"), t!("web-consent-i-not-consent")),
+        false => (t!("web-consent-ask-patient"), t!("web-consent-patient-declines")),
     };
-    html! {
-        div.card tabindex="-1" autofocus {
-            h2 { (context.translate(title)) }
-            p { (t!(context, "web-consent-place-belongs", institutions, day)) }
-            div.actions {
-                @let permitted = fields.clone().with("until", until.seconds());
-                (forms::main_button("answer", permitted, context.translate(yes)))
-                (forms::button("answer", fields, context.translate(no)))
-            }
-            p.hint { (t!(context, "web-consent-without-consent-place")) }
-            @if !is_own { p.hint { (t!(context, "web-consent-witness-consent-covers")) } }
+    let yes = match (is_own, hold.offers_hold_changes(context)) {
+        (true, _) => t!(context, "web-consent-yes-i-consent"),
+        (false, true) => t!(context, "web-consent-patient-consents"),
+        (false, false) => t!(context, "web-consent-record-only"),
+    };
+
+    let detail = html! { div.stack.tight {
+        p { (t!(context, "web-consent-place-belongs", institutions, day)) }
+        div.chips {
+            (Button::submit(yes).main().post("answer", fields.clone().with("until", until.seconds())))
+            (Button::submit(context.translate(no)).post("answer", fields))
         }
-    }
+        small { (t!(context, "web-consent-without-consent-place")) }
+        @if !is_own { small { (t!(context, "web-consent-witness-consent-covers")) } }
+    } };
+    let question = NextStep { turn: "", title: context.translate(title), detail, action: html! {} };
+    html! { div tabindex="-1" autofocus { (question) } }
 }
 
 /// Records the patient's answer to a consent request. If the patient consents, also confirms the
@@ -194,13 +188,9 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
         _ => view.commitment.author == context.caller.author,
     };
     let hold = view.commitment;
-    if granted
-        && confirms
-        && hold.referral.is_empty()
-        && hold.status() == v1::CommitmentStatus::Held
-    {
-        let name = hold.name;
-        let fencing = hold.fencing;
+    let is_held = hold.status() == v1::CommitmentStatus::Held;
+    if granted && confirms && is_held && hold.referral.is_empty() {
+        let v1::Commitment { name, fencing, .. } = hold;
         let request_id = context.request_id(1)?;
         rpc!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing, request_id }))?;
     }

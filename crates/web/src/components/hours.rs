@@ -1,67 +1,150 @@
 //! Choosing a slot of one service: first the day, then the time.
 
-use crate::components::booking::BookingView;
-use crate::components::{datetime, forms, places, teleconsultation};
+use crate::components::booking::{self, BookingView};
+use crate::components::page::Page;
+use crate::components::{datetime, layout, places};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::Fields;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag};
 use crate::request::portal::HOME;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, DateTile, Icon, Item, Notice, Picker};
 use calendar::LocalDate;
 use i18n::{Message, t};
+use ledger::model::Moment;
 use maud::{Markup, html};
+use prost_types::Timestamp;
+use serde::{Deserialize, Deserializer};
 use wire::time::timestamp;
 use wire::v1::{self, Quota, Weekday};
 
-/// The preferred time of day or week.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TimePreference {
-    Any,
-    Morning,
-    Afternoon,
-    Weekend,
-}
-
-impl TimePreference {
-    /// Every choice, in the order of the form.
-    pub const ALL: &[Self] = &[Self::Any, Self::Morning, Self::Afternoon, Self::Weekend];
-}
-
-impl From<TimePreference> for Message {
-    fn from(part: TimePreference) -> Self {
-        match part {
-            TimePreference::Any => t!("web-soon-possible"),
-            TimePreference::Morning => t!("web-morning-before-14-00"),
-            TimePreference::Afternoon => t!("web-afternoon-14-00"),
-            TimePreference::Weekend => t!("web-weekend"),
-        }
-    }
-}
+/// The preferred times of day or week. The `part` field is an index into them.
+pub const TIME_PREFERENCES: [Message; 4] = [
+    t!("web-soon-possible"),
+    t!("web-morning-before-14-00"),
+    t!("web-afternoon-14-00"),
+    t!("web-weekend"),
+];
 
 /// The minute of the day at which the afternoon shift begins.
 pub const AFTERNOON_START_MINUTE: u32 = 14 * 60;
 
-/// The page sizes of the list of days (14) and of the list of times within a day (48).
-const DAY_AND_TIME_PAGE_SIZES: [i32; 2] = [14, 48];
+/// The numbers of days and of times on a page for staff.
+const STAFF_DAYS_SHOWN: i32 = 16;
+const STAFF_TIMES_SHOWN: i32 = 48;
 
-/// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
-pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
-    let all = v1::Hours::default();
-    Some(match TimePreference::ALL.get(context.fields.parsed::<usize>("part")?)? {
-        TimePreference::Any => return None,
-        TimePreference::Morning => v1::Hours { until_minute: AFTERNOON_START_MINUTE, ..all },
-        TimePreference::Afternoon => v1::Hours { from_minute: AFTERNOON_START_MINUTE, ..all },
-        TimePreference::Weekend => {
-            v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
+/// The query of the pages on which a user chooses a slot.
+#[derive(Deserialize)]
+pub struct SlotQuery {
+    pub service: String,
+    #[serde(default, deserialize_with = "valid_date")]
+    pub day: Option<LocalDate>,
+    /// The first day to list.
+    #[serde(default, deserialize_with = "valid_date")]
+    pub since: Option<LocalDate>,
+    /// The first time to list, in seconds.
+    after: Option<u64>,
+    /// The page token.
+    #[serde(default)]
+    from: String,
+    pub part: Option<usize>,
+    /// The practitioner's staff number.
+    pub by: Option<u32>,
+    #[serde(rename = "move")]
+    pub moves: Option<u64>,
+    /// Whether the following visits of the series move too.
+    pub following: Flag,
+    /// Whether the slot needs the patient's consent.
+    pub ask: Flag,
+    /// Whether this is the second of two visits on one day.
+    pub second: Flag,
+    /// Whether someone else took the slot that the user had chosen.
+    taken: Flag,
+}
+
+fn valid_date<'de, D: Deserializer<'de>>(field: D) -> Result<Option<LocalDate>, D::Error> {
+    Ok(LocalDate::parse(&String::deserialize(field)?).ok())
+}
+
+impl SlotQuery {
+    /// Returns the fields that every step of a citizen's choice keeps.
+    pub fn choice(&self, context: &RequestContext<'_>) -> Fields {
+        let kept = context.fields.only(&["ask", "move", "following", "second", "by"]);
+        kept.with("service", &self.service)
+    }
+
+    /// Fetches the free slots of `day` or, without one, the days that have any.
+    pub async fn fetch(
+        &self,
+        context: &RequestContext<'_>,
+        zone: &str,
+        day: Option<LocalDate>,
+        page_size: i32,
+    ) -> Result<v1::ListSlotsResponse, PageError> {
+        let midnight = |day| datetime::zone(zone).midnight(day);
+        let after = day.and(self.after).map(Moment::from_seconds);
+        let start = day.or(self.since).and_then(midnight).max(after);
+        let end = day.and_then(|day| midnight(day.plus_days(1)?));
+        if end.is_some_and(|end| end <= context.now) {
+            return Ok(v1::ListSlotsResponse::default());
         }
-    })
+
+        rpc!(
+            context,
+            Capacities.list_slots(ListSlotsRequest {
+                parent: self.service.clone(),
+                earliest_time: start.filter(|start| *start > context.now).and_then(timestamp),
+                latest_time: end.and_then(timestamp),
+                hours: preferred_hours(self.part),
+                practitioner: self.by.unwrap_or(0),
+                by_day: day.is_none(),
+                page_size,
+                page_token: self.from.clone(),
+            })
+        )
+    }
+
+    /// Says that the chosen slot was taken, and what a move does to a series.
+    pub fn notices(&self, context: &RequestContext<'_>) -> Markup {
+        html! {
+            @if self.taken.is_set() {
+                (Notice::error(t!(context, "web-time-no-longer-available")).advice(html! {
+                    @if self.moves.is_some() { (t!(context, "web-previous-appointment")) }
+                    @if self.second.is_set() { (t!(context, "web-first-appointment-booked")) }
+                }))
+            }
+            @if self.following.is_set() { p { (t!(context, "web-following-visits-series")) } }
+        }
+    }
+}
+
+/// Returns whether a booking was moved or cancelled, or is over.
+pub const fn has_ended(booking: &BookingView) -> bool {
+    booking.commitment.end_time.is_some()
+}
+
+/// Shows what became of a booking, to a user who went back to a step of moving it.
+pub async fn redirect_to_outcome(context: &RequestContext<'_>, ended: &BookingView) -> PageResult {
+    layout::redirect(&booking::url(context.current_booking_id(ended.commitment.id).await?))
+}
+
+/// Returns the filter for one of the [`TIME_PREFERENCES`].
+pub fn preferred_hours(part: Option<usize>) -> Option<v1::Hours> {
+    let all = v1::Hours::default();
+    let weekend = vec![Weekday::Saturday.into(), Weekday::Sunday.into()];
+    match part? {
+        1 => Some(v1::Hours { until_minute: AFTERNOON_START_MINUTE, ..all }),
+        2 => Some(v1::Hours { from_minute: AFTERNOON_START_MINUTE, ..all }),
+        3 => Some(v1::Hours { weekdays: weekend, ..all }),
+        _ => None,
+    }
 }
 
 /// Returns the name of the quota that reserves a slot, to append to the slot's time. It is empty
 /// for unreserved slots and for the desk and app quotas.
 pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
-    match Quota::try_from(quota).unwrap_or_default() {
-        Quota::Unspecified | Quota::Desk | Quota::App => String::new(),
+    match Quota::try_from(quota) {
+        Ok(Quota::Unspecified | Quota::Desk | Quota::App) | Err(_) => String::new(),
         _ => format!(" {}", context.cell_text(output::tables::schedules::quota(quota))),
     }
 }
@@ -70,148 +153,148 @@ pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
 /// empty if the clocks there and in `zone` agree.
 pub fn local_time_suffix(
     context: &RequestContext<'_>,
-    time: Option<prost_types::Timestamp>,
+    time: Option<Timestamp>,
     zone: &str,
     here: &v1::Facility,
 ) -> String {
     if datetime::format_hour(time, zone) == datetime::format_hour(time, &here.time_zone) {
         return String::new();
     }
-    let own_time = context.date_time(time, &here.time_zone);
-    format!(
-        ", {}",
-        t!(context, "web-clocks-own", clocks = context.zone_label(zone), own = own_time)
-    )
+
+    let own = context.date_time(time, &here.time_zone);
+    format!(", {}", t!(context, "web-clocks-own", clocks = context.zone_label(zone), own))
 }
 
-/// Renders the days with free slots, each linked to its times.
-fn render_free_days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) -> Markup {
-    forms::link_list(days.iter().map(|day| {
-        let name = capitalize(&context.format_date(day.start_time, &day.time_zone));
-        let label = match day.free {
-            1 => t!(context, "web-1-free", name),
-            free => t!(context, "web-name-free", name, free),
-        };
-        (label, query.clone().with("day", &day.date).to_url("hours"))
-    }))
+/// Returns the date of a timestamp in a time zone.
+pub fn local_date(time: Timestamp, zone: &str) -> LocalDate {
+    datetime::zone(zone).to_local(datetime::moment(time)).date
 }
 
-/// Renders the `hours` page: the days of `service`, or the times of its `day`. `render_slot`
-/// renders the control for one slot from its fields and label.
+/// Abbreviates a date.
+pub fn date_tile(context: &RequestContext<'_>, date: LocalDate) -> Option<DateTile> {
+    let part = |index| date.to_string().split('-').nth(index)?.parse::<usize>().ok();
+    let month = t!(context, "web-january-february-march").split(' ').nth(part(1)? - 1)?;
+    let weekday = context.cell_text(output::tables::weekday(date.weekday() as i32 + 1));
+
+    let abbreviate = |name: &str| name.chars().take(3).collect();
+    Some(DateTile { weekday: abbreviate(&weekday), day: part(2)?, month: abbreviate(month) })
+}
+
+/// Renders the days with free slots. Each opens its times.
+pub fn day_picker(
+    context: &RequestContext<'_>,
+    query: &Fields,
+    days: &[v1::FreeDay],
+    selected: Option<LocalDate>,
+) -> Result<Markup, PageError> {
+    let mut buttons = Vec::new();
+    for day in days {
+        let date = LocalDate::parse(&day.date).ok().required("date")?;
+        let free = t!(context, "web-citizen-slots", count = day.free);
+        let label = date_tile(context, date).required("date")?.with_note(&free);
+        let button = Button::submit(label).value("day", date);
+        buttons.push(if selected == Some(date) { button.selected(true) } else { button });
+    }
+
+    Ok(Picker::Days.form("hours", query, buttons))
+}
+
+/// Names a service and its facility.
+pub fn service_line(context: &RequestContext<'_>, facility: &v1::Facility, name: &str) -> Markup {
+    let kind = context.kind_label(places::service_kind(facility, name));
+    html! { b { (kind) } small { (facility.display_name) } }
+}
+
+/// Renders a facility with its phone number and, if the patient goes there, its address.
+pub fn facility_row(facility: &v1::Facility, is_from_home: bool) -> Item {
+    let institution = places::institution_label(&facility.institution);
+    Item::new(&facility.display_name)
+        .lead(if is_from_home { Icon::Video } else { Icon::Pin })
+        .detail(html! { @if !is_from_home { small { (facility.address) } } })
+        .meta(&[&institution, &ui::telephone(&facility.telephone)])
+}
+
+/// Shows staff the days of `service`, or the times of its `day`. `render_slot` renders the control
+/// for one slot from its fields and label.
 pub async fn page(
     context: &RequestContext<'_>,
     render_slot: fn(Fields, &str) -> Markup,
 ) -> PageResult {
-    let parent: String = context.required_field("service")?;
-    let facility = context.facility(&parent).await?;
-    let zone = &facility.time_zone;
-    let day = LocalDate::parse(context.fields.text("day")).ok();
-    let midnight = |day| datetime::zone(zone).midnight(day);
-    let response = rpc!(
-        context,
-        Capacities.list_slots(ListSlotsRequest {
-            parent: parent.clone(),
-            earliest_time: day
-                .and_then(midnight)
-                .filter(|from| *from > context.now)
-                .and_then(timestamp),
-            latest_time: day.and_then(|day| timestamp(midnight(day.plus_days(1)?)?)),
-            hours: preferred_hours(context),
-            by_day: day.is_none(),
-            page_size: DAY_AND_TIME_PAGE_SIZES[usize::from(day.is_some())],
-            page_token: context.fields.text("from").to_owned(),
-        })
-    )?;
-    let query = context.fields.clone().with("from", "").with("lang", "").with("taken", "");
+    let query: SlotQuery = context.form()?;
+    let facility = context.facility(&query.service).await?;
     let moving = BookingView::from_move_field(context).await?;
-    let home_zone = teleconsultation::home_zone(context, &facility, &parent, moving.as_ref()).await;
-    let unit = moving.as_ref().and_then(BookingView::home_facility);
-    let display_zone = unit.map(|unit| &unit.time_zone).or(home_zone.as_ref()).unwrap_or(zone);
-    let hour = |time| time_label(context, time, zone, display_zone);
-    let body = html! {
-        (slot_taken_notice(context, &query))
-        @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
-        p {
-            (context.kind_label(places::service_kind(&facility, &parent)))
-            " · " (places::facility_label(&facility))
-        }
-        @if let Some(day) = day {
-            p { strong { (capitalize(&context.format_day(day))) } ", "
-                (context.zone_label(display_zone)) }
-            ul.hours { @for slot in &response.slots {
-                @let (fields, label) =
-                    slot_fields_and_label(context, &response.slots, slot, hour(slot.start_time));
-                li { (render_slot(fields, &label)) }
-            } }
-        } @else {
-            (render_free_days(context, &query, &response.days))
-        }
-        @if !response.next_page_token.is_empty() {
-            @let to = query.clone().with("from", &response.next_page_token).to_url("hours");
-            p { a href=(to) { (t!(context, "web-later")) } }
-        } @else if response.days.is_empty() && response.slots.is_empty() {
-            p {
-                (t!(context, "web-no-slots-left")) " " a href=(HOME) {
-                    (t!(context, "web-search-elsewhere"))
-                }
-            }
-        }
-        @if day.is_some() { (other_day_link(context, &query)) }
+    if let Some(ended) = moving.as_ref().filter(|it| has_ended(it)) {
+        return redirect_to_outcome(context, ended).await;
+    }
+
+    let (title, size) = match query.day {
+        Some(_) => (t!(context, "web-time"), STAFF_TIMES_SHOWN),
+        None => (t!(context, "web-day"), STAFF_DAYS_SHOWN),
     };
-    context
-        .page(context.translate(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
+    let free = query.fetch(context, &facility.time_zone, query.day, size).await?;
+
+    let zone = &moving.as_ref().and_then(BookingView::home_facility).unwrap_or(&facility).time_zone;
+    let body = render_free_slots(context, &query, &free, zone, render_slot)?;
+    let kind = context.kind_label(places::service_kind(&facility, &query.service));
+    let subtitle = html! { b { (kind) } div { (places::facility_label(&facility)) } };
+    Page::new(title).subtitle(subtitle).render(context, body)
 }
 
-/// Formats a slot's time in `display_zone`, with the date if it differs from that in `zone`.
-pub fn time_label(
+fn render_free_slots(
     context: &RequestContext<'_>,
-    time: Option<prost_types::Timestamp>,
+    query: &SlotQuery,
+    free: &v1::ListSlotsResponse,
     zone: &str,
-    display_zone: &str,
-) -> String {
-    match context.format_date(time, display_zone) == context.format_date(time, zone) {
-        true => datetime::format_hour(time, display_zone),
-        false => context.date_time(time, display_zone),
-    }
-}
-
-/// Renders an alert if someone else has taken the slot that the user chose.
-pub fn slot_taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
-    html! {
-        @if context.fields.has("taken") {
-            (forms::alert(t!(context, "web-time-no-longer-available")))
-            @if query.has("move") { p { (t!(context, "web-previous-appointment")) } }
-            @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
+    render_slot: fn(Fields, &str) -> Markup,
+) -> Result<Markup, PageError> {
+    let mut controls = Vec::new();
+    for slot @ &v1::Slot { start_time, practitioner, .. } in &free.slots {
+        let fields = context.fields.only(&["service", "ask", "move", "following", "case", "need"]);
+        let start = datetime::moment(start_time.required("start_time")?);
+        let mut fields = fields.with("start", start.micros()).with_some("by", query.by);
+        let mut label = slot_label(context, slot, zone)?;
+        if free
+            .slots
+            .iter()
+            .any(|it| it.start_time == start_time && it.practitioner != practitioner)
+        {
+            fields = fields.with("by", practitioner);
+            label = t!(context, "web-label-practitioner", label, practitioner);
         }
+        controls.push(render_slot(fields, &label));
     }
+
+    let kept = context.fields.clone().with("from", "").with("lang", "").with("taken", "");
+    let days = kept.clone().with("day", "");
+    Ok(html! {
+        (query.notices(context))
+        @if let Some(day) = query.day {
+            h2 { (capitalize(&context.format_day(day))) " " small { (context.zone_label(zone)) } }
+            (Picker::Hours.render(controls))
+            (Button::link(t!(context, "web-choose-another-day"), days.to_url("hours")).quiet())
+        } @else { (day_picker(context, &days, &free.days, None)?) }
+        @if !free.next_page_token.is_empty() {
+            @let url = kept.with("from", &free.next_page_token).to_url("hours");
+            (Button::link(t!(context, "web-later"), url))
+        } @else if free.days.is_empty() && free.slots.is_empty() {
+            (Notice::warning(t!(context, "web-no-slots-left"))
+                .action(Button::link(t!(context, "web-search-elsewhere"), HOME)))
+        }
+    })
 }
 
-fn other_day_link(context: &RequestContext<'_>, query: &Fields) -> Markup {
-    let to = query.clone().with("day", "").to_url("hours");
-    html! { p { a href=(to) { (t!(context, "web-choose-another-day")) } } }
-}
-
-/// Returns the fields that identify a slot, and its label. Both include the practitioner if another
-/// slot in the list starts at the same time.
-fn slot_fields_and_label(
-    context: &RequestContext<'_>,
-    all: &[v1::Slot],
+/// Formats a slot's time in `zone` and its quota, with the date if that differs at its facility.
+pub fn slot_label(
+    context: &RequestContext,
     slot: &v1::Slot,
-    hour: String,
-) -> (Fields, String) {
-    let fields = context.fields.only(&["service", "ask", "move", "following", "case", "need"]);
-    let fields = fields.with("start", datetime::moment(slot.start_time).micros());
-    let label = hour + &quota_suffix(context, slot.quota);
-    let is_parallel = |other: &v1::Slot| {
-        other.start_time == slot.start_time && other.practitioner != slot.practitioner
+    zone: &str,
+) -> Result<String, PageError> {
+    let start = slot.start_time.required("start_time")?;
+    let time = match local_date(start, zone) == local_date(start, &slot.time_zone) {
+        true => datetime::format_hour(start, zone),
+        false => context.date_time(start, zone),
     };
-    if !all.iter().any(is_parallel) {
-        return (fields, label);
-    }
-    (
-        fields.with("by", slot.practitioner),
-        t!(context, "web-label-practitioner", label, practitioner = slot.practitioner),
-    )
+    Ok(time + &quota_suffix(context, slot.quota))
 }
 
 /// Returns the slot identified by the request fields `service`, `start` and optionally `by` (the
@@ -222,19 +305,19 @@ pub async fn require_slot(context: &RequestContext<'_>) -> Result<v1::Slot, Page
 
 /// Like [`require_slot`], but returns `None` if the schedule no longer has the slot.
 pub async fn find_slot(context: &RequestContext<'_>) -> Result<Option<v1::Slot>, PageError> {
-    let start = ledger::model::Moment::from_micros(context.required_field("start")?);
+    let SlotQuery { service, by, .. } = context.form()?;
+    let start = Moment::from_micros(context.required_field("start")?);
     let response = rpc!(
         context,
         Capacities.list_slots(ListSlotsRequest {
-            parent: context.required_field("service")?,
+            parent: service,
             earliest_time: timestamp(start),
             latest_time: timestamp(start.plus_seconds(1)),
             show_full: true,
         })
     )?;
-    let slots =
-        response.slots.into_iter().filter(|slot| datetime::moment(slot.start_time) == start);
-    let practitioner = context.fields.parsed::<u32>("by");
-    let slots = slots.filter(|slot| practitioner.is_none_or(|number| number == slot.practitioner));
+
+    let slots = response.slots.into_iter().filter(|slot| slot.start_time == timestamp(start));
+    let slots = slots.filter(|slot| by.is_none_or(|number| number == slot.practitioner));
     Ok(slots.max_by_key(|slot| (!slot.blocked, slot.available)))
 }

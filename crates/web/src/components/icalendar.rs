@@ -37,18 +37,18 @@ pub fn format_event(
         Modality::Telephone => t!(context, "web-appointment-telephone", id = entry.id),
         Modality::InPerson => t!(context, "web-appointment-person", id = entry.id),
     };
-    let head = format_properties(&[
+    let mut head = format_properties(&[
         ("BEGIN", "VEVENT"),
         ("UID", &entry.uid),
         ("SEQUENCE", &entry.sequence.to_string()),
         ("DTSTAMP", &format_time(context.now)),
-        ("DTSTART", &format_time(datetime::moment(entry.start_time))),
         ("SUMMARY", &summary),
     ]);
-    let end = entry
-        .end_time
-        .map(|_| format_properties(&[("DTEND", &format_time(datetime::moment(entry.end_time)))]));
-    let head = head + &end.unwrap_or_default();
+    for (name, time) in [("DTSTART", entry.start_time), ("DTEND", entry.end_time)] {
+        let time = time.map(datetime::moment).map(format_time);
+        head.extend(time.map(|time| format_properties(&[(name, &time)])));
+    }
+
     let alarm = [
         ("BEGIN", "VALARM"),
         ("ACTION", "DISPLAY"),

@@ -3,10 +3,11 @@
 //! other people. To show the booking's event at that revision, the page looks it up with the user's
 //! own permissions.
 
-use crate::components::{events, forms, layout};
+use crate::components::{events, layout};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Field, Notice};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use maud::html;
@@ -21,8 +22,8 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
     let revision = match context.fields.parsed("id") {
         Some(id) => {
             let mut all = events::booking_history(context, id).await?;
-            all.retain(|event_entry| {
-                matches!(event_entry.happening, Some(v1::event::Happening::Commitment(_)))
+            all.retain(|event| {
+                matches!(event.happening, Some(v1::event::Happening::Commitment(_)))
             });
             all.last().ok_or(PageError::NotFound)?.revision
         }
@@ -41,23 +42,18 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the verification form and, after submission, its result.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let result = match context.is_post() {
-        false => html! {},
-        true => match verify(context).await {
-            Ok(message) => forms::success(&message),
-            Err(failure) => forms::alert(&failure.message(context)),
-        },
+    let result = if context.is_post() { Some(verify(context).await) } else { None };
+
+    let text = Field::text_area("receipt", t!(context, "web-receipt-text")).required();
+    let fields = html! {
+        (text.value(context.fields.text("receipt")))
+        div.scripted { (Field::file("receipt-file", t!(context, "web-choose-file"), ".txt")) }
+        (Button::submit(t!(context, "web-verify")).main())
     };
     let body = html! {
-        (result)
-        form method="post" action="verify" {
-            label for="receipt" { (t!(context, "web-receipt-text")) }
-            textarea id="receipt" name="receipt" rows="6" required {
-                (context.fields.text("receipt"))
-            }
-            label data-file { (t!(context, "web-choose-file")) input type="file" accept=".txt"; }
-            p { button.main { (t!(context, "web-verify")) } }
-        }
+        @if let Some(Ok(message)) = &result { (Notice::success(message)) }
+        @if let Some(Err(failure)) = &result { (Notice::error(failure.message(context))) }
+        (ui::panel(ui::form("verify", Fields::default(), fields)))
     };
     context.page(t!(context, "web-verify-receipt"), body)
 }
@@ -74,25 +70,23 @@ async fn verify(context: &RequestContext<'_>) -> Result<String, PageError> {
     let parsed = parse(context.fields.text("receipt"));
     let (revision, booking, proof) =
         parsed.ok_or_else(|| context.input_error(t!("web-not-receipt-incomplete")))?;
+    let invalid = || context.input_error(t!("web-receipt-not-valid"));
     if !client::proof::verify(&proof, revision, None) {
-        return Err(context.input_error(t!("web-receipt-not-valid")));
+        return Err(invalid());
     }
     // Anyone can sign a journal of their own, so check that the receipt's Merkle root matches this
     // cluster's root at the same revision.
-    let signed = proof.head.unwrap_or_default();
+    let signed = proof.head.ok_or_else(invalid)?;
     let local = rpc!(context, Audit.get_head(GetHeadRequest { revision: Some(signed.revision) }))?;
     if local.head.is_none_or(|local| local.root != signed.root) {
-        return Err(context.input_error(t!("web-receipt-not-valid")));
+        return Err(invalid());
     }
     let valid_message = t!(context, "web-receipt-valid", revision);
     let Some(id) = booking else { return Ok(valid_message) };
     let all = events::booking_history(context, id).await?;
-    let event = all.iter().find(|event_entry| event_entry.revision == revision);
-    let event = event.ok_or_else(|| context.input_error(t!("web-receipt-not-valid")))?;
-    let when = context.date_time(event.time, &event.time_zone);
-    let description = events::describe(context, event);
-    Ok(format!(
-        "{valid_message} {}",
-        t!(context, "web-number-id-when", id, when, status = description.to_lowercase())
-    ))
+    let event = all.iter().find(|event| event.revision == revision);
+    let event = event.ok_or_else(invalid)?;
+    let when = context.date_time(event.time.required("time")?, &event.time_zone);
+    let status = events::describe(context, event).to_lowercase();
+    Ok(format!("{valid_message} {}", t!(context, "web-number-id-when", id, when, status)))
 }

@@ -1,11 +1,12 @@
 //! Displays and ends representations, for citizens and desks. A person without a stored name is
 //! labelled by relationship and short ID.
 
-use crate::components::{card, forms};
+use crate::components::card;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables;
@@ -70,16 +71,16 @@ pub fn card(
     representation: &v1::Representation,
     fields: Fields,
 ) -> Markup {
-    let until = context.format_iso_day(&representation.until_date).unwrap_or_default();
-    html! { div.card {
-        p { strong { (title) } br; (t!(context, "web-valid-until", until)) }
-        @if representation.unconfirmed { p.hint { (t!(context, "web-representation-limited")) } }
-        details {
-            summary { (t!(context, "web-end-representation")) }
-            (forms::button("dismiss", fields.with("key", url_key(representation)),
-                t!(context, "web-yes-end")))
-        }
-    } }
+    let key = url_key(representation);
+    let end = Button::submit(t!(context, "web-yes-end")).post("dismiss", fields.with("key", &key));
+    let until = context.format_iso_day(&representation.until_date);
+    let until = ui::optional(until.map(|until| t!(context, "web-valid-until", until)));
+
+    ui::panel(html! {
+        p { b { (title) } small { (until) } }
+        @if representation.unconfirmed { (Notice::warning(t!(context, "web-representation-limited"))) }
+        (ui::disclosure(&format!("end-{key}"), t!(context, "web-end-representation"), false, end))
+    })
 }
 
 /// Ends the representation that the form names, unless it has already ended.
@@ -87,11 +88,9 @@ pub async fn end_representation(
     context: &RequestContext<'_>,
     all: &[v1::Representation],
 ) -> Result<(), PageError> {
-    let Some(representation) =
-        all.iter().find(|representation| url_key(representation) == context.fields.text("key"))
-    else {
-        return Ok(());
-    };
+    let key = context.fields.text("key");
+    let Some(representation) = all.iter().find(|it| url_key(it) == key) else { return Ok(()) };
+
     let person = reference_by_id(&representation.person);
     let representative = reference_by_id(&representation.representative);
     rpc_write!(

@@ -1,8 +1,9 @@
 //! Calendar subscriptions: a secret URL with the appointments of a citizen or of a `service`.
 
-use crate::components::{forms, icalendar, layout};
+use crate::components::{icalendar, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
 
@@ -10,17 +11,15 @@ use maud::html;
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let fields = context.fields.only(&["service"]);
     let body = html! {
-        @if context.fields.has("ended") { (forms::success(t!(context, "web-link-disabled"))) }
-        p {
-            (t!(context, "web-phone-calendar-show")) " "
-            (t!(context, "web-creating-new-link-disables"))
-        }
-        div.actions {
-            (forms::main_button("subscription", fields.clone(), t!(context, "web-create-link")))
-            (forms::button("subscription", fields.with("end", 1), t!(context, "web-disable-link")))
-        }
+        @if context.fields.has("ended") { (Notice::success(t!(context, "web-link-disabled"))) }
+        p { (t!(context, "web-phone-calendar-show")) }
+        small { (t!(context, "web-creating-new-link-disables")) }
+        (ui::form("subscription", fields, html! {
+            (Button::submit(t!(context, "web-create-link")).main())
+            (Button::submit(t!(context, "web-disable-link")).value("end", 1))
+        }))
     };
-    context.page(t!(context, "web-appointments-calendar"), body)
+    context.page(t!(context, "web-appointments-calendar"), ui::panel(body))
 }
 
 /// Creates or revokes the calendar subscription URL.
@@ -35,12 +34,12 @@ pub async fn create_or_revoke(context: &RequestContext<'_>) -> PageResult {
     let path = rpc_write!(context, Access.share_calendar(ShareCalendarRequest { service }))?.path;
     let url = format!("://{}{path}&lang={}", context.host(), context.language.code());
     let body = html! {
-        p { a.button.main href={ "webcal" (url) } { (t!(context, "web-add-my-calendar")) } }
+        (Button::link(t!(context, "web-add-my-calendar"), format!("webcal{url}")).main())
         p { (t!(context, "web-paste-link-into-calendar")) }
         pre { (context.scheme()) (url) }
-        p { (t!(context, "web-anyone-link-see-times")) }
+        (Notice::warning(t!(context, "web-anyone-link-see-times")))
     };
-    context.page(t!(context, "web-appointments-calendar"), body)
+    context.page(t!(context, "web-appointments-calendar"), ui::panel(body))
 }
 
 /// Serves the calendar identified by the `secret` field. Its entries omit facility names and

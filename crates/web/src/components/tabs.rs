@@ -14,7 +14,20 @@ pub const BOARD_URL: &str = "?board=1";
 /// A tab that every user of a portal has: its label, its icon and its pages. It opens the first.
 type Section = (Message, Icon, &'static [&'static str]);
 
-const CITIZEN_SECTIONS: &[Section] = &[(t!("web-workplace-citizen"), Icon::Home, &[""])];
+const CITIZEN_SECTIONS: &[Section] = &[
+    (t!("web-citizen-tab-home"), Icon::Home, &["", "medicines", "line", "studies", "documents"]),
+    (
+        t!("web-appointments"),
+        Icon::Calendar,
+        &["visits", "booking", "book", "hours", "check", "waiting"],
+    ),
+    (t!("web-citizen-tab-credential"), Icon::Card, &["credential"]),
+    (
+        t!("web-citizen-menu-account"),
+        Icon::User,
+        &["profile", "details", "family", "permissions", "seen"],
+    ),
+];
 
 const OPERATIONS_SECTIONS: &[Section] = &[(t!("web-workplace-operations"), Icon::Home, &[""])];
 
@@ -201,6 +214,7 @@ pub fn links(context: &RequestContext<'_>) -> Vec<TabLink> {
     let here = context.page.as_str();
     let sections = match context.portal {
         _ if context.caller.author.is_none() => return Vec::new(),
+        Some(Portal::Citizen) if context.acting_for.is_some() => return relative_links(context),
         Some(Portal::Citizen) => CITIZEN_SECTIONS,
         Some(Portal::Operations) => OPERATIONS_SECTIONS,
         Some(Portal::Auditor) => AUDITOR_SECTIONS,
@@ -218,6 +232,23 @@ pub fn links(context: &RequestContext<'_>) -> Vec<TabLink> {
         TabLink::new(context.translate(*label), path, pages.contains(&here)).icon(*icon)
     };
     sections.iter().map(to_link).collect()
+}
+
+/// Returns the tabs of a citizen who acts for a relative. They stay with that relative, except for
+/// the last, which leads back to the user's own pages.
+fn relative_links(context: &RequestContext<'_>) -> Vec<TabLink> {
+    let allowed = CITIZEN_SECTIONS.iter().filter(|(.., pages)| match pages[0] {
+        "credential" => false,
+        "profile" => context.caller.verified,
+        _ => true,
+    });
+    let links = allowed.map(|(label, icon, pages)| {
+        let is_current = pages.contains(&context.page.as_str());
+        TabLink::new(context.translate(*label), format!("./{}", pages[0]), is_current).icon(*icon)
+    });
+
+    let own = TabLink::new(t!(context, "web-citizen-tab-own"), context.home_path(), false);
+    links.chain([own.icon(Icon::Undo)]).collect()
 }
 
 /// Names the user's job, or their portal if they have none.

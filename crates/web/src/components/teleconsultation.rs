@@ -1,36 +1,18 @@
 //! A teleconsultation: each participant's time, how to join, and its fallback modalities.
 
 use crate::components::booking::{self, BookingView};
-use crate::components::{datetime, forms, layout, places};
+use crate::components::{datetime, layout};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use http::{HeaderValue, header};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::schedules;
 use wire::v1::{self, CommitmentStatus as Status, Modality};
-
-/// Returns the time zone of a citizen's home, if it is known and they would attend `service` from
-/// there. `moving` is the booking that they are rescheduling, if any.
-pub async fn home_zone(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    service: &str,
-    moving: Option<&BookingView>,
-) -> Option<String> {
-    let is_from_home = match moving {
-        Some(booking) => booking.is_from_home(),
-        None => places::is_remote(places::service_kind(facility, service)),
-    };
-    if !is_from_home || context.portal != Some(Portal::Citizen) || !context.caller.verified {
-        return None;
-    }
-    let response = context.fetch_details(&context.caller.person, linearizable()).await.ok()?;
-    Some(response.home_time_zone).filter(|zone| !zone.is_empty())
-}
 
 /// Renders the teleconsultation details of a booking, if it is an active teleconsultation.
 pub async fn details(
@@ -38,93 +20,86 @@ pub async fn details(
     booking: &BookingView,
 ) -> Result<Markup, PageError> {
     let commitment = &booking.commitment;
-    if commitment.end_time.is_some() {
+    let Some(visit) = booking.teleconsultation.as_ref().filter(|_| commitment.end_time.is_none())
+    else {
         return Ok(html! {});
+    };
+    let services = visit.sides.iter().map(|slot| &slot.service).collect();
+    let directory = context.fetch_directory(services).await?;
+
+    let mut participants = Vec::new();
+    for slot in visit.sides.iter().filter(|_| visit.sides.len() > 1) {
+        let facility = directory.get(&slot.service);
+        let hour = datetime::format_hour(slot.start_time.required("start_time")?, &slot.time_zone);
+        let row = Item::new(format!("{hour}, {}", context.zone_label(&slot.time_zone)));
+        let phone = ui::telephone(&facility.telephone);
+        participants.push(row.meta(&[
+            &context.kind_label(slot.kind),
+            &facility.display_name,
+            &phone,
+        ]));
     }
-    let Some(teleconsultation) = &booking.teleconsultation else {
-        return Ok(html! {});
-    };
-    let directory = context
-        .fetch_directory(teleconsultation.sides.iter().map(|slot| &slot.service).collect())
-        .await?;
-    let in_person = if commitment.modality() == Modality::InPerson {
-        teleconsultation.sides.first()
-    } else {
-        None
-    };
-    let label = t!(context, "web-join-video-call");
+
+    let in_person = visit.sides.first().filter(|_| commitment.modality() == Modality::InPerson);
     let join = match context.portal {
         Some(Portal::Citizen) if booking.is_from_home() => {
-            forms::main_button("join", with("id", commitment.id), label)
+            join_button(context).post("join", with("id", commitment.id))
         }
-        Some(Portal::Ward) => html! { p { (connect_button(context, commitment.id, "")) } },
-        _ => room_link(context, &teleconsultation.video_link),
+        Some(Portal::Ward) => connect_button(context, commitment.id, ""),
+        _ => room_link(context, &visit.video_link),
     };
-    Ok(html! {
-        h2 {
-            (t!(context, "web-consultation-modality",
-                modality = context.cell_text(schedules::modality(commitment.modality))))
-        }
-        @if teleconsultation.sides.len() > 1 { ul { @for participant
-            in &teleconsultation.sides
-        { li {
-            strong { (datetime::format_hour(participant.start_time, &participant.time_zone)) } ", "
-            (context.zone_label(&participant.time_zone)) ": "
-            (context.kind_label(participant.kind)) " · "
-            (places::facility_label(directory.get(&participant.service)))
-        } } } }
+    let modality = context.cell_text(schedules::modality(commitment.modality));
+    let card = Card::new(t!(context, "web-consultation-modality", modality)).body(html! {
         @if commitment.patient_waiting && context.portal != Some(Portal::Citizen) {
-            (forms::success(t!(context, "web-video-patient-waiting")))
+            (Notice::success(t!(context, "web-video-patient-waiting")))
         }
-        @if let Some(participant) = in_person {
-            p {
-                (t!(context, "web-takes-place",
-                    facility = directory.get(&participant.service).display_name))
-            }
-        } @else { (connection(context, teleconsultation, booking.zone(), &join)) }
-    })
+        @if let Some(facility) = in_person.map(|slot| &directory.get(&slot.service).display_name) {
+            p { (t!(context, "web-takes-place", facility)) }
+        } @else { (connection(context, visit, &booking.facility, booking.zone(), &join)?) }
+    });
+    Ok(html! { (card.list(participants)) })
 }
 
 /// Renders how to connect. `join` is shown while the video room is open.
 pub fn connection(
     context: &RequestContext<'_>,
-    teleconsultation: &v1::Teleconsultation,
+    visit: &v1::Teleconsultation,
+    facility: &v1::Facility,
     zone: &str,
     join: &Markup,
-) -> Markup {
-    let from = datetime::format_hour(teleconsultation.open_time, zone);
-    let until = datetime::format_hour(teleconsultation.close_time, zone);
-    html! {
-        @if !teleconsultation.video_link.is_empty() { (join) }
-        @if !teleconsultation.telephone.is_empty() {
-            p {
-                (t!(context, "web-telephone")) " "
-                (forms::telephone_link(&teleconsultation.telephone))
-            }
-        } @else if !teleconsultation.has_contact {
-            p { (t!(context, "web-call-facility-find-out")) }
-        } @else if datetime::moment(teleconsultation.close_time) <= context.now {
+) -> Result<Markup, PageError> {
+    Ok(html! {
+        @if !visit.video_link.is_empty() { (join) }
+        @if !visit.telephone.is_empty() {
+            p { (t!(context, "web-telephone")) " " (ui::telephone(&visit.telephone)) }
+        } @else if !visit.has_contact {
+            p { (t!(context, "web-call-facility-find-out")) " " (ui::telephone(&facility.telephone)) }
+        } @else if datetime::moment(visit.close_time.required("close_time")?) <= context.now {
             p { (t!(context, "web-time-connect-passed")) }
-        } @else if teleconsultation.video_link.is_empty() {
-            p {
-                (t!(context, "web-page-show-how-connect", from, until,
-                    clocks = context.zone_label(zone)))
-            }
+        } @else if visit.video_link.is_empty() {
+            @let from = datetime::format_hour(visit.open_time.required("open_time")?, zone);
+            @let until = datetime::format_hour(visit.close_time.required("close_time")?, zone);
+            @let clocks = context.zone_label(zone);
+            p { (t!(context, "web-page-show-how-connect", from, until, clocks)) }
         }
-    }
+    })
+}
+
+/// Returns the button with which a patient joins from home.
+pub fn join_button(context: &RequestContext<'_>) -> Button {
+    Button::submit(t!(context, "web-join-video-call")).icon(Icon::Video).main()
 }
 
 fn room_link(context: &RequestContext<'_>, url: &str) -> Markup {
-    let label = t!(context, "web-join-video-call");
-    html! { p { a.button.main href=(url) rel="noreferrer" { (label) } } }
+    html! { (Button::link(t!(context, "web-join-video-call"), url).icon(Icon::Video).main()) }
 }
 
 /// Renders the doctor's button. It opens another tab, so that the day's list stays in view.
 pub fn connect_button(context: &RequestContext<'_>, id: u64, patient: &str) -> Markup {
-    html! { a.button.main href=(with("id", id).to_url("connect")) target="_blank" {
-        (t!(context, "web-video-connect"))
-        @if !patient.is_empty() { span.unseen { ": " (patient) } }
-    } }
+    let label = html! {
+        (t!(context, "web-video-connect")) @if !patient.is_empty() { span.sr { ": " (patient) } }
+    };
+    html! { (Button::link(label, with("id", id).to_url("connect")).main().new_tab()) }
 }
 
 async fn fetch_room_url(context: &RequestContext<'_>) -> Result<Option<String>, PageError> {
@@ -166,14 +141,13 @@ pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> 
     let commitment = &booking.commitment;
     let all = [Modality::Video, Modality::Telephone, Modality::InPerson].map(i32::from);
     let is_active = matches!(commitment.status(), Status::Booked | Status::Arrived);
-    html! { @if booking.teleconsultation.is_some() && is_active { div.actions {
+    html! { @if booking.teleconsultation.is_some() && is_active {
         @for other in all.into_iter().filter(|other| *other != commitment.modality) {
-            @let label =
-                t!(context, "web-switch-consultation",
-                    modality = context.cell_text(schedules::modality(other)));
-            (forms::button("modality", with("id", commitment.id).with("modality", other), &label))
+            @let modality = context.cell_text(schedules::modality(other));
+            (Button::submit(t!(context, "web-switch-consultation", modality))
+                .post("modality", with("id", commitment.id).with("modality", other)))
         }
-    } } }
+    } }
 }
 
 /// Sets the `modality` of the teleconsultation `id`.

@@ -3,24 +3,42 @@
 
 mod reschedule;
 
-use crate::components::{datetime, forms, layout, teleconsultation};
+use crate::components::{datetime, hours, layout, teleconsultation};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Flag, with};
 use crate::request::portal::{Portal, ROOT};
+use crate::ui::{self, Button, Card, Notice};
 use http::StatusCode;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
+use serde::Deserialize;
 use wire::v1;
 use wire::v1::answer_link_request::Answer;
 use wire::v1::{CommitmentStatus as Status, ErrorReason, Modality};
 
+/// The step that the patient is at.
+#[derive(Deserialize)]
+struct Step {
+    cancel: Flag,
+    #[serde(rename = "move")]
+    moves: Flag,
+    /// Whether the appointment has just been moved.
+    moved: Flag,
+    /// The new time, in seconds.
+    start: Option<u32>,
+    /// The first day whose times are listed.
+    #[serde(default)]
+    date: String,
+}
+
 /// Shows the appointment of a link, or submits the patient's answer.
 pub async fn page(context: &RequestContext<'_>, token: &str) -> PageResult {
     let url = page_url(token);
+    let step: Step = context.form()?;
     let mut rejection = None;
     if context.is_post() {
-        match submit(context, token).await {
+        match submit(context, token, &step).await {
             Ok(response) => return Ok(response),
             Err(error) if error.is_retryable() => return Err(error),
             Err(error) => rejection = Some(error),
@@ -32,40 +50,36 @@ pub async fn page(context: &RequestContext<'_>, token: &str) -> PageResult {
         }
         linked => linked?,
     };
-    let booking = linked.commitment.unwrap_or_default();
+    let booking = linked.commitment.required("commitment")?;
     let facility = context.facility(&booking.place).await?;
-    let asks_to_cancel = context.fields.has("cancel");
-    let asks_to_move = context.fields.has("move") && is_changeable(context, &booking);
+    let zone = &booking.time_zone;
+
+    let asks_to_move = step.moves.is_set() && is_changeable(context, &booking);
     let (title, next_step) = match asks_to_move {
-        true => reschedule::step(context, token, &booking.time_zone).await?,
-        false => next_step(context, &booking, &url, asks_to_cancel),
+        true => reschedule::step(context, token, &step, zone).await?,
+        false => next_step(context, &booking, &url, step.cancel.is_set())?,
     };
     let is_active =
         matches!(booking.status(), Status::Booked | Status::Arrived) && !booking.stranded;
-    let connection = match &linked.teleconsultation {
-        Some(visit) if is_active && !asks_to_cancel && !asks_to_move => {
-            let answer = fields::with("answer", Answer::Join as i32);
-            let join = forms::main_button(&url, answer, t!(context, "web-join-video-call"));
-            let is_early = visit.has_contact
-                && visit.telephone.is_empty()
-                && context.now < datetime::moment(visit.open_time);
-            html! {
-                (teleconsultation::connection(context, visit, &booking.time_zone, &join))
-                @if is_early {
-                    p { (t!(context, "web-message-reload-hint")) }
-                    a.button href=(url) { (t!(context, "web-message-reload")) }
-                }
-            }
-        }
-        _ => html! {},
-    };
+    let can_connect = is_active && !step.cancel.is_set() && !asks_to_move;
+
     let body = html! {
-        @if let Some(error) = &rejection { (forms::alert(&error.message(context))) }
-        @if is_active && context.fields.has("moved") {
-            (forms::success(t!(context, "web-message-move-done")))
+        @if let Some(error) = &rejection { (Notice::error(error.message(context))) }
+        @if is_active && step.moved.is_set() {
+            (Notice::success(t!(context, "web-message-move-done")))
         }
         (appointment(context, &booking, &facility, linked.from_home))
-        div.answers { (connection) (next_step) }
+        @if let Some(visit) = linked.teleconsultation.filter(|_| can_connect) {
+            @let answer = with("answer", Answer::Join as i32);
+            @let join = teleconsultation::join_button(context).post(&url, answer);
+            (teleconsultation::connection(context, &visit, &facility, zone, &join)?)
+            @if visit.has_contact && visit.telephone.is_empty()
+                && visit.open_time.is_some_and(|open| context.now < datetime::moment(open)) {
+                small { (t!(context, "web-message-reload-hint")) }
+                (Button::link(t!(context, "web-message-reload"), &url))
+            }
+        }
+        (next_step)
     };
     let mut response = context.page(context.translate(title), body)?;
     *response.status_mut() = rejection.map_or(StatusCode::OK, |error| error.status());
@@ -84,9 +98,9 @@ async fn fetch(
     rpc!(context, Messages.get_linked_booking(GetLinkedBookingRequest { token }))
 }
 
-async fn submit(context: &RequestContext<'_>, token: &str) -> PageResult {
-    if context.fields.has("move") {
-        return reschedule::submit(context, token).await;
+async fn submit(context: &RequestContext<'_>, token: &str, step: &Step) -> PageResult {
+    if step.moves.is_set() {
+        return reschedule::submit(context, token, step).await;
     }
     let answer: i32 = context.required_field("answer")?;
     rpc_write!(
@@ -103,7 +117,8 @@ async fn submit(context: &RequestContext<'_>, token: &str) -> PageResult {
 }
 
 fn is_changeable(context: &RequestContext<'_>, booking: &v1::Commitment) -> bool {
-    booking.status() == Status::Booked && context.now < datetime::moment(booking.slot_start_time)
+    let start = booking.slot_start_time.map(datetime::moment);
+    booking.status() == Status::Booked && start.is_some_and(|start| context.now < start)
 }
 
 /// Returns the page's title, and what the patient can do now.
@@ -112,30 +127,23 @@ fn next_step(
     booking: &v1::Commitment,
     url: &str,
     asks_to_cancel: bool,
-) -> (Message, Markup) {
-    let answer = |answer: Answer, label: Message| {
-        forms::main_button(url, fields::with("answer", answer as i32), context.translate(label))
-    };
-    let cancel = |label: Message| {
-        let step = fields::with("cancel", 1).to_url(url);
-        html! { a.button href=(step) { (context.translate(label)) } }
-    };
+) -> Result<(Message, Markup), PageError> {
+    let confirm =
+        |label| Button::submit(label).main().post(url, with("answer", Answer::Confirm as i32));
+    let cancel = |label| Button::link(label, with("cancel", 1).to_url(url));
     let are_you_sure = |yes: Message| {
+        let yes = Button::submit(context.translate(yes)).danger();
         html! {
             p { (t!(context, "web-message-place-goes-to-another")) }
-            (answer(Answer::Cancel, yes))
-            a.button href=(url) { (t!(context, "web-message-go-back")) }
+            (yes.post(url, with("answer", Answer::Cancel as i32)))
+            (Button::link(t!(context, "web-message-go-back"), url))
         }
     };
     let ended = |text: Message| html! { p { (context.translate(text)) } (portal_link(context)) };
-    let reschedule = html! {
-        a.button.main[booking.stranded] href=(fields::with("move", 1).to_url(url)) {
-            (t!(context, "web-message-move"))
-        }
-    };
-    match booking.status() {
+
+    Ok(match booking.status() {
         Status::Arrived if booking.patient_waiting => {
-            (t!("web-message-title"), forms::success(t!(context, "web-message-waiting")))
+            (t!("web-message-title"), Notice::success(t!(context, "web-message-waiting")).render())
         }
         Status::Booked if !is_changeable(context, booking) => match booking.stranded {
             true => (t!("web-message-closed-title"), ended(t!("web-message-book-again"))),
@@ -148,34 +156,30 @@ fn next_step(
             (t!("web-message-cancel-title"), are_you_sure(t!("web-message-cancel-yes")))
         }
         Status::Held => {
-            let until = context.format_short_time(booking.deadline_time, &booking.time_zone);
+            let deadline = booking.deadline_time.required("deadline_time")?;
+            let until = context.format_short_time(deadline, &booking.time_zone);
             let choices = html! {
                 p { (t!(context, "web-message-held-until", until)) }
                 @if !booking.replaces.is_empty() { p { (t!(context, "web-message-replaces")) } }
-                (answer(Answer::Confirm, t!("web-message-accept")))
-                (cancel(t!("web-message-decline")))
+                (confirm(t!(context, "web-message-accept")))
+                (cancel(t!(context, "web-message-decline")))
             };
             (t!("web-message-offer-title"), choices)
         }
-        Status::Booked if booking.stranded => {
-            let choices = html! {
-                (forms::alert(t!(context, "web-message-closed")))
-                (reschedule)
-                (cancel(t!("web-message-cancel")))
-            };
-            (t!("web-message-closed-title"), choices)
-        }
         Status::Booked => {
             let choices = html! {
-                @if booking.attending_time.is_some() {
-                    (forms::success(t!(context, "web-message-confirmed")))
-                } @else {
-                    (answer(Answer::Confirm, t!("web-message-confirm")))
-                }
-                (reschedule)
-                (cancel(t!("web-message-cancel")))
+                @if booking.stranded { (Notice::error(t!(context, "web-message-closed"))) }
+                @else if booking.attending_time.is_some() {
+                    (Notice::success(t!(context, "web-message-confirmed")))
+                } @else { (confirm(t!(context, "web-message-confirm"))) }
+                (Button::link(t!(context, "web-message-move"), with("move", 1).to_url(url))
+                    .main_if(booking.stranded))
+                (cancel(t!(context, "web-message-cancel")))
             };
-            (t!("web-message-title"), choices)
+            match booking.stranded {
+                true => (t!("web-message-closed-title"), choices),
+                false => (t!("web-message-title"), choices),
+            }
         }
         Status::Cancelled | Status::Withdrawn => {
             (t!("web-message-cancelled-title"), ended(t!("web-message-book-again")))
@@ -185,7 +189,7 @@ fn next_step(
         }
         Status::Transferred => (t!("web-message-moved-title"), ended(t!("web-message-moved"))),
         _ => (t!("web-message-title"), ended(t!("web-message-nothing-to-answer"))),
-    }
+    })
 }
 
 /// Renders when and where the appointment is.
@@ -194,8 +198,7 @@ fn appointment(
     booking: &v1::Commitment,
     facility: &v1::Facility,
     is_from_home: bool,
-) -> Markup {
-    let start = booking.slot_start_time;
+) -> Card {
     let zone = &booking.time_zone;
     let is_over = booking.stranded
         || !matches!(booking.status(), Status::Held | Status::Booked | Status::Arrived);
@@ -205,34 +208,27 @@ fn appointment(
         Modality::Telephone => Some(t!("reminder-telephone-call")),
         Modality::InPerson | Modality::Unspecified => None,
     };
-    html! {
-        div.card.linked.over[is_over] {
-            p.when {
-                span { (crate::translation::capitalize(&context.format_date(start, zone))) } " "
-                strong { (datetime::format_hour(start, zone)) }
+
+    let when = html! { @if let Some(start) = booking.slot_start_time { div.pad.row {
+        @if is_over { s { (context.date_time(start, zone)) } } @else {
+            (ui::optional(hours::date_tile(context, hours::local_date(start, zone))))
+            div {
+                p.big { (datetime::format_hour(start, zone)) }
+                small { (context.zone_label(zone)) }
+                @if let Some(how) = how { b { (context.translate(how)) } }
             }
-            p.hint { (context.zone_label(zone)) }
-            @if let Some(how) = how { p { (context.translate(how)) } }
-            p {
-                strong { (facility.display_name) }
-                @if !is_from_home && !facility.address.is_empty() { br; (facility.address) }
-                @if !facility.telephone.is_empty() {
-                    br; (forms::telephone_link(&facility.telephone))
-                }
-            }
-            p { span.tag { (t!(context, "web-message-number", number = booking.id)) } }
         }
-    }
+    } } };
+    let number = ui::Tag::good(t!(context, "web-message-number", number = booking.id));
+    Card::default().part(when).list([hours::facility_row(facility, is_from_home)]).foot(number)
 }
 
-fn portal_link(context: &RequestContext<'_>) -> Markup {
-    html! { a.button.main href=(Portal::Citizen.path()) { (t!(context, "web-message-portal")) } }
+fn portal_link(context: &RequestContext<'_>) -> Button {
+    Button::link(t!(context, "web-message-portal"), Portal::Citizen.path()).main()
 }
 
 fn expired_page(context: &RequestContext<'_>) -> PageResult {
-    let body = html! {
-        div.answers { p { (t!(context, "web-message-expired")) } (portal_link(context)) }
-    };
+    let body = html! { p { (t!(context, "web-message-expired")) } (portal_link(context)) };
     let mut response = context.page(t!(context, "web-message-expired-title"), body)?;
     *response.status_mut() = StatusCode::NOT_FOUND;
     Ok(response)

@@ -78,6 +78,11 @@ impl Fields {
         self
     }
 
+    /// Sets a field if there is a value.
+    pub fn with_some(self, name: &str, value: Option<impl Display>) -> Self {
+        value.into_iter().fold(self, |fields, value| fields.with(name, value))
+    }
+
     /// Returns a copy with only these fields.
     pub fn only(&self, names: &[&str]) -> Self {
         names.iter().fold(Self::default(), |fields, name| fields.with(name, self.text(name)))
