@@ -27,6 +27,11 @@ impl<'a> Viewer<'a> {
         self.case_basis(person, case).filter(|basis| !self.is_self_declared(*basis, case))
     }
 
+    /// Whether the caller created or received this case, and it has a patient.
+    pub fn treats_patient_of(&self, case: Case) -> bool {
+        self.records(case).is_some_and(|case| case.person.is_some() && self.is_treating(case))
+    }
+
     pub(super) fn consulted_basis(&self, case: Case) -> Option<LegalBasis> {
         let case = self.records(case)?;
         self.party_basis(case).filter(|basis| !self.is_self_declared(*basis, case))

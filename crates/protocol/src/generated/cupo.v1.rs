@@ -13806,6 +13806,8 @@ pub struct GetPatientsResponse {
     >,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
+    #[prost(string, repeated, tag = "3")]
+    pub withheld: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Patient {

@@ -167,7 +167,9 @@ pub(super) async fn get_patients(
             continue;
         }
         let patients = visible.into_iter().map(|(name, _, patient)| (name.clone(), patient));
+        let withheld = cases.iter().filter(|(_, case)| case.is_withheld(&viewer));
         return Ok(v1::GetPatientsResponse {
+            withheld: withheld.map(|(name, _)| (*name).clone()).collect(),
             patients: patients.collect(),
             revision: view.revision().0,
         });
@@ -193,6 +195,14 @@ impl Record {
                 .or_else(|_| names::numbered(field, name).map(Self::Attachment))
                 .map_err(|_| error)
         })
+    }
+
+    /// Whether the caller may not see the details of their own patient. It is false for anyone
+    /// else's case, so that it reveals nothing about one.
+    fn is_withheld(self, viewer: &Viewer<'_>) -> bool {
+        let Self::Case(case) = self else { return false };
+        viewer.treats_patient_of(case)
+            && !viewer.decide(&Resource::Case(case)).is_ok_and(|it| it.scope == Scope::Details)
     }
 
     /// Returns what the caller may see of the patient. A worklist needs only the name, and a call

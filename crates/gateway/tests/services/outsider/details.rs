@@ -307,6 +307,14 @@ async fn self_declared_basis_reveals_details_only_to_the_ward() {
         assert_eq!(get_details(&desk).await, Err("NEEDS_PERMISSION".into()));
         assert_eq!(put_details(&desk, name("Otra Prueba")).await, "DETAIL_PROTECTED");
         assert_eq!(get_details(&ward).await, Ok(name(NAME)));
+
+        // The first booking is another institution's, and the last does not exist.
+        for (caller, expected) in [(desk, vec!["bookings/1"]), (ward, Vec::new())] {
+            let names = (0..3).map(|id| format!("bookings/{id}")).collect();
+            let request = v1::GetPatientsRequest { names, ..Default::default() };
+            let response = Details::new(caller).get_patients(request).await.expect("valid names");
+            assert_eq!(response.into_inner().withheld, expected);
+        }
     }
 }
 
