@@ -36,6 +36,10 @@ web-auditor-proof = Proof
 web-auditor-see-person = See the person
 web-auditor-tab-summary = Summary
 web-auditor-tab-accesses = Accesses
+web-auditor-tab-disputes = Consents
+web-auditor-tab-emergencies = Emergencies
+web-auditor-tab-findings = Unusual
+web-auditor-filters = Filters
 web-auditor-summary = Who saw what
 web-auditor-accesses = Accesses to personal data
 web-auditor-only-accesses = Filter and export the accesses to personal data
@@ -83,17 +87,47 @@ web-auditor-reviewed-by = Reviewed by
 web-auditor-reopened-by = Reopened by
 web-auditor-done-reviewed = Review saved. You and your colleagues can reopen it under Reviewed.
 web-auditor-done-reopened = The finding awaits review again.
-web-auditor-found-many-people = Viewed the data of { $count } people; the median for others in this role was { $median }.
-web-auditor-found-no-peers = Viewed the data of { $count } people; nobody else in this role viewed anyone's data.
-web-auditor-found-rejections = { $count } requests were rejected for lack of a legal basis.
-web-auditor-found-emergencies = Booked for { $count } people at another institution as emergencies.
-web-auditor-found-statements = Recorded the consent of { $count } people with no evidence other than the staff member's own statement.
-web-auditor-found-night = Viewed the data of { $count } people at night.
+web-auditor-found-many-people = { $count ->
+    [one] Viewed the data of { $count } person; the median for others in this role was { $median }.
+   *[other] Viewed the data of { $count } people; the median for others in this role was { $median }.
+}
+web-auditor-found-no-peers = { $count ->
+    [one] Viewed the data of { $count } person; nobody else in this role viewed anyone's data.
+   *[other] Viewed the data of { $count } people; nobody else in this role viewed anyone's data.
+}
+web-auditor-found-rejections = { $count ->
+    [one] { $count } request was rejected for lack of a legal basis.
+   *[other] { $count } requests were rejected for lack of a legal basis.
+}
+web-auditor-found-emergencies = { $count ->
+    [one] Booked for { $count } person at another institution as emergencies.
+   *[other] Booked for { $count } people at another institution as emergencies.
+}
+web-auditor-found-statements = { $count ->
+    [one] Recorded the consent of { $count } person with no evidence other than the staff member's own statement.
+   *[other] Recorded the consent of { $count } people with no evidence other than the staff member's own statement.
+}
+web-auditor-found-night = { $count ->
+    [one] Viewed the data of { $count } person at night.
+   *[other] Viewed the data of { $count } people at night.
+}
 # $fact is one of the web-auditor-found-* sentences above.
 web-auditor-found-threshold = { $fact } The threshold is { $threshold }.
 web-auditor-rules = What is flagged
 web-auditor-rules-hint = Each rule is evaluated per login and per day. A finding needs review, but does not prove misuse.
-web-auditor-rule-many-people = Viewed the data of at least { $count } people, and { $factor } times the median of others in the same role. A facility's own patients do not count for its staff.
-web-auditor-rule-rejections = At least { $count } requests without a legal basis.
-web-auditor-rule-people = Flagged when it involves at least { $count } people.
-web-auditor-rule-night = Viewed the data of at least { $count } people between 0:00 and { $hour }:00, except at facilities with beds.
+web-auditor-rule-many-people = { $count ->
+    [one] Viewed the data of at least { $count } person, and { $factor } times the median of others in the same role. A facility's own patients do not count for its staff.
+   *[other] Viewed the data of at least { $count } people, and { $factor } times the median of others in the same role. A facility's own patients do not count for its staff.
+}
+web-auditor-rule-rejections = { $count ->
+    [one] At least { $count } request without a legal basis.
+   *[other] At least { $count } requests without a legal basis.
+}
+web-auditor-rule-people = { $count ->
+    [one] Flagged when it involves at least { $count } person.
+   *[other] Flagged when it involves at least { $count } people.
+}
+web-auditor-rule-night = { $count ->
+    [one] Viewed the data of at least { $count } person between 0:00 and { $hour }:00, except at facilities with beds.
+   *[other] Viewed the data of at least { $count } people between 0:00 and { $hour }:00, except at facilities with beds.
+}

@@ -12,5 +12,5 @@ web-patient-delivery-no-contact = No phone or e-mail for messages
 web-patient-delivery-called = Reached by phone
 web-patient-representative = The patient or their representative
 # Shown as the legal basis of an entry in an access log.
-web-patient-own-institution = the patient's own institution
+web-patient-own-institution = It is the patient's own institution.
 web-patient-sex-invalid = The sex is not one of the options. Choose it from the list, or leave it empty.

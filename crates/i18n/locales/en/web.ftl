@@ -33,11 +33,140 @@ web-system = The system
 web-viewed-data = Viewed data
 web-denied-access = Was denied access
 # Shown as the legal basis of an entry in an access log.
-web-own-data-person-represent = their own data, or that of a person they represent
+web-own-data-person-represent = The data is their own, or that of someone they represent.
 # Shown as the legal basis of an entry in an access log.
-web-duties = their duties
+web-duties = It is part of their job.
 # A log entry: $text says what happened to a consent, and $purposes lists what it covers.
-web-text-purposes = { $text } for: { $purposes }
+web-text-purposes = { $text } for { $purposes }
+web-event-booking = { $kind ->
+    [COMMITMENT_STATUS_HELD] A place was held
+    [COMMITMENT_STATUS_BOOKED] A place was booked
+    [COMMITMENT_STATUS_RELEASED] The held place was given up
+    [COMMITMENT_STATUS_EXPIRED] The held place was not confirmed in time
+    [COMMITMENT_STATUS_CANCELLED] The booking was cancelled
+    [COMMITMENT_STATUS_FULFILLED] The care was completed
+    [COMMITMENT_STATUS_NO_SHOW] The patient did not come
+    [COMMITMENT_STATUS_TRANSFERRED] The booking moved to another place or time
+    [COMMITMENT_STATUS_UNREPORTED] Nobody recorded how the booking ended
+    [COMMITMENT_STATUS_WITHDRAWN] The booking ended for lack of consent
+    [KIND_BOOKED] The booking was confirmed
+    [KIND_EXTENDED] The place was held for longer
+    [KIND_ARRIVED] The patient arrived
+    [KIND_OVERDUE] The patient did not arrive when expected
+    [KIND_DISPUTED] The facility reported that it cannot honour the booking
+    [KIND_DISPUTE_WITHDRAWN] The facility reported that it can honour the booking after all
+    [KIND_CORRECTED] A mistake was corrected, and the booking went back to “{ $status }”
+    [RESTORED] The cancellation was undone
+    [KIND_EXCHANGED] The patient swapped places with another
+    [KIND_ATTENDING] The patient confirmed that they will come
+    [KIND_OFFERED] The place was offered to someone on the waiting list
+    [KIND_MODALITY_SET] The way of holding the consultation changed
+    [KIND_REPLACED] A new booking replaced this one
+    [KIND_CALL_UNANSWERED] The patient was called and did not answer
+   *[other] { $label }
+}
+web-event-person = { $kind ->
+    [KIND_PERSON_REGISTERED] The person was registered
+    [KIND_PERSON_LINKED] An identifier was added to the record
+    [KIND_PERSON_UNLINKED] An identifier was removed from the record
+    [KIND_PERSON_ERASED] The person's data was erased
+    [KIND_PERSONS_MERGED] Two records of the same person were merged
+    [KIND_AFFILIATION_CHANGED] The coverage was updated
+    [KIND_CREDENTIAL_CHANGED] The credential was updated
+    [KIND_CONSENT_GRANTED] Consent was given
+    [KIND_CONSENT_REVOKED] A consent was withdrawn
+    [KIND_CONSENT_REQUESTED] The patient was asked for consent
+    [KIND_CONSENT_ANSWERED] The patient answered a request for consent
+    [KIND_CONSENT_REQUEST_EXPIRED] A request for consent was not answered in time
+    [KIND_CONSENT_COUNTERSIGNED] A second staff member confirmed a consent
+    [KIND_CONSENT_DISPUTED] The patient reported a consent that they did not give
+    [KIND_CONSENT_DISPUTE_CLOSED] An auditor reviewed a disputed consent
+    [KIND_ORDER_ENTERED] A judge's order was entered
+    [KIND_ORDER_COUNTERSIGNED] A judge's order was confirmed
+    [KIND_ORDER_ENDED] A judge's order ended
+    [KIND_BASIS_CHANGED] The permission behind a booking changed
+    [KIND_UNDECIDED] The patient had to decide whether to keep a booking
+    [KIND_JUSTIFICATION_OWED] An emergency booking had to be explained
+    [KIND_JUSTIFIED] An emergency booking was explained
+    [KIND_JUSTIFICATION_OVERDUE] An emergency booking was not explained in time
+    [KIND_ENVELOPE_ATTACHED] Protected details were attached to a booking
+    [KIND_ENVELOPE_RELEASED] The facility received the protected details
+    [KIND_ENVELOPE_SHREDDED] A booking's protected details were destroyed
+    [KIND_PERSON_DIED] The death was recorded
+    [KIND_PERSON_LIVES] A death recorded by mistake was undone
+    [KIND_REPRESENTATIVE_ADDED] A representative was added
+    [KIND_REPRESENTATIVE_REMOVED] A representative was removed
+    [KIND_IDENTIFICATION_UNDONE] A mix-up of two people was corrected
+    [KIND_IDENTITY_CHANGE_PROPOSED] A merge of the record, or a CURP for it, was requested
+    [KIND_DETAILS_CHANGED] The personal details were changed
+    [KIND_PHONE_VERIFIED] The mobile number was verified
+    [KIND_DETAILS_DESTROYED] The personal details were deleted
+    [KIND_BOOKING_SUMMARY_CHANGED] A booking's summary was changed
+    [KIND_REFERRAL_SUMMARY_CHANGED] A referral's summary was changed
+    [KIND_CALENDAR_SHARED] A link to the calendar was created
+    [KIND_CALENDAR_ENDED] The link to the calendar was turned off
+   *[other] { $label }
+}
+web-event-referral = { $kind ->
+    [KIND_REQUESTED] Care at another facility was requested
+    [KIND_TRIAGED] The urgency of the case was assessed
+    [KIND_DECIDED] A search for a free place was made
+    [KIND_OFFERED] A facility was asked for a place
+    [KIND_AGREED] A facility agreed, and the patient was asked for consent
+    [KIND_ACCEPTED] A facility accepted the patient
+    [KIND_REFUSED] A facility declined the patient
+    [KIND_OFFER_ENDED] A facility's answer is no longer awaited
+    [KIND_ADVANCED] The referral moved on
+    [KIND_ESCALATED] The referral was flagged for attention
+    [KIND_REOPENED] The search for a place resumed
+    [KIND_RETURN_OWED] Follow-up care had yet to be arranged
+    [KIND_RETURNED] Follow-up care was arranged
+    [KIND_CLOSED] The referral was closed
+    [KIND_ACKNOWLEDGED] The hospital confirmed that it expects the patient
+    [KIND_ACKNOWLEDGEMENT_OVERDUE] The hospital did not confirm in time
+    [KIND_TELEPHONED] The hospital was reached by phone
+    [KIND_JOINED_INCIDENT] The patient was added to an incident
+    [KIND_TRANSFER_NOTED] The transfer note was written
+    [KIND_QUESTION_ASKED] More information was requested
+    [KIND_QUESTION_ANSWERED] The missing information was sent
+    [KIND_ADVISED] A specialist gave advice
+    [KIND_RETURN_NOTED] The return note was written
+   *[other] { $label }
+}
+web-event-care = { $kind ->
+    [KIND_DOCUMENTS_LISTED] Viewed the list of documents
+    [KIND_STUDY_BOOKED] A study was booked
+    [KIND_STUDY_CANCELLED] A study was cancelled
+    [KIND_LINE_ENTERED] A medicine was noted as still owed
+    [KIND_LINE_RESERVED] A medicine was set aside
+    [KIND_LINE_RELEASED] A medicine is no longer set aside
+    [KIND_LINE_LAPSED] A medicine was not collected in time
+    [KIND_LINE_DISPENSED] A medicine was handed over
+    [KIND_DISPENSING_UNDONE] A handover recorded by mistake was undone
+    [KIND_LINE_CANCELLED] A pending medicine was cancelled
+    [KIND_LINE_EXPIRED] A prescription expired
+    [KIND_DOCUMENT_PUBLISHED] A document was added to the list
+    [KIND_DOCUMENT_REMOVED] A document was removed from the list
+    [KIND_DOCUMENT_REQUESTED] A document was requested
+    [KIND_DOCUMENT_SENT] A document was sent
+    [KIND_DOCUMENT_FETCHED] A document was downloaded
+    [KIND_DOCUMENT_DECLINED] A document was not sent, or was taken back
+    [KIND_DOCUMENT_REQUEST_CLOSED] A request for a document was closed
+    [KIND_RESULT_CORRECTED] A result was corrected
+    [KIND_ATTACHMENT_ADDED] A file was added
+    [KIND_ATTACHMENT_OPENED] A file was opened
+    [KIND_ATTACHMENT_RELEASED] A result was shared with the patient
+    [KIND_ATTACHMENT_REMOVED] A file was taken back
+   *[other] { $label }
+}
+web-event-basis = { $kind ->
+    [BASIS_KIND_CONSENT] The patient gave consent.
+    [BASIS_KIND_JUDICIAL_ORDER] A judge ordered it.
+    [BASIS_KIND_EMERGENCY] It was an emergency.
+    [BASIS_KIND_CONSENT_REQUEST] The patient was asked for consent and had yet to answer.
+    [BASIS_KIND_KEPT] The permission ended, but the booking was kept.
+   *[other] No reason was recorded.
+}
 
 web-request-could-not = The request could not be completed
 web-service-not-respond = The service did not respond

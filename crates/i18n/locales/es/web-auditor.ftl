@@ -31,6 +31,10 @@ web-auditor-proof = Prueba
 web-auditor-see-person = Ver a la persona
 web-auditor-tab-summary = Resumen
 web-auditor-tab-accesses = Accesos
+web-auditor-tab-disputes = Consentimientos
+web-auditor-tab-emergencies = Urgencias
+web-auditor-tab-findings = Inusuales
+web-auditor-filters = Filtros
 web-auditor-summary = Quién vio qué
 web-auditor-accesses = Accesos a datos personales
 web-auditor-only-accesses = Filtrar y exportar los accesos a datos personales
@@ -74,16 +78,46 @@ web-auditor-reviewed-by = Revisó
 web-auditor-reopened-by = Reabrió
 web-auditor-done-reviewed = Revisión guardada. Tú y tus colegas pueden reabrirla en Revisados.
 web-auditor-done-reopened = El hallazgo vuelve a estar por revisar.
-web-auditor-found-many-people = Consultó los datos de { $count } personas; la mediana de los demás con su rol fue { $median }.
-web-auditor-found-no-peers = Consultó los datos de { $count } personas; nadie más con su rol consultó datos.
-web-auditor-found-rejections = Se le rechazaron { $count } solicitudes por falta de fundamento.
-web-auditor-found-emergencies = Reservó por urgencia para { $count } personas en otra institución.
-web-auditor-found-statements = Registró el consentimiento de { $count } personas sin más evidencia que su propia declaración.
-web-auditor-found-night = Consultó los datos de { $count } personas de madrugada.
+web-auditor-found-many-people = { $count ->
+    [one] Consultó los datos de { $count } persona; la mediana de los demás con su rol fue { $median }.
+   *[other] Consultó los datos de { $count } personas; la mediana de los demás con su rol fue { $median }.
+}
+web-auditor-found-no-peers = { $count ->
+    [one] Consultó los datos de { $count } persona; nadie más con su rol consultó datos.
+   *[other] Consultó los datos de { $count } personas; nadie más con su rol consultó datos.
+}
+web-auditor-found-rejections = { $count ->
+    [one] Se le rechazó { $count } solicitud por falta de fundamento.
+   *[other] Se le rechazaron { $count } solicitudes por falta de fundamento.
+}
+web-auditor-found-emergencies = { $count ->
+    [one] Reservó por urgencia para { $count } persona en otra institución.
+   *[other] Reservó por urgencia para { $count } personas en otra institución.
+}
+web-auditor-found-statements = { $count ->
+    [one] Registró el consentimiento de { $count } persona sin más evidencia que su propia declaración.
+   *[other] Registró el consentimiento de { $count } personas sin más evidencia que su propia declaración.
+}
+web-auditor-found-night = { $count ->
+    [one] Consultó los datos de { $count } persona de madrugada.
+   *[other] Consultó los datos de { $count } personas de madrugada.
+}
 web-auditor-found-threshold = { $fact } El umbral es { $threshold }.
 web-auditor-rules = Qué se señala
 web-auditor-rules-hint = Cada regla se aplica por cuenta y por día. Un hallazgo requiere revisión, pero no demuestra un uso indebido.
-web-auditor-rule-many-people = Consultó los datos de al menos { $count } personas, y { $factor } veces la mediana de los demás con su rol. Al personal de una unidad no se le cuentan sus propios pacientes.
-web-auditor-rule-rejections = Al menos { $count } solicitudes sin fundamento.
-web-auditor-rule-people = Se señala cuando involucra al menos a { $count } personas.
-web-auditor-rule-night = Consultó los datos de al menos { $count } personas entre las 0:00 y las { $hour }:00, salvo en unidades con camas.
+web-auditor-rule-many-people = { $count ->
+    [one] Consultó los datos de al menos { $count } persona, y { $factor } veces la mediana de los demás con su rol. Al personal de una unidad no se le cuentan sus propios pacientes.
+   *[other] Consultó los datos de al menos { $count } personas, y { $factor } veces la mediana de los demás con su rol. Al personal de una unidad no se le cuentan sus propios pacientes.
+}
+web-auditor-rule-rejections = { $count ->
+    [one] Al menos { $count } solicitud sin fundamento.
+   *[other] Al menos { $count } solicitudes sin fundamento.
+}
+web-auditor-rule-people = { $count ->
+    [one] Se señala cuando involucra al menos a { $count } persona.
+   *[other] Se señala cuando involucra al menos a { $count } personas.
+}
+web-auditor-rule-night = { $count ->
+    [one] Consultó los datos de al menos { $count } persona entre las 0:00 y las { $hour }:00, salvo en unidades con camas.
+   *[other] Consultó los datos de al menos { $count } personas entre las 0:00 y las { $hour }:00, salvo en unidades con camas.
+}

@@ -11,5 +11,5 @@ web-patient-delivery-failed = Aviso no entregado
 web-patient-delivery-no-contact = Sin teléfono ni correo para avisos
 web-patient-delivery-called = Se le llamó
 web-patient-representative = El paciente o su representante
-web-patient-own-institution = institución del propio paciente
+web-patient-own-institution = Es la institución del paciente.
 web-patient-sex-invalid = El sexo no es una de las opciones. Elígelo de la lista o déjalo en blanco.

@@ -32,9 +32,138 @@ web-auditor = Auditoría
 web-system = El sistema
 web-viewed-data = Consultó datos
 web-denied-access = Se le negó el acceso
-web-own-data-person-represent = datos propios o de la persona que representa
-web-duties = sus funciones
-web-text-purposes = { $text } para: { $purposes }
+web-own-data-person-represent = Son sus datos o los de alguien a quien representa.
+web-duties = Es parte de su trabajo.
+web-text-purposes = { $text } para { $purposes }
+web-event-booking = { $kind ->
+    [COMMITMENT_STATUS_HELD] Se apartó un lugar
+    [COMMITMENT_STATUS_BOOKED] Se reservó un lugar
+    [COMMITMENT_STATUS_RELEASED] Se dejó libre el lugar apartado
+    [COMMITMENT_STATUS_EXPIRED] El lugar apartado no se confirmó a tiempo
+    [COMMITMENT_STATUS_CANCELLED] Se canceló la reserva
+    [COMMITMENT_STATUS_FULFILLED] Terminó la atención
+    [COMMITMENT_STATUS_NO_SHOW] El paciente no llegó
+    [COMMITMENT_STATUS_TRANSFERRED] La reserva pasó a otro lugar u horario
+    [COMMITMENT_STATUS_UNREPORTED] Nadie anotó cómo terminó la reserva
+    [COMMITMENT_STATUS_WITHDRAWN] La reserva terminó por falta de consentimiento
+    [KIND_BOOKED] Se confirmó la reserva
+    [KIND_EXTENDED] Se apartó el lugar por más tiempo
+    [KIND_ARRIVED] El paciente llegó
+    [KIND_OVERDUE] El paciente no llegó a la hora esperada
+    [KIND_DISPUTED] La unidad avisó que no puede cumplir la reserva
+    [KIND_DISPUTE_WITHDRAWN] La unidad avisó que sí puede cumplir la reserva
+    [KIND_CORRECTED] Se corrigió un error y la reserva volvió a «{ $status }»
+    [RESTORED] Se deshizo la cancelación
+    [KIND_EXCHANGED] El paciente cambió de lugar con otro
+    [KIND_ATTENDING] El paciente confirmó que irá
+    [KIND_OFFERED] Se ofreció el lugar a quien estaba en espera
+    [KIND_MODALITY_SET] Cambió la forma de dar la consulta
+    [KIND_REPLACED] Una reserva nueva sustituyó a esta
+    [KIND_CALL_UNANSWERED] Se llamó al paciente y no contestó
+   *[other] { $label }
+}
+web-event-person = { $kind ->
+    [KIND_PERSON_REGISTERED] Se registró a la persona
+    [KIND_PERSON_LINKED] Se agregó una identificación a su registro
+    [KIND_PERSON_UNLINKED] Se quitó una identificación de su registro
+    [KIND_PERSON_ERASED] Se borraron los datos de la persona
+    [KIND_PERSONS_MERGED] Se unieron dos registros de la misma persona
+    [KIND_AFFILIATION_CHANGED] Se actualizó su afiliación
+    [KIND_CREDENTIAL_CHANGED] Se actualizó su credencial
+    [KIND_CONSENT_GRANTED] Se dio un consentimiento
+    [KIND_CONSENT_REVOKED] Se retiró un consentimiento
+    [KIND_CONSENT_REQUESTED] Se le pidió su consentimiento al paciente
+    [KIND_CONSENT_ANSWERED] El paciente respondió si da su consentimiento
+    [KIND_CONSENT_REQUEST_EXPIRED] El paciente no respondió a tiempo si da su consentimiento
+    [KIND_CONSENT_COUNTERSIGNED] Otra persona del personal confirmó un consentimiento
+    [KIND_CONSENT_DISPUTED] El paciente avisó que no dio un consentimiento
+    [KIND_CONSENT_DISPUTE_CLOSED] Auditoría revisó un consentimiento no reconocido
+    [KIND_ORDER_ENTERED] Se registró la orden de un juez
+    [KIND_ORDER_COUNTERSIGNED] Se confirmó la orden de un juez
+    [KIND_ORDER_ENDED] Terminó la orden de un juez
+    [KIND_BASIS_CHANGED] Cambió el permiso que respalda una reserva
+    [KIND_UNDECIDED] El paciente debía decidir si conserva una reserva
+    [KIND_JUSTIFICATION_OWED] Se pidió explicar una reserva de urgencia
+    [KIND_JUSTIFIED] Se explicó una reserva de urgencia
+    [KIND_JUSTIFICATION_OVERDUE] Una reserva de urgencia no se explicó a tiempo
+    [KIND_ENVELOPE_ATTACHED] Se agregaron sus datos protegidos a una reserva
+    [KIND_ENVELOPE_RELEASED] La unidad recibió sus datos protegidos
+    [KIND_ENVELOPE_SHREDDED] Se borraron sus datos protegidos de una reserva
+    [KIND_PERSON_DIED] Se registró su fallecimiento
+    [KIND_PERSON_LIVES] Se anuló un fallecimiento registrado por error
+    [KIND_REPRESENTATIVE_ADDED] Se agregó un representante
+    [KIND_REPRESENTATIVE_REMOVED] Se quitó un representante
+    [KIND_IDENTIFICATION_UNDONE] Se corrigió una confusión entre dos personas
+    [KIND_IDENTITY_CHANGE_PROPOSED] Se pidió unir su registro con otro o darle una CURP
+    [KIND_DETAILS_CHANGED] Se cambiaron sus datos personales
+    [KIND_PHONE_VERIFIED] Se verificó su celular
+    [KIND_DETAILS_DESTROYED] Se borraron sus datos personales
+    [KIND_BOOKING_SUMMARY_CHANGED] Se cambió el resumen de una reserva
+    [KIND_REFERRAL_SUMMARY_CHANGED] Se cambió el resumen de una referencia
+    [KIND_CALENDAR_SHARED] Se creó un enlace a su calendario
+    [KIND_CALENDAR_ENDED] Se desactivó el enlace a su calendario
+   *[other] { $label }
+}
+web-event-referral = { $kind ->
+    [KIND_REQUESTED] Se pidió atención en otra unidad
+    [KIND_TRIAGED] Se valoró qué tan urgente es el caso
+    [KIND_DECIDED] Se buscó una unidad con lugar
+    [KIND_OFFERED] Se pidió lugar a una unidad
+    [KIND_AGREED] Una unidad aceptó y se le pidió permiso al paciente
+    [KIND_ACCEPTED] Una unidad aceptó al paciente
+    [KIND_REFUSED] Una unidad no aceptó al paciente
+    [KIND_OFFER_ENDED] Se dejó de esperar la respuesta de una unidad
+    [KIND_ADVANCED] La referencia avanzó
+    [KIND_ESCALATED] Se avisó que la referencia necesita atención
+    [KIND_REOPENED] Se volvió a buscar lugar
+    [KIND_RETURN_OWED] Faltaba indicar dónde sigue la atención
+    [KIND_RETURNED] Se indicó dónde sigue la atención
+    [KIND_CLOSED] Se cerró la referencia
+    [KIND_ACKNOWLEDGED] El hospital confirmó que espera al paciente
+    [KIND_ACKNOWLEDGEMENT_OVERDUE] El hospital no confirmó a tiempo
+    [KIND_TELEPHONED] Se habló por teléfono con el hospital
+    [KIND_JOINED_INCIDENT] Se anotó al paciente en un incidente
+    [KIND_TRANSFER_NOTED] Se escribió la nota de envío
+    [KIND_QUESTION_ASKED] Se pidió más información
+    [KIND_QUESTION_ANSWERED] Se envió la información que faltaba
+    [KIND_ADVISED] Un especialista dio su consejo
+    [KIND_RETURN_NOTED] Se escribió la nota de regreso
+   *[other] { $label }
+}
+web-event-care = { $kind ->
+    [KIND_DOCUMENTS_LISTED] Consultó la lista de documentos
+    [KIND_STUDY_BOOKED] Se agendó un estudio
+    [KIND_STUDY_CANCELLED] Se canceló un estudio
+    [KIND_LINE_ENTERED] Se anotó un medicamento que faltó surtir
+    [KIND_LINE_RESERVED] Se apartó un medicamento
+    [KIND_LINE_RELEASED] Un medicamento dejó de estar apartado
+    [KIND_LINE_LAPSED] Un medicamento no se recogió a tiempo
+    [KIND_LINE_DISPENSED] Se entregó un medicamento
+    [KIND_DISPENSING_UNDONE] Se anuló una entrega anotada por error
+    [KIND_LINE_CANCELLED] Se canceló un medicamento pendiente
+    [KIND_LINE_EXPIRED] Venció una receta
+    [KIND_DOCUMENT_PUBLISHED] Se agregó un documento a la lista
+    [KIND_DOCUMENT_REMOVED] Se quitó un documento de la lista
+    [KIND_DOCUMENT_REQUESTED] Se pidió un documento
+    [KIND_DOCUMENT_SENT] Se envió un documento
+    [KIND_DOCUMENT_FETCHED] Se descargó un documento
+    [KIND_DOCUMENT_DECLINED] Un documento no se envió o se retiró
+    [KIND_DOCUMENT_REQUEST_CLOSED] Se cerró la solicitud de un documento
+    [KIND_RESULT_CORRECTED] Se corrigió un resultado
+    [KIND_ATTACHMENT_ADDED] Se agregó un archivo
+    [KIND_ATTACHMENT_OPENED] Se abrió un archivo
+    [KIND_ATTACHMENT_RELEASED] Se compartió un resultado con el paciente
+    [KIND_ATTACHMENT_REMOVED] Se retiró un archivo
+   *[other] { $label }
+}
+web-event-basis = { $kind ->
+    [BASIS_KIND_CONSENT] El paciente dio su consentimiento.
+    [BASIS_KIND_JUDICIAL_ORDER] Lo ordenó un juez.
+    [BASIS_KIND_EMERGENCY] Fue una urgencia.
+    [BASIS_KIND_CONSENT_REQUEST] Se le pidió permiso al paciente y faltaba su respuesta.
+    [BASIS_KIND_KEPT] El permiso terminó, pero se conservó la reserva.
+   *[other] No se registró el motivo.
+}
 
 web-request-could-not = No se pudo completar la solicitud
 web-service-not-respond = El servicio no respondió

@@ -1,15 +1,16 @@
 //! The page on which an invited person registers a password and an authenticator app.
 
-use crate::components::{account_fields, forms, layout};
+use crate::components::{account_fields, layout, page::Page};
 use crate::login::account::{account_portal, enter_portal};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Field, Notice};
 use auth::accounts::{INVITATION_PATH, InvitationSecret};
 use auth::limits::PASSWORD_CHARS_MIN;
 use http::{HeaderValue, header};
 use i18n::t;
-use maud::{Markup, PreEscaped, html};
+use maud::{PreEscaped, html};
 use output::drawing::QrImage;
 use wire::v1;
 
@@ -97,50 +98,40 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         // back from the authenticator app.
         context.set_cookie(INVITATION_PATH, "authenticator", &invitation.authenticator_key);
     }
-    let account = invitation.account.clone().unwrap_or_default();
+    let account = invitation.account.as_ref().required("account")?;
     let facility = context.facility(&account.facility).await?.display_name;
+
+    let hint = t!(context, "web-account-password-hint", min = PASSWORD_CHARS_MIN);
+    let password = |name, label| account_fields::password(name, label, "new-password", None);
+    let steps = html! {
+        (ui::optional(error.map(Notice::error)))
+        (key_card(context, &invitation))
+        (Card::new(t!(context, "web-account-step-password")).body(html! {
+            (Field::text("username", t!(context, "web-account-username")).value(&account.username)
+                .hint(t!(context, "web-account-username-hint")).autocomplete("username").read_only())
+            (password("password", t!(context, "web-account-password")).hint(hint))
+            (password("again", t!(context, "web-account-password-again")))
+        }))
+        (Card::new(t!(context, "web-account-step-code")).body(account_fields::code(context)))
+        (ui::action_bar(Button::submit(t!(context, "web-account-register")).main()))
+    };
     let hidden = hidden.with("authenticator", &invitation.authenticator_key);
-    let body = html! { div.narrow {
-        @if let Some(error) = error { (forms::alert(error)) }
-        p { (t!(context, "web-account-register-for", name = account.display_name, facility)) }
-        (render_key(context, &invitation))
-        (render_form(context, hidden, &account.username))
-    } };
-    context.page(t!(context, "web-account-register-title"), body)
+    Page::new(t!(context, "web-account-register-title"))
+        .subtitle(t!(context, "web-account-register-for", name = account.display_name, facility))
+        .render(context, ui::form(INVITATION_PATH, hidden, steps))
 }
 
-fn render_key(context: &RequestContext<'_>, invitation: &v1::GetInvitationResponse) -> Markup {
-    let qr = QrImage::encode_uri(&invitation.authenticator_uri);
+fn key_card(context: &RequestContext<'_>, invitation: &v1::GetInvitationResponse) -> Card {
     let groups = invitation.authenticator_key.as_bytes().chunks(4).map(String::from_utf8_lossy);
-    html! {
-        h2 { (t!(context, "web-account-step-app")) }
+    Card::new(t!(context, "web-account-step-app")).body(html! {
         p { (t!(context, "web-account-scan")) }
-        @if let Some(qr) = qr {
-            div role="img" aria-label=(t!(context, "web-account-qr")) {
+        @if let Some(qr) = QrImage::encode_uri(&invitation.authenticator_uri) {
+            div.row.center role="img" aria-label=(t!(context, "web-account-qr")) {
                 (PreEscaped(qr.drawing(QR_MODULE_UM).svg()))
             }
         }
         p { (t!(context, "web-account-type-key")) }
-        p { strong { code id="key" translate="no" { (Vec::from_iter(groups).join(" ")) } } }
-        p { a.button href=(invitation.authenticator_uri) { (t!(context, "web-account-open-app")) } }
-    }
-}
-
-fn render_form(context: &RequestContext<'_>, hidden: Fields, username: &str) -> Markup {
-    let hint = t!(context, "web-account-password-hint", min = PASSWORD_CHARS_MIN);
-    let first = t!(context, "web-account-password");
-    let again = t!(context, "web-account-password-again");
-    let inputs = html! {
-        h2 { (t!(context, "web-account-step-password")) }
-        label for="username" { (t!(context, "web-account-username")) }
-        p.hint id="username-hint" { (t!(context, "web-account-username-hint")) }
-        input id="username" value=(username) readonly autocomplete="username"
-            aria-describedby="username-hint";
-        (account_fields::password("password", first, "new-password", Some(&hint)))
-        (account_fields::password("again", again, "new-password", None))
-        h2 { (t!(context, "web-account-step-code")) }
-        (account_fields::code(context))
-        p { button.main { (t!(context, "web-account-register")) } }
-    };
-    forms::form(INVITATION_PATH, hidden, inputs)
+        code.effect.b id="key" translate="no" { (Vec::from_iter(groups).join(" ")) }
+        (Button::link(t!(context, "web-account-open-app"), &invitation.authenticator_uri))
+    })
 }

@@ -1,9 +1,10 @@
 //! The forms with which a manager sets and ends permissions, and a staff member takes one.
 
-use crate::components::{datetime, forms, layout};
+use super::list::facility_fields;
+use crate::components::{datetime, layout};
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
-use crate::request::fields::Fields;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::ui::{self, Button, Card, Field, Item};
 use i18n::t;
 use ledger::limits::TAKEN_PERMISSION_SECONDS;
 use ledger::model::{Permission, PermissionReason};
@@ -19,31 +20,21 @@ fn checkbox_name(permission: i32) -> String {
     format!("permission-{permission}")
 }
 
-fn account_fields(context: &RequestContext<'_>, account: &v1::Account) -> Fields {
-    super::list::facility_fields(context).with("username", &account.username)
-}
-
 fn redirect_to_list(context: &RequestContext<'_>) -> PageResult {
-    layout::redirect(&super::list::facility_fields(context).with("adjusted", 1).to_url("accounts"))
+    layout::redirect(&facility_fields(context).with("adjusted", 1).to_url("accounts"))
 }
 
-/// Renders the form that sets an account's permissions.
-pub(super) fn form(context: &RequestContext<'_>, account: &v1::Account) -> Markup {
-    let inputs = html! {
-        fieldset {
-            legend { (t!(context, "web-account-permissions")) }
-            @for number in permission_numbers() { label {
-                input type="checkbox" name=(checkbox_name(number)) value="1"
-                    checked[account.permissions.contains(&number)];
-                " " (context.cell_title(labels::permission(number)))
-            } }
-        }
-        div.actions {
-            button { (t!(context, "web-account-save-permissions")) }
-            button name="defaults" value="1" { (t!(context, "web-account-default-permissions")) }
-        }
-    };
-    forms::form("accounts-permissions", account_fields(context, account), inputs)
+/// Renders the inputs that set an account's permissions.
+pub(super) fn inputs(context: &RequestContext<'_>, account: &v1::Account) -> Markup {
+    let boxes = html! { @for number in permission_numbers() {
+        @let label = context.cell_title(labels::permission(number));
+        (ui::checkbox(&checkbox_name(number), label, account.permissions.contains(&number)))
+    } };
+    let reset = Button::submit(t!(context, "web-account-default-permissions")).value("defaults", 1);
+    html! {
+        fieldset { legend { (t!(context, "web-account-permissions")) } (ui::field_grid(boxes)) }
+        p.chips { (Button::submit(t!(context, "web-account-save-permissions"))) (reset.quiet()) }
+    }
 }
 
 pub(super) async fn set(context: &RequestContext<'_>) -> PageResult {
@@ -64,42 +55,33 @@ pub(super) async fn set(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the permissions that staff took, if there are any.
-pub(super) fn render_taken(
+pub(super) fn taken(
     context: &RequestContext<'_>,
     accounts: &[v1::Account],
     zone: &str,
-) -> Markup {
-    let rows = accounts.iter().flat_map(|account| {
-        account.taken_permissions.iter().map(move |taken| taken_row(context, account, taken, zone))
-    });
-    let rows: Vec<_> = rows.collect();
-    html! { @if !rows.is_empty() {
-        (forms::list_with_count(t!(context, "web-account-taken-permissions"), rows.into_iter()))
-    } }
-}
+) -> Result<Markup, PageError> {
+    let mut rows = Vec::new();
+    for account in accounts {
+        for taken in &account.taken_permissions {
+            let end = taken.expire_time.required("expire_time")?;
+            let item = Item::new(html! { bdi { (account.display_name) } }).meta(&[
+                &account.username,
+                &context.cell_title(labels::permission(taken.permission)),
+                &context.cell_title(labels::permission_reason(taken.reason)),
+                &t!(context, "web-account-permission-expiry", time = context.date_time(end, zone)),
+            ]);
+            let button = Button::submit(match context.now < datetime::moment(end) {
+                true => t!(context, "web-account-end-permission"),
+                false => t!(context, "web-account-acknowledge-permission"),
+            });
 
-fn taken_row(
-    context: &RequestContext<'_>,
-    account: &v1::Account,
-    taken: &v1::TakenPermission,
-    zone: &str,
-) -> Markup {
-    let time = context.date_time(taken.expire_time, zone);
-    let fields = account_fields(context, account).with("permission", taken.permission);
-    let label = if context.now < datetime::moment(taken.expire_time) {
-        t!(context, "web-account-end-permission")
-    } else {
-        t!(context, "web-account-acknowledge-permission")
-    };
-    html! {
-        p {
-            strong { bdi { (account.display_name) } } " · " (account.username) br;
-            (context.cell_title(labels::permission(taken.permission))) " · "
-            (context.cell_text(labels::permission_reason(taken.reason))) " · "
-            (t!(context, "web-account-permission-expiry", time))
+            let fields = facility_fields(context).with("username", &account.username);
+            let fields = fields.with("permission", taken.permission);
+            rows.push(item.status(button.post("accounts-end-permission", fields)));
         }
-        (forms::button("accounts-end-permission", fields, label))
     }
+    let card = Card::new(t!(context, "web-account-taken-permissions")).counted_list(rows.iter());
+    Ok(html! { @if !rows.is_empty() { (card) } })
 }
 
 pub(super) async fn end(context: &RequestContext<'_>) -> PageResult {
@@ -115,26 +97,18 @@ pub(super) async fn end(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the form that takes a permission. Each reason is a button.
 pub(super) async fn take_page(context: &RequestContext<'_>) -> PageResult {
-    let selected = context.fields.parsed::<i32>("permission");
-    let hours = TAKEN_PERMISSION_SECONDS / 3_600;
+    let options = permission_numbers().map(|it| (it, context.cell_title(labels::permission(it))));
     let inputs = html! {
-        div.narrow { label {
-            (t!(context, "web-account-permission"))
-            select name="permission" { @for number in permission_numbers() {
-                option value=(number) selected[selected == Some(number)] {
-                    (context.cell_title(labels::permission(number)))
-                }
-            } }
-        } }
-        p { (t!(context, "web-account-take-hint", hours)) }
-        div.actions { @for number in PermissionReason::ALL.map(|reason| reason as i32) {
-            button name="reason" value=(number) {
-                (context.cell_title(labels::permission_reason(number)))
-            }
-        } }
+        (Field::select("permission", t!(context, "web-account-permission"), options)
+            .value(context.fields.text("permission")))
+        p { (t!(context, "web-account-take-hint", hours = TAKEN_PERMISSION_SECONDS / 3_600)) }
+        @for number in PermissionReason::ALL.map(|reason| reason as i32) {
+            @let label = context.cell_title(labels::permission_reason(number));
+            (Button::submit(label).value("reason", number).large())
+        }
     };
-    let form = forms::form("permission", context.fields.only(&["back"]), inputs);
-    context.page(t!(context, "web-account-take-permission"), form)
+    let form = ui::form("permission", context.fields.only(&["back"]), inputs);
+    context.page(t!(context, "web-account-take-permission"), ui::panel(form))
 }
 
 /// Takes a permission, and returns to the page that needed it.

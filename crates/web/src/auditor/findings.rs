@@ -1,229 +1,188 @@
 //! The worklist of unusual access.
 
 use super::reports::{self, Report};
-use super::{filter, view};
-use crate::components::{events, forms, layout};
+use super::{filter, view, worklists};
+use crate::components::{events, layout, tabs::AUDIT_SCOPE};
 use crate::limits::FINDINGS_SHOWN;
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag, with};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, TabLink, Tag};
 use i18n::t;
 use ledger::limits::REASON_BYTES_MAX;
-use maud::{Markup, html};
+use maud::html;
 use output::tables::{NO_FACILITY, accesses};
 use wire::convert::request::author_text;
-use wire::v1::{self, AccessBasis, AccessKind, FindingRule};
+use wire::v1::{self, AccessBasis, AccessKind, FindingRule::*};
 
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+struct ReviewForm {
+    finding: String,
+    note: String,
+    reopen: Flag,
+    /// Whether the page lists the reviewed findings.
+    reviewed: Flag,
+    done: String,
+}
+
+/// Lists the findings. A POST marks one as reviewed, or reopens it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, None).await
-}
-
-/// Marks a finding as reviewed, or reopens it.
-pub async fn review(context: &RequestContext<'_>) -> PageResult {
-    let name = context.fields.text("finding").to_owned();
-    let note = context.fields.text("note").to_owned();
-    let reopen = context.fields.has("reopen");
-    match rpc_write!(context, Audit.review_finding(ReviewFindingRequest { name, note, reopen })) {
-        Ok(_) => {
-            let done = if reopen { "reopened" } else { "reviewed" };
-            layout::redirect(&scope_fields(context).with("done", done).to_url("findings"))
+    let form: ReviewForm = context.form()?;
+    let mut notice = match form.done.as_str() {
+        "reviewed" => Some(Notice::success(t!(context, "web-auditor-done-reviewed"))),
+        "reopened" => Some(Notice::success(t!(context, "web-auditor-done-reopened"))),
+        _ => None,
+    };
+    if context.is_post() {
+        let name = form.finding.clone();
+        let note = form.note.clone();
+        let reopen = form.reopen.is_set();
+        let next = scope(context).with("done", if reopen { "reopened" } else { "reviewed" });
+        match rpc_write!(context, Audit.review_finding(ReviewFindingRequest { name, note, reopen }))
+        {
+            Ok(_) => return layout::redirect(&next.to_url("findings")),
+            Err(error) => notice = Some(Notice::error(error.message(context))),
         }
-        Err(failure) => render(context, Some(failure.message(context))).await,
     }
+
+    let report = worklist(context, &form, notice).await;
+    let page = worklists::page(context, t!(context, "web-auditor-findings"));
+    reports::render(context, page, AUDIT_SCOPE, report)
 }
 
-fn scope_fields(context: &RequestContext<'_>) -> Fields {
-    context.fields.only(filter::SCOPE_FIELDS)
-}
-
-async fn render(context: &RequestContext<'_>, error: Option<String>) -> PageResult {
-    let report = worklist(context, error).await;
-    reports::page(context, t!(context, "web-auditor-findings"), filter::SCOPE_FIELDS, report)
+fn scope(context: &RequestContext<'_>) -> Fields {
+    context.fields.only(AUDIT_SCOPE)
 }
 
 async fn worklist(
     context: &RequestContext<'_>,
-    error: Option<String>,
-) -> Result<Report, PageError> {
+    form: &ReviewForm,
+    notice: Option<Notice>,
+) -> Report {
     let filter = filter::read(context)?;
     let found = rpc!(context, Audit.get_findings(GetFindingsRequest { filter }))?;
-    let shows_reviewed = context.fields.has("reviewed");
-    let shown = found.findings.iter().filter(|finding| finding.open != shows_reviewed);
+    let is_open = !form.reviewed.is_set() && !form.reopen.is_set();
+    let shown = found.findings.iter().filter(|finding| finding.open == is_open);
     let shown: Vec<_> = shown.take(FINDINGS_SHOWN).collect();
     let facilities = shown.iter().filter_map(|finding| Some(&finding.viewer.as_ref()?.facility));
     let directory = context.fetch_directory(facilities.collect()).await?;
-    let tabs = [
-        ("", t!(context, "web-auditor-open"), found.open_count),
-        ("1", t!(context, "web-auditor-reviewed"), found.reviewed_count),
-    ];
-    let content = html! {
-        @if let Some(error) = error { (forms::alert(&error)) }
-        @match context.fields.text("done") {
-            "reviewed" => (forms::success(t!(context, "web-auditor-done-reviewed"))),
-            "reopened" => (forms::success(t!(context, "web-auditor-done-reopened"))),
-            _ => {}
+
+    let total = |open| if open { found.open_count } else { found.reviewed_count } as usize;
+    let tabs = [(t!("web-auditor-open"), true), (t!("web-auditor-reviewed"), false)];
+    let tabs = tabs.map(|(label, open)| {
+        let url = scope(context).with("reviewed", if open { "" } else { "1" }).to_url("findings");
+        TabLink::new(context.translate(label), url, open == is_open).count(total(open), false)
+    });
+    let rows = html! { @for (index, it) in shown.iter().enumerate() {
+        (row(context, form, it, &directory, index == 0)?)
+    } };
+    let card = Card::default().part(ui::tabs(t!(context, "web-auditor-findings"), tabs));
+    let card = match shown.len() {
+        0 if is_open => {
+            card.part(ui::empty_state(Icon::Ok, t!(context, "web-auditor-nothing-open"), ""))
         }
-        div.split {
-            div {
-                p.tabs { @for (value, label, count) in tabs {
-                    a href=(scope_fields(context).with("reviewed", value).to_url("findings"))
-                        aria-current=[(value.is_empty() != shows_reviewed).then_some("true")] {
-                        (label) " " span.count { (count) }
-                    }
-                } }
-                @if shown.is_empty() && shows_reviewed {
-                    p.card { (t!(context, "web-auditor-no-results")) }
-                } @else if shown.is_empty() { p.card { (t!(context, "web-auditor-nothing-open")) } }
-                @for (index, finding) in shown.iter().enumerate() {
-                    (card(context, index, finding, &directory))
-                }
-                @if tabs[usize::from(shows_reviewed)].2 as usize > shown.len() {
-                    p.hint { (t!(context, "web-auditor-first-rows", count = shown.len())) }
-                }
-            }
-            (render_rules(context, found.thresholds.unwrap_or_default()))
-        }
+        0 => card.part(view::no_results(context)),
+        count if count == total(is_open) => card.list([rows]),
+        count => card.list([rows]).foot(t!(context, "web-auditor-first-rows", count)),
     };
-    Ok((found.coverage, content))
+
+    let rules = rules(context, found.thresholds.required("thresholds")?);
+    let content = html! { (ui::optional(notice)) div.split { (card) (rules) } };
+    Ok((found.coverage.required("coverage")?, content))
 }
 
-/// Renders a two-line preview of a finding of unusual access: the rule and the staff login.
-pub fn preview(context: &RequestContext<'_>, finding: &v1::Finding) -> Markup {
-    let viewer = finding.viewer.clone().unwrap_or_default();
-    html! { p {
-        span.tag.warn { (context.cell_title(accesses::rule(finding.rule))) } br;
-        (view::viewer_link(context, &viewer, "findings"))
-    } }
-}
-
-fn card(
+fn row(
     context: &RequestContext<'_>,
-    index: usize,
+    form: &ReviewForm,
     finding: &v1::Finding,
     directory: &FacilityDirectory,
-) -> Markup {
-    let viewer = finding.viewer.clone().unwrap_or_default();
-    let login = with("author", author_text(&viewer.login.unwrap_or_default()));
+    is_first: bool,
+) -> Result<Item, PageError> {
+    let viewer = finding.viewer.as_ref().required("viewer")?;
+    let login = viewer.login.required("login")?;
+    let author = with("author", author_text(&login));
+    let evidence = accesses_filter(finding, author.clone()).to_url("accesses");
     let has_grown = finding.open && finding.reviews.first().is_some_and(|review| !review.reopened);
-    html! { article.card.finding {
-        div.row {
-            h2 { (context.cell_title(accesses::rule(finding.rule))) }
-            @if has_grown { span.tag.warn { (t!(context, "web-auditor-grew")) } }
-            span.hint.end { (filter::day(context, &finding.day)) }
+
+    let fields = scope(context).with("finding", &finding.name);
+    let (fields, label, action) = match finding.open {
+        true => (fields, t!("web-auditor-note"), t!("web-auditor-mark-reviewed")),
+        false => {
+            (fields.with("reopen", 1), t!("web-auditor-reopen-note"), t!("web-auditor-reopen"))
         }
-        div.row {
-            p {
-                (view::viewer_link(context, &viewer, &login.to_url("journal")))
-                @if !viewer.facility.is_empty() {
-                    small { " · " (directory.get(&viewer.facility).display_name) }
-                }
-            }
-            a.end href=(finding_accesses_filter(finding, login).to_url("accesses")) {
-                (t!(context, "web-auditor-see-accesses"))
-            }
-        }
+    };
+    let note = Field::text("note", context.translate(label)).id(&finding.name);
+    let note = if finding.open { note.required() } else { note }.max_length(REASON_BYTES_MAX);
+    let content = html! {
+        p { (view::staff_link(context, login, &viewer.display_name, &author.to_url("journal"))) }
         p { (explanation(context, finding)) }
-        @for review in &finding.reviews { (render_review(context, review)) }
-        (review_form(context, index, finding))
-    } }
+        @for review in &finding.reviews { p.effect {
+            @let auditor = review.auditor.as_ref().required("auditor")?;
+            @let account = events::login_label(context, auditor.login.required("login")?);
+            small {
+                @if review.reopened { (t!(context, "web-auditor-reopened-by")) }
+                @else { (t!(context, "web-auditor-reviewed-by")) }
+                " " bdi { (auditor.display_name) } " (" (account) "), "
+                (context.date_time(review.time.required("time")?, NO_FACILITY))
+            }
+            (review.note)
+        } }
+        (note.value(if form.finding == finding.name { &form.note } else { "" }))
+        (ui::action_bar(html! {
+            (Button::submit(context.translate(action)).main_if(is_first && finding.open))
+            (Button::link(t!(context, "web-auditor-see-accesses"), evidence).quiet())
+        }))
+    };
+
+    let day = context.format_iso_day(&finding.day).required("day")?;
+    Ok(Item::new(context.cell_title(accesses::rule(finding.rule)))
+        .meta(&[&day, &directory.get(&viewer.facility).display_name])
+        .end(ui::optional(has_grown.then(|| Tag::warning(t!(context, "web-auditor-grew")))))
+        .below(ui::form("findings", fields, content)))
 }
 
 /// Returns the filter that lists the accesses behind a finding.
-fn finding_accesses_filter(finding: &v1::Finding, login: Fields) -> Fields {
+fn accesses_filter(finding: &v1::Finding, login: Fields) -> Fields {
     let fields = login.with("first", &finding.day).with("last_day", &finding.day);
     match finding.rule() {
-        FindingRule::Emergencies => fields.with("basis", AccessBasis::Emergency as i32),
-        FindingRule::Rejections => fields.with("kind", AccessKind::Rejected as i32),
-        FindingRule::StaffStatements => fields.with("kind", AccessKind::StaffStatement as i32),
-        FindingRule::ManyPeople | FindingRule::Night => {
-            fields.with("kind", AccessKind::Read as i32)
-        }
-        FindingRule::Unspecified => fields,
+        Emergencies => fields.with("basis", AccessBasis::Emergency as i32),
+        Rejections => fields.with("kind", AccessKind::Rejected as i32),
+        StaffStatements => fields.with("kind", AccessKind::StaffStatement as i32),
+        ManyPeople | Night => fields.with("kind", AccessKind::Read as i32),
+        Unspecified => fields,
     }
 }
 
 fn explanation(context: &RequestContext<'_>, finding: &v1::Finding) -> String {
     let count = finding.count;
     let fact = match (finding.rule(), finding.peer_median) {
-        (FindingRule::ManyPeople, Some(median)) => {
+        (ManyPeople, Some(median)) => {
             t!(context, "web-auditor-found-many-people", count, median)
         }
-        (FindingRule::ManyPeople, None) => t!(context, "web-auditor-found-no-peers", count),
-        (FindingRule::Rejections, _) => t!(context, "web-auditor-found-rejections", count),
-        (FindingRule::Emergencies, _) => t!(context, "web-auditor-found-emergencies", count),
-        (FindingRule::StaffStatements, _) => t!(context, "web-auditor-found-statements", count),
-        (FindingRule::Night, _) => t!(context, "web-auditor-found-night", count),
-        (FindingRule::Unspecified, _) => count.to_string(),
+        (ManyPeople, None) => t!(context, "web-auditor-found-no-peers", count),
+        (Rejections, _) => t!(context, "web-auditor-found-rejections", count),
+        (Emergencies, _) => t!(context, "web-auditor-found-emergencies", count),
+        (StaffStatements, _) => t!(context, "web-auditor-found-statements", count),
+        (Night, _) => t!(context, "web-auditor-found-night", count),
+        (Unspecified, _) => count.to_string(),
     };
     t!(context, "web-auditor-found-threshold", fact, threshold = finding.threshold)
 }
 
-fn render_review(context: &RequestContext<'_>, review: &v1::FindingReview) -> Markup {
-    let auditor = review.auditor.clone().unwrap_or_default();
-    let action =
-        if review.reopened { t!("web-auditor-reopened-by") } else { t!("web-auditor-reviewed-by") };
-    html! { p.review {
-        small {
-            (context.translate(action)) " " bdi { (auditor.display_name) }
-            " (" (events::login_label(context, auditor.login.unwrap_or_default())) ") · "
-            (context.date_time(review.time, NO_FACILITY))
-        }
-        @if !review.note.is_empty() { br; (review.note) }
-    } }
-}
-
-fn review_form(context: &RequestContext<'_>, index: usize, finding: &v1::Finding) -> Markup {
-    let was_submitted = context.fields.text("finding") == finding.name;
-    let note = if was_submitted { context.fields.text("note") } else { "" };
-    let (label, button) = match finding.open {
-        true => (t!("web-auditor-note"), t!("web-auditor-mark-reviewed")),
-        false => (t!("web-auditor-reopen-note"), t!("web-auditor-reopen")),
-    };
-    let content = html! {
-        label for={ "note-" (index) } { (context.translate(label)) }
-        div.line {
-            input id={ "note-" (index) } name="note" value=(note) required[finding.open]
-                maxlength=(REASON_BYTES_MAX) autocomplete="off";
-            button.main[finding.open] { (context.translate(button)) }
-        }
-    };
-    let reopen = if finding.open { "" } else { "1" };
-    forms::form(
-        "findings",
-        scope_fields(context).with("finding", &finding.name).with("reopen", reopen),
-        content,
-    )
-}
-
-fn render_rules(context: &RequestContext<'_>, limits: v1::FindingThresholds) -> Markup {
-    let count = limits.people;
-    let factor = limits.peer_factor;
-    let hour = limits.night_end_hour;
-    let all = [
-        (FindingRule::ManyPeople, t!(context, "web-auditor-rule-many-people", count, factor)),
-        (
-            FindingRule::Rejections,
-            t!(context, "web-auditor-rule-rejections", count = limits.rejections),
-        ),
-        (
-            FindingRule::Emergencies,
-            t!(context, "web-auditor-rule-people", count = limits.emergencies),
-        ),
-        (
-            FindingRule::StaffStatements,
-            t!(context, "web-auditor-rule-people", count = limits.staff_statements),
-        ),
-        (
-            FindingRule::Night,
-            t!(context, "web-auditor-rule-night", count = limits.night_people, hour),
-        ),
+fn rules(context: &RequestContext<'_>, limits: v1::FindingThresholds) -> Card {
+    let v1::FindingThresholds { peer_factor: factor, night_end_hour: hour, .. } = limits;
+    let rows = [
+        (ManyPeople, t!(context, "web-auditor-rule-many-people", count = limits.people, factor)),
+        (Rejections, t!(context, "web-auditor-rule-rejections", count = limits.rejections)),
+        (Emergencies, t!(context, "web-auditor-rule-people", count = limits.emergencies)),
+        (StaffStatements, t!(context, "web-auditor-rule-people", count = limits.staff_statements)),
+        (Night, t!(context, "web-auditor-rule-night", count = limits.night_people, hour)),
     ];
-    html! { section.card.rules {
-        h2 { (t!(context, "web-auditor-rules")) }
-        p.hint { (t!(context, "web-auditor-rules-hint")) }
-        dl { @for (rule, text) in all {
-            dt { (context.cell_title(accesses::rule(rule.into()))) } dd { (text) }
-        } }
-    } }
+    let name = |rule: i32| context.cell_title(accesses::rule(rule));
+    let rows = rows.map(|(rule, text)| Item::new(name(rule.into())).meta(&[&text]));
+
+    let hint = t!(context, "web-auditor-rules-hint");
+    Card::new(t!(context, "web-auditor-rules")).body(hint).list(rows)
 }

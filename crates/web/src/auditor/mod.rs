@@ -15,7 +15,7 @@ use crate::request::error::PageResult;
 
 routes! {
     GET "" => home::page;
-    POST "" => home::search;
+    POST "" => home::page;
     GET "person" => journal::person;
     GET "booking" => journal::booking_page;
     GET "journal" => journal::search;
@@ -24,7 +24,7 @@ routes! {
     GET "accesses" => reports::accesses;
     GET "accesses.csv" => reports::export_accesses;
     GET "findings" => findings::page;
-    POST "findings" => findings::review;
+    POST "findings" => findings::page;
     GET "owed" => worklists::unjustified_page;
     GET "disputes" => worklists::disputes;
     POST "disputes" => worklists::close_dispute;

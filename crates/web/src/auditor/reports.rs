@@ -2,13 +2,13 @@
 //! and a list of single accesses.
 
 use super::{filter, view};
-use crate::components::{forms, layout, occupancy};
+use crate::components::{layout, page::Page};
 use crate::limits::{ACCESSES_EXPORTED_MAX, EVENTS_SHOWN, ROWS_MAX};
-use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::ui::{self, Button, Card, Icon, Notice, Table, Tag};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use output::Rows;
 use output::tables::{NO_FACILITY, accesses};
 use wire::convert::request::author_text;
@@ -16,41 +16,52 @@ use wire::names::last_segment;
 use wire::v1;
 
 /// A report's period and content.
-pub type Report = (Option<v1::AccessCoverage>, Markup);
+pub type Report = Result<(v1::AccessCoverage, Markup), PageError>;
 
-/// Renders a report below its filter form. If the report failed, the form is still shown, so that
-/// the user can correct the filter.
-pub fn page(
+/// Renders a report, or its error, with a filter that has these fields.
+pub fn render(
     context: &RequestContext<'_>,
-    title: &str,
+    page: Page,
     fields: &[&str],
-    report: Result<Report, PageError>,
+    report: Report,
 ) -> PageResult {
-    let coverage = report.as_ref().ok().and_then(|(coverage, _)| coverage.clone());
-    let body = html! {
-        @if coverage.is_some() { p.hint { (filter::describe_period(context, coverage.as_ref())) } }
-        (filter::form(context, fields, coverage.as_ref()))
-        (filter::coverage_warning(context, coverage.as_ref()))
-        (view::markup_or_alert(context, report.map(|(_, content)| content)))
-    };
-    view::page(context, title, &body)
+    let body = html! { @match report {
+        Ok((coverage, content)) => {
+            (filter::form(context, fields, Some(&coverage)))
+            (filter::coverage_warning(context, &coverage))
+            (content)
+        }
+        Err(error) => {
+            (Notice::error(error.message(context))) (filter::form(context, fields, None))
+        }
+    } };
+    page.layout("worklist").render(context, body)
+}
+
+fn render_with_export(context: &RequestContext<'_>, page: Page, report: Report) -> PageResult {
+    let url = context.fields.only(filter::FIELDS).to_url(&format!("{}.csv", context.page));
+    let export = Button::link(t!(context, "web-auditor-export"), url).icon(Icon::Save).main();
+    let page = page.actions(ui::optional(report.is_ok().then_some(export)));
+    render(context, page, filter::FIELDS, report)
 }
 
 pub async fn summary(context: &RequestContext<'_>) -> PageResult {
     let report = async {
         let filter = filter::read(context)?;
         let summary = rpc!(context, Audit.get_access_summary(GetAccessSummaryRequest { filter }))?;
+        let viewers = viewer_card(context, &summary, ROWS_MAX).await?;
         let content = html! {
-            (totals(context, &summary))
-            (viewer_table(context, &summary, ROWS_MAX).await?)
+            (totals(context, &summary)) (viewers)
             @if summary.viewer_count as usize > ROWS_MAX {
-                p.hint { (t!(context, "web-auditor-first-rows", count = ROWS_MAX)) }
+                p.soft { (t!(context, "web-auditor-first-rows", count = ROWS_MAX)) }
             }
-            (export_link(context, t!(context, "web-auditor-export-logged")))
         };
-        Ok((summary.coverage, content))
+        Ok((summary.coverage.required("coverage")?, content))
     };
-    page(context, t!(context, "web-auditor-summary"), filter::FIELDS, report.await)
+
+    let hint = t!(context, "web-auditor-export-logged");
+    let page = Page::new(t!(context, "web-auditor-summary")).subtitle(hint);
+    render_with_export(context, page, report.await)
 }
 
 pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
@@ -62,44 +73,43 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
             context,
             Audit.list_accesses(ListAccessesRequest { filter, page_size, page_token })
         )?;
-        let older = Some(list.next_page_token).filter(|token| !token.is_empty());
-        let older = older.map(|token| context.fields.only(filter::FIELDS).with("from", token));
-        let count = context.format_count(ACCESSES_EXPORTED_MAX.unsigned_abs());
-        let content = html! {
-            (export_link(context, &t!(context, "web-auditor-export-limit", count)))
-            (view::event_table(context, &list.events, older).await?)
-        };
-        Ok((list.coverage, content))
+        let fields = context.fields.only(filter::FIELDS);
+        let card = view::event_card(context, &list.events, fields, &list.next_page_token).await?;
+        Ok((list.coverage.required("coverage")?, card.render()))
     };
-    page(context, t!(context, "web-auditor-accesses"), filter::FIELDS, report.await)
+
+    let count = context.format_count(ACCESSES_EXPORTED_MAX.unsigned_abs());
+    let hint = t!(context, "web-auditor-export-limit", count);
+    let page = Page::new(t!(context, "web-auditor-accesses")).subtitle(hint);
+    render_with_export(context, page, report.await)
 }
 
 /// Renders a summary's totals.
 pub fn totals(context: &RequestContext<'_>, summary: &v1::GetAccessSummaryResponse) -> Markup {
-    let all = [
-        (t!(context, "web-auditor-total-viewers"), summary.viewer_count),
-        (t!(context, "web-auditor-people"), summary.people),
-        (t!(context, "web-auditor-reads"), summary.reads),
-        (t!(context, "web-auditor-rejected"), summary.rejected),
-    ];
-    html! { dl.totals { @for (label, count) in all {
-        div.card { dt { (label) } dd { (context.format_count(count)) } }
-    } } }
+    let figure = |label, count| ui::key_figure(label, context.format_count(count), "", "");
+    html! { div.tiles {
+        (figure(t!(context, "web-auditor-total-viewers"), summary.viewer_count))
+        (figure(t!(context, "web-auditor-people"), summary.people))
+        (figure(t!(context, "web-auditor-reads"), summary.reads))
+        (figure(t!(context, "web-auditor-rejected"), summary.rejected))
+    } }
 }
 
-/// Renders a table of the first `limit` staff logins in an access summary.
-pub async fn viewer_table(
+/// Creates a card with the first `limit` staff logins in an access summary.
+pub async fn viewer_card(
     context: &RequestContext<'_>,
     summary: &v1::GetAccessSummaryResponse,
     limit: usize,
-) -> Result<Markup, PageError> {
+) -> Result<Card, PageError> {
+    let title = t!(context, "web-auditor-most-people-first");
     let shown = &summary.viewers[..summary.viewers.len().min(limit)];
-    let Some(first) = shown.first() else {
-        return Ok(html! { p { (t!(context, "web-auditor-no-results")) } });
-    };
+    if shown.is_empty() {
+        return Ok(Card::new(title).part(view::no_results(context)));
+    }
     let facilities = shown.iter().filter_map(|row| Some(&row.viewer.as_ref()?.facility));
     let directory = context.fetch_directory(facilities.collect()).await?;
-    let headings = [
+
+    let headings @ [_, _, people, reads, rejected, _, last] = [
         t!(context, "web-auditor-who"),
         t!(context, "web-auditor-facility"),
         t!(context, "web-auditor-people"),
@@ -108,51 +118,30 @@ pub async fn viewer_table(
         t!(context, "web-auditor-legal-basis"),
         t!(context, "web-auditor-last-access"),
     ];
-    let rows = html! {
-        @for row in shown { (viewer_row(context, row, &directory, &headings, first.people)) }
-    };
-    Ok(forms::table(t!(context, "web-auditor-most-people-first"), &headings, rows))
-}
-
-fn viewer_row(
-    context: &RequestContext<'_>,
-    row: &v1::ViewerSummary,
-    directory: &FacilityDirectory,
-    [_, _, people, reads, rejected, _, last]: &[&str; 7],
-    people_max: u32,
-) -> Markup {
-    let viewer = row.viewer.clone().unwrap_or_default();
-    let fields = context.fields.only(filter::FIELDS);
-    let own = fields.clone().with("author", author_text(&viewer.login.unwrap_or_default()));
-    let share = occupancy::percent(row.people, people_max).unwrap_or(0);
-    html! { tr {
-        td { (view::viewer_link(context, &viewer, &own.to_url("accesses"))) }
+    let narrowed = |name, value: &str| context.fields.only(filter::FIELDS).with(name, value);
+    let rows = html! { @for row in shown { tr {
+        @let viewer = row.viewer.as_ref().required("viewer")?;
+        @let login = viewer.login.required("login")?;
+        @let url = narrowed("author", &author_text(&login)).to_url("accesses");
+        th scope="row" { (view::staff_link(context, login, &viewer.display_name, &url)) }
         td { @if !viewer.facility.is_empty() {
-            a href=(fields.with("facility", last_segment(&viewer.facility)).to_url("summary")) {
-                (directory.get(&viewer.facility).display_name)
-            }
+            @let url = narrowed("facility", last_segment(&viewer.facility)).to_url("summary");
+            (Button::link(&directory.get(&viewer.facility).display_name, url).quiet())
         } }
-        td.share data-label=(people) {
-            strong { (context.format_count(row.people)) }
-            svg.bar aria-hidden="true" { rect width={ (share) "%" } height="100%" {} }
-        }
+        @let share = ui::percent(row.people, shown[0].people).unwrap_or(0);
+        td data-label=(people) { (ui::meter(context.format_count(row.people), share)) }
         td data-label=(reads) { (context.format_count(row.reads)) }
         td data-label=(rejected) { (context.format_count(row.rejected)) }
         td { @for entry in &row.bases {
-            span.tag.plain[entry.basis() == v1::AccessBasis::Duties] {
-                (context.cell_title(accesses::basis(entry.basis)))
-                " · " (context.format_count(entry.count))
-            } " "
+            @let basis = context.cell_title(accesses::basis(entry.basis));
+            @let text = format!("{basis} ({})", context.format_count(entry.count));
+            @if entry.basis() == v1::AccessBasis::Duties { (Tag::plain(text)) }
+            @else { (Tag::good(text)) }
         } }
-        td data-label=(last) { (context.format_short_time(row.last_time, NO_FACILITY)) }
-    } }
-}
-
-fn export_link(context: &RequestContext<'_>, hint: &str) -> Markup {
-    let url = context.fields.only(filter::FIELDS).to_url(&format!("{}.csv", context.page));
-    html! { div.actions {
-        a.button href=(url) { (t!(context, "web-auditor-export")) } span.hint { (hint) }
-    } }
+        @let time = row.last_time.required("last_time")?;
+        td data-label=(last) { (context.format_short_time(time, NO_FACILITY)) }
+    } } };
+    Ok(Card::new(title).part(Table::new(title, &headings, rows).stacked()))
 }
 
 pub async fn export_summary(context: &RequestContext<'_>) -> PageResult {
@@ -170,12 +159,8 @@ pub async fn export_accesses(context: &RequestContext<'_>) -> PageResult {
     let page_size = ACCESSES_EXPORTED_MAX;
     let list =
         rpc!(context, Audit.list_accesses(ListAccessesRequest { filter, export, page_size }))?;
-    csv_response(
-        context,
-        &accesses::access_rows(&list),
-        list.coverage,
-        !list.next_page_token.is_empty(),
-    )
+    let has_more = !list.next_page_token.is_empty();
+    csv_response(context, &accesses::access_rows(&list), list.coverage, has_more)
 }
 
 /// Responds with a CSV file, whose name gives the period and says if rows are missing.
@@ -186,7 +171,7 @@ fn csv_response(
     has_more: bool,
 ) -> PageResult {
     let v1::AccessCoverage { first_day, last_day, incomplete_until_time } =
-        coverage.unwrap_or_default();
+        coverage.required("coverage")?;
     let is_partial = has_more || incomplete_until_time.is_some();
     let suffix = if is_partial { t!(context.language, "web-auditor-file-incomplete") } else { "" };
     let name = format!("cupo-{first_day}-{last_day}{suffix}-{}", context.page);

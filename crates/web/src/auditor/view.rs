@@ -1,52 +1,44 @@
-//! The parts that the auditor's pages share: the frame, links to staff, and the table of events.
+//! The parts that the auditor's pages share: links to staff, and the table of events.
 
-use super::filter;
-use crate::components::layout::Layout;
 use crate::components::staff::{StaffNames, login_resource};
-use crate::components::{datetime, events, forms};
-use crate::request::calls::FacilityDirectory;
+use crate::components::{booking, datetime, events};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Card, Icon, Table};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::accesses::event_person_id;
 use wire::convert::request::author_text;
-use wire::v1;
-use wire::v1::event::Happening;
+use wire::v1::{self, event::Happening};
 
-/// Renders a page with the portal's tabs, which keep the chosen period, role and facility.
-pub fn page(context: &RequestContext<'_>, title: &str, body: &Markup) -> PageResult {
-    let scope = context.fields.only(filter::SCOPE_FIELDS);
-    let tabs = [
-        ("summary", t!(context, "web-auditor-tab-summary")),
-        ("accesses", t!(context, "web-auditor-tab-accesses")),
-        ("findings", t!(context, "web-auditor-findings")),
-    ];
-    let header = html! {
-        nav.tabs { @for (page, label) in tabs {
-            a href=(scope.to_url(page)) aria-current=[(context.page == page).then_some("page")] {
-                (label)
-            }
-        } }
-    };
-    Ok(context.render_layout(title, &Layout { header, ..Layout::default() }, body))
+pub fn booking_link(context: &RequestContext<'_>, id: u64) -> Button {
+    Button::link(t!(context, "web-auditor-booking-id", id), booking::url(id)).quiet()
 }
 
-/// Returns the rendered `part` of a page or, if it failed, an alert with the error.
-pub fn markup_or_alert(context: &RequestContext<'_>, part: Result<Markup, PageError>) -> Markup {
-    part.unwrap_or_else(|failure| forms::alert(&failure.message(context)))
+/// Renders the button that opens a person's history, if `person` is an ID.
+pub fn person_button(context: &RequestContext<'_>, person: &[u8]) -> Markup {
+    let button = Button::submit(t!(context, "web-auditor-see-person")).quiet();
+    ui::optional(uuid::Uuid::from_slice(person).ok().map(|id| button.post(HOME, with("what", id))))
 }
 
-pub fn booking_link(context: &RequestContext<'_>, id: u64) -> Markup {
+/// Renders a staff member as a link to `url`. The login is always shown, because staff choose
+/// their own display names.
+pub fn staff_link(
+    context: &RequestContext<'_>,
+    login: v1::Author,
+    name: &str,
+    url: &str,
+) -> Markup {
+    let login = events::login_label(context, login);
     html! {
-        a href=(crate::components::booking::url(id)) { (t!(context, "web-auditor-booking-id", id)) }
+        @if name.is_empty() { a href=(url) { (login) } }
+        @else { a href=(url) { bdi { (name) } } " " small { (login) } }
     }
 }
 
-/// Renders an author. Only staff get a link to their other events, because such a link for a
-/// citizen would put their ID in the URL.
+/// Renders an author. A citizen gets no link, because it would put their ID in the URL.
 pub fn author_link(
     context: &RequestContext<'_>,
     author: Option<v1::Author>,
@@ -56,89 +48,57 @@ pub fn author_link(
         return html! { (events::role_label(context, author)) };
     };
     let name = names.get(&login_resource(&staff)).map_or("", |name| &name.text);
-    events::staff_label(
-        context,
-        staff,
-        name,
-        &with("author", author_text(&staff)).to_url("journal"),
-    )
+    staff_link(context, staff, name, &with("author", author_text(&staff)).to_url("journal"))
 }
 
-/// Renders a staff login that accessed personal data, as a link to `url`.
-pub fn viewer_link(context: &RequestContext<'_>, viewer: &v1::Viewer, url: &str) -> Markup {
-    events::staff_label(context, viewer.login.unwrap_or_default(), &viewer.display_name, url)
+pub fn no_results(context: &RequestContext<'_>) -> Markup {
+    ui::empty_state(Icon::Find, t!(context, "web-auditor-no-results"), "")
 }
 
-/// Renders a table of events. If `older` is given, adds a link to older events with those query
-/// fields.
-pub async fn event_table(
+/// Creates a card with a table of events. Its link to the older ones keeps `fields`.
+pub async fn event_card(
     context: &RequestContext<'_>,
     entries: &[v1::Event],
-    older: Option<Fields>,
-) -> Result<Markup, PageError> {
+    fields: Fields,
+    next_page_token: &str,
+) -> Result<Card, PageError> {
+    let older = ui::next_page(t!(context, "web-auditor-see-older-events"), fields, next_page_token);
+    if entries.is_empty() {
+        return Ok(Card::default().part(no_results(context)).foot(older));
+    }
     let directory = events::fetch_facilities(context, entries).await?;
     let names = events::fetch_names(context, entries.iter().map(|item| item.author)).await;
-    let headings = [
-        t!("web-auditor-when"),
-        t!("web-auditor-who"),
-        t!("web-auditor-what"),
-        t!("web-auditor-legal-basis"),
-        t!("web-auditor-proof"),
-    ];
-    Ok(html! {
-        @if entries.is_empty() { p { (t!(context, "web-auditor-no-results")) } } @else {
-            @let rows = html! {
-                @for item in entries { (row(context, item, &directory, &names)) }
-            };
-            (forms::table(t!(context, "web-auditor-newest-first"),
-                &headings.map(|text| context.translate(text)), rows))
-        }
-        @if let Some(older) = older {
-            p {
-                a href=(older.to_url(&context.page)) {
-                    (t!(context, "web-auditor-see-older-events"))
-                }
-            }
-        }
-    })
-}
 
-fn row(
-    context: &RequestContext<'_>,
-    item: &v1::Event,
-    directory: &FacilityDirectory,
-    names: &StaffNames,
-) -> Markup {
     let place = |name: &str| {
-        let to = with("facility", wire::names::last_segment(name)).to_url("journal");
-        html! { @if !name.is_empty() { br; a href=(to) { (directory.get(name).display_name) } } }
+        let url = with("facility", wire::names::last_segment(name)).to_url("journal");
+        let link = Button::link(&directory.get(name).display_name, url).quiet();
+        html! { @if !name.is_empty() { small { (link) } } }
     };
-    let booking = match &item.happening {
-        Some(Happening::Commitment(change)) => Some(change.id),
-        _ => None,
-    };
-    let person = if context.page == "person" {
-        None
-    } else {
-        uuid::Uuid::from_slice(event_person_id(item)).ok()
-    };
-    html! { tr {
-        td.time {
-            (datetime::format_exact_time(item.time, &item.time_zone))
-            br; small { (context.zone_label(&item.time_zone)) }
-        }
-        td { (author_link(context, item.author, names)) (place(&item.author_facility)) }
-        td {
-            (events::describe(context, item))
-            @if let Some(id) = booking { " · " (booking_link(context, id)) }
-            (place(&item.facility))
-            @if let Some(person) = person {
-                (forms::button(HOME, with("what", person), t!(context, "web-auditor-see-person")))
+    let headings = [
+        t!(context, "web-auditor-when"),
+        t!(context, "web-auditor-what"),
+        t!(context, "web-auditor-who"),
+        t!(context, "web-auditor-legal-basis"),
+        t!(context, "web-auditor-proof"),
+    ];
+    let rows = html! { @for event in entries { tr {
+        @let time = datetime::format_exact_time(event.time.required("time")?, &event.time_zone);
+        @let receipt = with("revision", event.revision).to_url("receipt");
+        td { (time) " " small { (context.zone_label(&event.time_zone)) } }
+        th scope="row" { (events::describe(context, event)) div.meta {
+            @if let Some(Happening::Commitment(it)) = &event.happening {
+                (booking_link(context, it.id))
             }
+            @if event.facility != event.author_facility { (place(&event.facility)) }
+            @if context.page != "person" { (person_button(context, event_person_id(event))) }
+        } }
+        td { (author_link(context, event.author, &names)) (place(&event.author_facility)) }
+        td { (ui::optional(events::legal_basis(context, event))) }
+        td data-label=(headings[4]) {
+            (Button::link(event.revision, receipt).icon(Icon::Save).quiet())
         }
-        td { (events::legal_basis(context, item).unwrap_or_default()) }
-        td {
-            a href=(with("revision", item.revision).to_url("receipt")) { "↓\u{a0}" (item.revision) }
-        }
-    } }
+    } } };
+
+    let title = t!(context, "web-auditor-newest-first");
+    Ok(Card::new(title).part(Table::new(title, &headings, rows).stacked()).foot(older))
 }

@@ -1,40 +1,45 @@
 //! The emergencies that await justification, and the consents that patients dispute.
 
 use super::view::{self, author_link, booking_link};
-use crate::components::{consent, events, forms, layout};
+use crate::components::{consent, events, layout, page::Page};
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
-use crate::request::fields::with;
-use crate::request::portal::HOME;
+use crate::request::error::{PageResult, Required};
+use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Facts, Item, TabLink};
 use i18n::t;
-use maud::html;
+use maud::{Markup, html};
 use output::tables::NO_FACILITY;
 
+/// Creates a worklist's page, with the links to the others.
+pub fn page<'a>(context: &RequestContext<'_>, title: &'a str) -> Page<'a> {
+    let link = |label, page: &str| TabLink::new(label, page, context.page == page);
+    let links = [
+        link(t!(context, "web-auditor-tab-findings"), "findings"),
+        link(t!(context, "web-auditor-tab-emergencies"), "owed"),
+        link(t!(context, "web-auditor-tab-disputes"), "disputes"),
+    ];
+    Page::new(title).actions(ui::view_switch(t!(context, "web-auditor-open"), links))
+}
+
+fn render(context: &RequestContext<'_>, title: &str, rows: Markup, token: &str) -> PageResult {
+    let empty = ui::optional(rows.0.is_empty().then(|| view::no_results(context)));
+    let more = ui::next_page(t!(context, "web-auditor-see-more"), Fields::default(), token);
+    let card = Card::default().list([rows]).part(empty).foot(more);
+    page(context, title).layout("worklist").render(context, card)
+}
+
 pub async fn unjustified_page(context: &RequestContext<'_>) -> PageResult {
-    let page = rpc!(
-        context,
-        Policies.list_justifications(ListJustificationsRequest {
-            page_token: context.fields.text("from").to_owned(),
-        })
-    )?;
+    let page_token = context.fields.text("from").to_owned();
+    let page =
+        rpc!(context, Policies.list_justifications(ListJustificationsRequest { page_token }))?;
     let names = events::fetch_names(context, page.justifications.iter().map(|it| it.author)).await;
-    let body = html! {
-        @if page.justifications.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
-        ul.rows { @for item in &page.justifications { li { p {
-            (booking_link(context, item.commitment_id)) " · "
-            (author_link(context, item.author, &names)) " · "
-            (t!(context, "web-auditor-due-when",
-                when = context.date_time(item.due_time, NO_FACILITY)))
-            @if item.overdue { " " span.late { (t!(context, "web-auditor-overdue")) } }
-        } } } }
-        @if !page.next_page_token.is_empty() {
-            p {
-                a href=(with("from",
-                    &page.next_page_token).to_url("owed")) { (t!(context, "web-auditor-see-more")) }
-            }
-        }
-    };
-    view::page(context, t!(context, "web-auditor-emergencies-awaiting"), &body)
+
+    let rows = html! { @for it in &page.justifications {
+        (Item::new(booking_link(context, it.commitment_id))
+            .line(author_link(context, it.author, &names))
+            .end(context.deadline(it.due_time.required("due_time")?, NO_FACILITY)))
+    } };
+    render(context, t!(context, "web-auditor-emergencies-awaiting"), rows, &page.next_page_token)
 }
 
 /// Lists the consents that patients report they did not give.
@@ -42,40 +47,28 @@ pub async fn disputes(context: &RequestContext<'_>) -> PageResult {
     let page_token = context.fields.text("from").to_owned();
     let page =
         rpc!(context, Consents.list_consent_disputes(ListConsentDisputesRequest { page_token }))?;
-    let directory = context
-        .fetch_directory(page.consents.iter().map(|item| &item.recorded_at).collect())
-        .await?;
+    let facilities = page.consents.iter().map(|item| &item.recorded_at).collect();
+    let directory = context.fetch_directory(facilities).await?;
     let authors = page.consents.iter().flat_map(|item| [item.recorded_by, item.countersigned_by]);
     let names = events::fetch_names(context, authors).await;
-    let body = html! {
-        @if page.consents.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
-        @for item in &page.consents { div.card {
-            (consent::summary(context, item, &directory))
-            p {
-                (t!(context, "web-auditor-consent-recorded", id = item.id)) " "
-                @if item.recorded_by.is_some() {
-                    (author_link(context, item.recorded_by, &names))
-                } @else if let Some(witness) = item.given.and_then(|given| given.witness) {
-                    (t!(context, "web-auditor-witness", witness))
-                }
-                @if item.countersigned_by.is_some() {
-                    br; (t!(context, "web-auditor-countersigned")) " "
-                    (author_link(context, item.countersigned_by, &names))
-                }
-            }
-            div.actions {
-                @let person = uuid::Uuid::from_slice(&item.person).unwrap_or_default();
-                (forms::button(HOME, with("what", person), t!(context, "web-auditor-see-person")))
-                (forms::button("disputes", with("id", item.id),
-                    t!(context, "web-auditor-mark-reviewed")))
-            }
-        } }
-        @if !page.next_page_token.is_empty() {
-            @let to = with("from", &page.next_page_token).to_url("disputes");
-            p { a href=(to) { (t!(context, "web-auditor-see-more")) } }
+
+    let staff = |author: Option<_>| author.map(|_| author_link(context, author, &names));
+    let rows = html! { @for (index, it) in page.consents.iter().enumerate() {
+        @let witness = it.given.and_then(|given| given.witness);
+        @let witness = witness.map(|it| html! { (t!(context, "web-auditor-witness", witness = it)) });
+        @let recorded = t!(context, "web-auditor-consent-recorded", id = it.id);
+        @let review = Button::submit(t!(context, "web-auditor-mark-reviewed")).main_if(index == 0);
+        li.stack {
+            div { (consent::summary(context, it, &directory)) }
+            (Facts::default().with_some(recorded, staff(it.recorded_by).or(witness))
+                .with_some(t!(context, "web-auditor-countersigned"), staff(it.countersigned_by)))
+            (ui::action_bar(html! {
+                (review.post("disputes", with("id", it.id)))
+                (view::person_button(context, &it.person))
+            }))
         }
-    };
-    view::page(context, t!(context, "web-auditor-disputed-consents"), &body)
+    } };
+    render(context, t!(context, "web-auditor-disputed-consents"), rows, &page.next_page_token)
 }
 
 pub async fn close_dispute(context: &RequestContext<'_>) -> PageResult {

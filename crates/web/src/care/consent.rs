@@ -1,10 +1,11 @@
 //! Records the consent that a study, a medicine or a document of another institution needs.
 
-use super::frame;
-use crate::components::{consent, forms, layout, places};
+use super::{frame, parts};
+use crate::components::{consent, layout, places};
 use crate::request::calls::{allow_stale, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Button, Field, Notice};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use wire::convert::consent_term::CARE_DAYS;
@@ -24,7 +25,7 @@ fn terms(page: &str) -> Option<(&'static [Purpose], Message)> {
 }
 
 /// Renders the form for the consent that the list `page` needs. It starts open if `is_needed`.
-pub(super) async fn form(
+pub async fn form(
     context: &RequestContext<'_>,
     page: &str,
     is_needed: bool,
@@ -32,55 +33,51 @@ pub(super) async fn form(
     let (_, purpose) = terms(page).ok_or(PageError::NotFound)?;
     let consistency = allow_stale();
     let all = rpc!(context, Catalogue.list_institutions(ListInstitutionsRequest { consistency }))?;
-    let is_own = frame::is_citizen(context);
-    let own = &context.caller.institution_code;
+    let codes = all.institutions.iter().map(|it| last_segment(&it.name));
+    let options = codes.map(|code| (code.into(), places::institution_label(code).into()));
+    let purpose = context.translate(purpose);
+
     let fields = html! {
-        p {
-            (t!(context, "web-care-consent-terms", purpose = context.translate(purpose),
-                days = CARE_DAYS))
+        p { (t!(context, "web-care-consent-terms", purpose, days = CARE_DAYS)) }
+        (parts::select(context, "institution", t!("care-column-institution"), options)
+            .value(&context.caller.institution_code))
+        @if frame::is_citizen(context) {
+            (ui::action_bar(Button::submit(t!(context, "web-consent-yes-i-consent"))))
+        } @else {
+            (Field::text("code", t!(context, "web-desk-credential-code"))
+                .hint(t!(context, "web-care-consent-evidence")))
+            (ui::action_bar(Button::submit(t!(context, "web-consent-patient-consents"))))
         }
-        label {
-            (t!(context, "care-column-institution"))
-            select name="institution" required {
-                option value="" { (t!(context, "web-care-choose")) }
-                @for code in all.institutions.iter().map(|it| last_segment(&it.name)) {
-                    option value=(code) selected[code == own] { (places::institution_label(code)) }
-                }
-            }
-        }
-        @if !is_own {
-            label {
-                (t!(context, "web-desk-credential-code")) input name="code" autocomplete="off";
-            }
-            p.hint { (t!(context, "web-care-consent-evidence")) }
-        }
-        div.actions { button {
-            @if is_own { (t!(context, "web-consent-yes-i-consent")) }
-            @else { (t!(context, "web-consent-patient-consents")) }
-        } }
     };
+    let form = ui::form("care-consent", frame::query(context).with("to", page), fields);
     Ok(html! {
         @if let Some(id) = context.fields.parsed::<u64>("consent") {
-            (forms::success(&t!(context, "web-care-consent-recorded", id)))
+            (Notice::success(t!(context, "web-care-consent-recorded", id)))
         }
-        details.card open[is_needed] {
-            summary { (t!(context, "web-care-consent")) }
-            (forms::form("care-consent", frame::query(context).with("to", page), fields))
-        }
+        (ui::disclosure("consent", t!(context, "web-care-consent"), is_needed, form))
     })
 }
 
+#[derive(serde::Deserialize)]
+struct ConsentForm {
+    to: String,
+    institution: String,
+    #[serde(default)]
+    code: String,
+}
+
 /// Records the consent of the submitted form.
-pub(super) async fn grant(context: &RequestContext<'_>) -> PageResult {
-    let person = frame::require_patient(context)?;
-    let page = context.fields.text("to");
-    let (purposes, _) = terms(page).ok_or(PageError::NotFound)?;
+pub async fn grant(context: &RequestContext<'_>) -> PageResult {
+    let person = frame::patient(context)?.ok_or(PageError::NotFound)?;
+    let form: ConsentForm = context.form()?;
+    let (purposes, _) = terms(&form.to).ok_or(PageError::NotFound)?;
     let term = v1::ConsentTerm { kind: v1::ConsentTermKind::Care.into(), base_time: None };
     let scope = v1::Scope {
         purposes: purposes.iter().map(|purpose| i32::from(*purpose)).collect(),
-        institution_codes: vec![context.required_field("institution")?],
+        institution_codes: vec![form.institution],
         ..Default::default()
     };
+
     let granted = rpc_write!(
         context,
         Consents.grant_consent(GrantConsentRequest {
@@ -88,8 +85,8 @@ pub(super) async fn grant(context: &RequestContext<'_>) -> PageResult {
             scope: Some(scope),
             term: Some(term),
             given: consent::consent_statement(context),
-            credential_code: context.fields.text("code").trim().to_owned(),
+            credential_code: form.code.trim().to_owned(),
         })
     )?;
-    layout::redirect(&frame::query(context).with("consent", granted.id).to_url(page))
+    layout::redirect(&frame::query(context).with("consent", granted.id).to_url(&form.to))
 }

@@ -1,19 +1,21 @@
-//! The patient that a page is about, and the parts that all these pages share.
+//! The patient that a page is about, and the frame around the page.
 
+use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
-use crate::components::{card, forms, layout, places, tabs};
+use crate::components::{card, layout, tabs};
 use crate::request::calls::linearizable;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Facts, Field, Notice, PatientBanner, TabLink};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 use wire::names::last_segment;
-use wire::v1::{self, ErrorReason};
+use wire::v1::Job;
 
 const SECTIONS: [(&str, Message); 3] = [
     ("medicines", t!("web-care-medicines")),
@@ -21,107 +23,50 @@ const SECTIONS: [(&str, Message); 3] = [
     ("documents", t!("web-care-documents")),
 ];
 
-pub(super) fn is_citizen(context: &RequestContext<'_>) -> bool {
+pub fn is_citizen(context: &RequestContext<'_>) -> bool {
     context.portal == Some(Portal::Citizen)
+}
+
+/// Returns whether the user is a staff member who has not chosen a patient.
+pub fn is_worklist(context: &RequestContext<'_>) -> bool {
+    !is_citizen(context) && !context.fields.has("case")
 }
 
 /// Returns the citizen, or the patient whom a staff member has chosen. Marks the latter as present
 /// for the later calls of this request.
-pub(super) fn patient(context: &RequestContext<'_>) -> Result<Option<Bytes>, PageError> {
+pub fn patient(context: &RequestContext<'_>) -> Result<Option<Bytes>, PageError> {
     if is_citizen(context) {
         return Ok(Some(context.caller.person.clone()));
-    } else if !context.fields.has("case") {
+    } else if is_worklist(context) {
         return Ok(None);
     }
+
     let closed = || context.input_error(t!("web-desk-patient-record-no-longer"));
     let person = Case::from_request(context).ok_or_else(closed)?.person();
     context.mark_present(&person);
     Ok(Some(person))
 }
 
-/// Like [`patient`], for a page that needs one.
-pub(super) fn require_patient(context: &RequestContext<'_>) -> Result<Bytes, PageError> {
-    patient(context)?.ok_or(PageError::NotFound)
-}
-
 /// Returns the fields that keep a link or a form on the same patient.
-pub(super) fn query(context: &RequestContext<'_>) -> Fields {
+pub fn query(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["case"])
 }
 
 /// Returns [`query`] with the number of a resource as `id`.
-pub(super) fn query_for(context: &RequestContext<'_>, name: &str) -> Fields {
+pub fn query_for(context: &RequestContext<'_>, name: &str) -> Fields {
     query(context).with("id", last_segment(name))
 }
 
 /// Returns the name of the resource in the `id` field, given its collection.
-pub(super) fn requested_name(
-    context: &RequestContext<'_>,
-    collection: &str,
-) -> Result<String, PageError> {
+pub fn requested_name(context: &RequestContext<'_>, collection: &str) -> Result<String, PageError> {
     Ok(format!("{collection}/{}", context.required_field::<u64>("id")?))
 }
 
-/// Whether the user works at this facility.
-pub(super) fn is_own(context: &RequestContext<'_>, facility: Option<&v1::FacilitySummary>) -> bool {
-    facility.is_some_and(|facility| facility.name == context.caller.facility)
-}
-
-/// Renders a facility with its institution and telephone number.
-pub(super) fn facility(facility: Option<&v1::FacilitySummary>) -> Markup {
-    html! { @if let Some(it) = facility {
-        (it.display_name) " · " (places::institution_label(&it.institution))
-        @if !it.telephone.is_empty() { " · " (forms::telephone_link(&it.telephone)) }
-    } }
-}
-
-/// Formats a time in a facility's time zone.
-pub(super) fn time_at(
-    context: &RequestContext<'_>,
-    time: Option<prost_types::Timestamp>,
-    facility: Option<&v1::FacilitySummary>,
-) -> String {
-    context.date_time(time, facility.map_or("", |it| &it.time_zone))
-}
-
-/// Splits a rejection for lack of a legal basis, as its message, from other results.
-pub(super) fn or_denial<T>(
-    context: &RequestContext<'_>,
-    result: Result<T, PageError>,
-) -> Result<Result<T, String>, PageError> {
-    use ErrorReason::{NeedsPermission, NotCountersigned, NotYetLawful};
-    match result {
-        Err(error)
-            if matches!(
-                error.reason(),
-                Some(NeedsPermission | NotCountersigned | NotYetLawful)
-            ) =>
-        {
-            Ok(Err(error.message(context)))
-        }
-        result => result.map(Ok),
-    }
-}
-
-/// Renders the box in which staff choose a patient, on the way to `page`.
-pub(super) fn patient_box(context: &RequestContext<'_>, page: &str) -> Markup {
-    let line = html! {
-        label for="patient" { (t!(context, "web-care-patient-box")) }
-        div.line {
-            input id="patient" name="card" required autocomplete="off" spellcheck="false";
-            button { (t!(context, "web-care-open-patient")) }
-        }
-    };
-    html! { div.card { (forms::form("care-patient", with("to", page), line)) } }
-}
-
 /// Opens a case for the typed or scanned patient, and goes to one of their lists.
-pub(super) async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
-    if is_citizen(context) {
-        return Err(PageError::NotFound);
-    }
+pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
     let page = SECTIONS.iter().find(|(page, _)| *page == context.fields.text("to"));
-    let (page, _) = page.ok_or(PageError::NotFound)?;
+    let (page, _) = page.filter(|_| !is_citizen(context)).ok_or(PageError::NotFound)?;
+
     let (number, mark) = card::register(context).await?;
     let case = Case::find_by_person(context, &number);
     let case = case.unwrap_or_else(|| Case::new(context, &number).with("mark", &mark));
@@ -130,84 +75,119 @@ pub(super) async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders a button that opens the list `page` of a worklist entry's patient.
-pub(super) fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -> Markup {
-    let person = Uuid::from_slice(person).unwrap_or_default();
-    html! { @if !is_citizen(context) && !context.fields.has("case") {
-        (forms::button("care-patient", with("to", page).with("card", person),
-            t!(context, "web-care-open-patient")))
-    } }
+pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -> Markup {
+    let person = Uuid::from_slice(person).ok().filter(|_| is_worklist(context));
+    let button = Button::submit(t!(context, "web-care-open-patient"));
+    ui::optional(person.map(|id| button.post("care-patient", with("to", page).with("card", id))))
 }
 
 /// Returns the name of a patient who is present, if the user may see it.
-pub(super) async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
+pub async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
     context.mark_present(person);
     let found = context.fetch_details(person, linearizable()).await;
     found.ok()?.details.map(|it| it.full_name).filter(|it| !it.is_empty())
 }
 
-/// Fetches the patients of these records for staff, unless the page is about one patient.
-pub(super) async fn fetch_patients(
-    context: &RequestContext<'_>,
-    records: Vec<&String>,
-) -> PatientsByCase {
-    if is_citizen(context) || context.fields.has("case") {
-        return PatientsByCase::default();
-    }
-    context.fetch_patients(records).await
+/// Fetches the patients of these records, unless the page is about one patient.
+pub async fn fetch_patients(context: &RequestContext<'_>, records: Vec<&String>) -> PatientsByCase {
+    context.fetch_patients(if is_worklist(context) { records } else { Vec::new() }).await
 }
 
-/// Renders the name of a record's patient, if it was fetched.
-pub(super) fn patient_name(patients: &PatientsByCase, record: &str) -> Markup {
-    html! { @if let Some(name) = patients.name(record) { p { strong { (name) } } } }
+/// What surrounds a page's content.
+pub struct Frame<'a> {
+    context: &'a RequestContext<'a>,
+    /// The list that the page belongs to.
+    section: &'static str,
+    /// For staff, the patient's name and the button beside it.
+    patient: Option<(String, Markup)>,
+    /// When the user's building, and so its pharmacy, reopens.
+    closed_until: Option<String>,
 }
 
-/// Renders a warning if the staff member's building, and so its pharmacy, is closed.
-async fn pharmacy_closure(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    let suspensions = context.own_facility().await?.suspensions;
-    Ok(html! { @if let Some(closure) = suspensions.iter().find(|it| it.closes_building) {
-        @let until = context.date_time(closure.end_time, &closure.time_zone);
-        (forms::alert(&t!(context, "web-care-pharmacy-closed", until)))
-    } })
-}
+impl<'a> Frame<'a> {
+    pub async fn load(
+        context: &'a RequestContext<'a>,
+        section: &'static str,
+    ) -> Result<Self, PageError> {
+        let mut frame = Self { context, section, patient: None, closed_until: None };
 
-/// Renders a page under the links to the three lists and, for staff, the chosen patient.
-pub(super) async fn page(
-    context: &RequestContext<'_>,
-    section: &str,
-    title: &str,
-    body: Markup,
-) -> PageResult {
-    let mut header = html! {};
-    if !is_citizen(context)
-        && let Some(case) = Case::from_request(context)
-    {
-        let name = full_name(context, &case.person()).await;
-        header = html! { div.card.row {
-            h2 { (name.as_deref().unwrap_or(case.0.text("mark"))) }
-            a.button.end href=(section) { (t!(context, "web-care-other-patient")) }
-        } };
-    }
-    // A job has tabs for its own lists, but only these links keep the chosen patient.
-    let has_tabs =
-        context.portal == Some(Portal::Ward) && tabs::current_job(context) != v1::Job::Unspecified;
-    let has_links = !is_citizen(context) && (!has_tabs || Case::from_request(context).is_some());
-    let is_pharmacy = section == "medicines" && !context.caller.facility.is_empty();
-    let closure = if is_pharmacy {
-        pharmacy_closure(context).await?
-    } else {
-        html! {}
-    };
-    let page = html! { div.care {
-        @if has_links { nav.row aria-label=(t!(context, "web-care-all")) {
-            @for (page, label) in SECTIONS {
-                a.button.main[page == section] href=(query(context).to_url(page))
-                    aria-current=[(page == section).then_some("true")]
-                { (context.translate(label)) }
+        if let Some(case) = Case::from_request(context).filter(|_| !is_citizen(context)) {
+            let name = full_name(context, &case.person()).await;
+            let leave = Button::link(t!(context, "web-care-other-patient"), section).render();
+            frame.patient = Some((name.unwrap_or_else(|| case.0.text("mark").into()), leave));
+        }
+
+        if section == "medicines" && !context.caller.facility.is_empty() {
+            let suspensions = context.own_facility().await?.suspensions;
+            if let Some(closure) = suspensions.iter().find(|it| it.closes_building) {
+                let end = closure.end_time.required("end_time")?;
+                frame.closed_until = Some(context.date_time(end, &closure.time_zone));
             }
-        } }
-        (closure)
-        (header)
-        (body)
-    } };
-    context.page(title, page)
+        }
+        Ok(frame)
+    }
+
+    /// Names the patient of a record that staff opened from their worklist.
+    pub async fn name_patient(&mut self, person: &[u8], records: Vec<&String>) {
+        if is_worklist(self.context) {
+            let patients = self.context.fetch_patients(records.clone()).await;
+            let name = records.iter().find_map(|record| patients.name(record));
+            let name = name.unwrap_or(t!(self.context, "web-desk-name-unavailable"));
+            self.patient = Some((name.into(), patient_button(self.context, person, self.section)));
+        }
+    }
+
+    /// Renders the page: in two columns for staff, and in one for a citizen.
+    pub fn render(self, title: Message, main: impl Render, side: impl Render) -> PageResult {
+        let Self { context, section, .. } = self;
+        let is_list = context.page == section;
+        let mut page = Page::new(context.translate(title));
+        if !is_list {
+            page = page.back(query(context).to_url(section));
+        }
+
+        let links = ui::optional(is_list.then(|| self.links()));
+        if is_citizen(context) {
+            return page.render(context, html! { (links) (main) (side) });
+        } else if self.patient.is_some() {
+            page = page.own_heading();
+        } else if is_list {
+            page = page.actions(self.patient_box());
+        }
+
+        let body = html! {
+            @if let Some((name, end)) = self.patient {
+                (PatientBanner { name: &name, chips: html! {}, facts: Facts::default(), end })
+            }
+            (links)
+            @if let Some(until) = self.closed_until {
+                (Notice::error(t!(context, "web-care-pharmacy-closed", until)))
+            }
+            div.split.halves[is_list && is_worklist(context)] {
+                div.column { (main) } div.column { (side) }
+            }
+        };
+        page.layout("worklist").render(context, body)
+    }
+
+    /// Renders the links to the three lists. A job has its own tabs, but they lose the patient.
+    fn links(&self) -> Markup {
+        let Self { context, section, .. } = *self;
+        let has_job = tabs::current_job(context) != Job::Unspecified;
+        if has_job && context.portal == Some(Portal::Ward) && self.patient.is_none() {
+            return html! {};
+        }
+
+        let links = SECTIONS.map(|(page, label)| {
+            TabLink::new(context.translate(label), query(context).to_url(page), page == section)
+        });
+        html! { div.screen { (ui::view_switch(t!(context, "web-care-all"), links)) } }
+    }
+
+    fn patient_box(&self) -> Markup {
+        let open = Button::submit(t!(self.context, "web-care-open-patient"));
+        let card = Field::text("card", t!(self.context, "web-care-patient-box")).id("patient");
+        let form = ui::form("care-patient", with("to", self.section), card.required().button(open));
+        html! { div.screen { (form) } }
+    }
 }

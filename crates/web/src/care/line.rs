@@ -1,246 +1,291 @@
 //! One prescription line: where its packs wait, where else there are some, and its handovers.
 
-use super::frame;
-use crate::components::{card, datetime, forms, layout};
+use super::confirm;
+use super::frame::{self, Frame};
+use super::parts::{self, is_own, time_at};
+use crate::components::{card, datetime, layout};
 use crate::request::calls::{linearizable, person_reference};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, NextStep, Notice, Tag};
 use i18n::t;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
 use prost_types::Timestamp;
+use serde::Deserialize;
 use wire::names::last_segment;
-use wire::v1::{self, ErrorReason, LineStatus};
+use wire::v1::{ErrorReason, Line, LineStatus, PharmacyCandidate};
 
-pub(super) fn title(context: &RequestContext<'_>, line: &v1::Line) -> String {
-    t!(context, "web-care-line-number", number = last_segment(&line.name))
-}
-
-pub(super) fn is_open(line: &v1::Line) -> bool {
+pub fn is_open(line: &Line) -> bool {
     matches!(line.status(), LineStatus::Waiting | LineStatus::Reserved)
 }
 
-pub(super) fn is_reserved_here(context: &RequestContext<'_>, line: &v1::Line) -> bool {
-    line.reservation.as_ref().is_some_and(|it| frame::is_own(context, it.pharmacy.as_ref()))
+pub fn is_reserved_here(context: &RequestContext<'_>, line: &Line) -> bool {
+    line.reservation.as_ref().is_some_and(|it| is_own(context, &it.pharmacy))
 }
 
-/// Renders a line's medicine, status and reservation.
-pub(super) fn summary(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
-    let medicine = line.medicine.clone().unwrap_or_default();
-    html! {
-        p {
-            strong { (medicine.description) } " "
-            span.tag.plain[line.reservation.is_none()] {
-                (context.cell_title(labels::line_status(line.status)))
-            }
-            br;
-            small {
-                (t!(context, "web-care-line-facts", clave = medicine.clave, folio = line.folio))
-                @if is_open(line) {
-                    " · " (t!(context, "web-care-owed", owed = line.owed_packs, packs = line.packs))
-                }
-            }
-        }
-        @if let Some(it) = &line.reservation {
-            @let until = frame::time_at(context, it.expire_time, it.pharmacy.as_ref());
-            p {
-                (t!(context, "web-care-reserved", packs = it.packs, until)) " "
-                (frame::facility(it.pharmacy.as_ref()))
-            }
-            @if line.message_failed && !frame::is_citizen(context) {
-                p.late { (t!(context, "web-care-message-failed")) }
-            }
-        } @else if line.message_failed && !frame::is_citizen(context) {
-            p.late { (t!(context, "web-care-release-message-failed")) }
-        }
-    }
-}
-
-fn fields(context: &RequestContext<'_>, line: &v1::Line, action: &str) -> Fields {
+fn fields(context: &RequestContext<'_>, line: &Line, action: &str) -> Fields {
     frame::query_for(context, &line.name).with("do", action)
 }
 
-/// Renders the form that hands over packs, if they are reserved at the user's pharmacy. `code` is
-/// the pickup code, if it was already typed.
-pub(super) fn handover_form(context: &RequestContext<'_>, line: &v1::Line, code: &str) -> Markup {
-    let is_here = context.portal == Some(Portal::Ward) && is_reserved_here(context, line);
-    if !is_here {
-        return html! {};
+fn status(context: &RequestContext<'_>, line: &Line) -> Tag {
+    let label = context.cell_title(labels::line_status(line.status));
+    match &line.reservation {
+        Some(it) => Tag::good(t!(context, "web-care-packs-to-collect", count = it.packs)),
+        None if is_open(line) => Tag::pending(label),
+        None => Tag::plain(label),
     }
-    let Some(reserved) = &line.reservation else { return html! {} };
-    let inputs = html! {
-        @if code.is_empty() {
-            label {
-                (t!(context, "web-care-proof")) input name="proof" required autocomplete="off";
-            }
-        }
-        label {
-            (t!(context, "web-care-packs-handed"))
-            input name="packs" type="number" min="1" max=(reserved.packs) value=(reserved.packs)
-                required;
-        }
-        div.actions { button.main { (t!(context, "web-care-hand-over")) } }
-    };
-    forms::form("line", fields(context, line, "dispense").with("proof", code), inputs)
 }
 
-pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
+/// Tells staff to inform the patient, if the latest message did not arrive.
+fn unreached(context: &RequestContext<'_>, line: &Line) -> Markup {
+    let text = match line.reservation {
+        Some(_) => t!(context, "web-care-message-failed"),
+        None => t!(context, "web-care-release-message-failed"),
+    };
+    html! { @if line.message_failed && !frame::is_citizen(context) { (Notice::warning(text)) } }
+}
+
+/// Creates a line's row. For staff, it has all that a handover from a printed list needs.
+pub fn row(
+    context: &RequestContext<'_>,
+    line: &Line,
+    patient: Option<&str>,
+) -> Result<Item, PageError> {
+    let medicine = line.medicine.as_ref().required("medicine")?;
+    let folio = t!(context, "web-care-prescription-folio", folio = line.folio);
+    let details = html! {
+        @if patient.is_some() { " " p { (medicine.description) } }
+        @if !frame::is_citizen(context) {
+            (ui::meta(&[&folio, &medicine.clave, &ui::optional(owed(context, line))]))
+        }
+        @if let Some(it) = &line.reservation {
+            @let until = time_at(context, it.expire_time, &it.pharmacy)?;
+            @let elsewhere = it.pharmacy.as_ref().filter(|_| !is_reserved_here(context, line));
+            (ui::meta(&[&ui::optional(elsewhere.map(|it| &it.display_name)),
+                &t!(context, "web-care-collect-by", until)]))
+        }
+        (unreached(context, line))
+    };
+
+    let url = frame::query_for(context, &line.name).to_url("line");
+    let item = Item::link(patient.unwrap_or(&medicine.description), url);
+    Ok(item.lead(ui::disc(Icon::Pill)).detail(details).status(status(context, line)))
+}
+
+fn owed(context: &RequestContext<'_>, line: &Line) -> Option<String> {
+    is_open(line).then(|| t!(context, "web-care-owed", owed = line.owed_packs, packs = line.packs))
+}
+
+/// Adds the form that hands over packs, if they are reserved at the user's pharmacy. `code` is the
+/// pickup code, if it was already typed.
+pub fn with_handover(context: &RequestContext<'_>, card: Card, line: &Line, code: &str) -> Card {
+    let is_here = context.portal == Some(Portal::Ward) && is_reserved_here(context, line);
+    let Some(reserved) = line.reservation.as_ref().filter(|_| is_here) else { return card };
+
+    let inputs = html! {
+        @if code.is_empty() { (Field::text("proof", t!(context, "web-care-proof")).required()) }
+        (Field::input("number", "packs", t!(context, "web-care-packs-handed")).id(&line.name)
+            .min(1).max(reserved.packs).value(reserved.packs).required())
+        (ui::action_bar(Button::submit(t!(context, "web-care-hand-over")).icon(Icon::Ok).main()))
+    };
+    card.body(ui::form("line", fields(context, line, "dispense").with("proof", code), inputs))
+}
+
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
     frame::patient(context)?;
     let name = frame::requested_name(context, "lines")?;
     let consistency = linearizable();
-    let line = rpc!(context, Medicines.get_line(GetLineRequest { name, consistency }))?
-        .line
-        .unwrap_or_default();
-    let is_open = is_open(&line);
+    let found = rpc!(context, Medicines.get_line(GetLineRequest { name, consistency }))?;
+    let line = found.line.required("line")?;
+    let nearby = if is_open(&line) { Some(find_pharmacies(context, &line).await) } else { None };
+    let mut frame = Frame::load(context, "medicines").await?;
+    frame.name_patient(&line.person, vec![&line.name]).await;
+
+    let main = html! {
+        (summary(context, &line)?)
+        @match nearby {
+            Some(Err(error)) if !error.is_retryable() => (Notice::error(error.message(context))),
+            Some(found) => (pharmacies(context, &line, &found?)?),
+            None => {}
+        }
+    };
+    frame.render(t!("care-column-medicine"), main, prescription(context, &line)?)
+}
+
+/// Renders the medicine with its actions, where to collect it, and its handovers.
+fn summary(context: &RequestContext<'_>, line: &Line) -> Result<Markup, PageError> {
+    let name = &line.medicine.as_ref().required("medicine")?.description;
+    let button = |action, label| Button::submit(label).post("line", fields(context, line, action));
+    let actions = html! { @if is_open(line) {
+        @if line.reservation.is_some() { (button("release", t!(context, "web-care-release"))) }
+        @if is_reserved_here(context, line) {
+            (button("lack", t!(context, "web-care-out-of-stock")))
+        }
+        @if is_own(context, &line.issuer) {
+            @let label = t!(context, "web-care-cancel-line");
+            (confirm::button(label, "line", fields(context, line, "cancel"), name))
+        }
+    } };
+    let title = html! { (name) " " (status(context, line)) };
+    let card = Card::new(title).aside(ui::action_menu(context, "actions", actions));
+
+    Ok(html! {
+        (with_handover(context, card, line, ""))
+        (unreached(context, line))
+        @if let Some(it) = &line.reservation {
+            @let until = time_at(context, it.expire_time, &it.pharmacy)?;
+            (NextStep {
+                turn: t!(context, "web-care-ready"),
+                title: &t!(context, "web-care-collect-by", until),
+                detail: parts::facility(&it.pharmacy)?,
+                action: pickup_code(context, line),
+            })
+        }
+        @if !line.supplies.is_empty() { (supplies(context, line)?) }
+    })
+}
+
+fn pickup_code(context: &RequestContext<'_>, line: &Line) -> Markup {
+    html! { @if !line.pickup_code.is_empty() { p.grow {
+        small { (t!(context, "care-column-code")) }
+        b.display id="pickup-code" { (line.pickup_code) }
+        small { (t!(context, "web-care-code-hint")) }
+    } } }
+}
+
+fn prescription(context: &RequestContext<'_>, line: &Line) -> Result<Card, PageError> {
     // A prescription expires at midnight, which would be displayed with the next day's date.
     let last_minute = line.expire_time.map(|it| Timestamp { seconds: it.seconds - 60, ..it });
-    let at_issuer = |time| frame::time_at(context, time, line.issuer.as_ref());
-    let patients = frame::fetch_patients(context, vec![&line.name]).await;
-    let body = html! {
-        div.card {
-            (frame::patient_name(&patients, &line.name))
-            (summary(context, &line))
-            @if !line.pickup_code.is_empty() {
-                p {
-                    (t!(context, "care-column-code")) ": "
-                    strong id="pickup-code" { (line.pickup_code) }
-                }
-                p.hint { (t!(context, "web-care-code-hint")) }
-            }
-            @if is_open {
-                p.hint {
-                    (t!(context, "web-care-valid-until", until = at_issuer(last_minute)))
-                }
-            }
-            @if line.resume_time.is_some() {
-                p { (t!(context, "web-care-paused", until = at_issuer(line.resume_time))) }
-            }
-            @else if line.status() == LineStatus::Waiting {
-                p { (t!(context, "web-care-waiting")) }
-            }
-            (handover_form(context, &line, ""))
-            @if is_open { div.actions { (buttons(context, &line)) } }
+    let at_issuer = |time| time_at(context, time, &line.issuer);
+    let facts = Facts::default()
+        .with_some(t!(context, "web-care-to-supply"), owed(context, line))
+        .with(t!(context, "care-column-clave"), &line.medicine.as_ref().required("medicine")?.clave)
+        .with(t!(context, "web-care-message-number"), last_segment(&line.name));
+
+    Ok(Card::new(t!(context, "web-care-prescription-folio", folio = line.folio)).body(html! {
+        (facts)
+        @if is_open(line) {
+            p { (t!(context, "web-care-valid-until", until = at_issuer(last_minute)?)) }
         }
-        @if !line.supplies.is_empty() { (supplies(context, &line)) }
-        @if is_open { (pharmacies(context, &line).await?) }
-        p { a href=(frame::query(context).to_url("medicines")) { (t!(context, "web-go-back")) } }
-        (frame::patient_button(context, &line.person, "medicines"))
-    };
-    frame::page(context, "medicines", &title(context, &line), body).await
+        @if line.resume_time.is_some() {
+            p { (t!(context, "web-care-paused", until = at_issuer(line.resume_time)?)) }
+        } @else if line.status() == LineStatus::Waiting { p { (t!(context, "web-care-waiting")) } }
+        @if line.reservation.is_none() { (pickup_code(context, line)) }
+    }))
 }
 
-fn buttons(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
-    let button = |action, label| {
-        forms::button("line", fields(context, line, action), context.translate(label))
-    };
-    html! {
-        @if line.reservation.is_some() { (button("release", t!("web-care-release"))) }
-        @if is_reserved_here(context, line) { (button("lack", t!("web-care-out-of-stock"))) }
-        @if frame::is_own(context, line.issuer.as_ref()) { details {
-            summary { (t!(context, "web-care-cancel-line")) }
-            (button("cancel", t!("web-care-confirm-cancel")))
-        } }
+fn supplies(context: &RequestContext<'_>, line: &Line) -> Result<Card, PageError> {
+    let mut rows = Vec::new();
+    for it in line.supplies.iter().rev() {
+        let age = context.now.seconds_since(datetime::moment(it.time.required("time")?));
+        let is_here = context.portal == Some(Portal::Ward) && is_own(context, &it.pharmacy);
+        let undo = (rows.is_empty() && is_here && age < CORRECTION_WINDOW_SECONDS).then(|| {
+            let button = Button::submit(t!(context, "web-care-undo")).icon(Icon::Undo);
+            button.post("line", fields(context, line, "undo").with("number", it.number))
+        });
+
+        let time = time_at(context, it.time, &it.pharmacy)?;
+        let item = Item::new(t!(context, "web-care-supply", packs = it.packs, time));
+        rows.push(item.line(parts::facility(&it.pharmacy)?).end(ui::optional(undo)));
     }
+    Ok(Card::new(t!(context, "web-care-supplies")).counted_list(rows.iter()))
 }
 
-fn supplies(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
-    let rows = line.supplies.iter().enumerate().map(|(index, it)| {
-        let can_undo = index + 1 == line.supplies.len()
-            && context.portal == Some(Portal::Ward)
-            && frame::is_own(context, it.pharmacy.as_ref())
-            && context.now.seconds_since(datetime::moment(it.time)) < CORRECTION_WINDOW_SECONDS;
-        let time = frame::time_at(context, it.time, it.pharmacy.as_ref());
-        html! {
-            p {
-                (t!(context, "web-care-supply", packs = it.packs, time)) " "
-                (frame::facility(it.pharmacy.as_ref()))
-            }
-            @if can_undo {
-                (forms::button("line", fields(context, line, "undo").with("number", it.number),
-                    t!(context, "web-care-undo")))
-            }
-        }
-    });
-    forms::list_with_count(t!(context, "web-care-supplies"), rows)
-}
-
-/// Renders the pharmacies at which the line could be reserved.
-async fn pharmacies(context: &RequestContext<'_>, line: &v1::Line) -> Result<Markup, PageError> {
-    let name = line.name.clone();
+/// Finds the pharmacies that have the medicine, starting with those that may supply it.
+async fn find_pharmacies(
+    context: &RequestContext<'_>,
+    line: &Line,
+) -> Result<Vec<PharmacyCandidate>, PageError> {
+    let complete = line.reservation.as_ref().filter(|it| it.packs == line.owed_packs);
+    let line = line.name.clone();
     let consistency = linearizable();
-    let found = rpc!(
-        context,
-        Medicines.search_pharmacies(SearchPharmaciesRequest { line: name, consistency })
-    );
-    let mut found = match found {
-        Err(error) if !error.is_retryable() => return Ok(forms::alert(&error.message(context))),
-        found => found?.pharmacies,
-    };
-    if let Some(complete) = line.reservation.as_ref().filter(|it| it.packs == line.owed_packs) {
-        found.retain(|it| it.pharmacy != complete.pharmacy);
-    }
-    let rows = found.iter().map(|it| {
-        let at = it.pharmacy.as_ref();
-        let metres = it.distance_metres.into();
-        let distance = context.cell_text(Cell::Distance { metres });
-        let packs = it.available_packs;
-        let time = frame::time_at(context, it.report_time, at);
-        let reserve = fields(context, line, "reserve").with("at", at.map_or("", |it| &it.name));
-        html! {
-            p {
-                (frame::facility(at)) br;
-                small { (t!(context, "web-care-pharmacy-facts", distance, packs, time)) }
-            }
-            @match it.denial() {
-                ErrorReason::Unspecified =>
-                    (forms::button("line", reserve, t!(context, "web-care-reserve"))),
-                ErrorReason::NotYetLawful => span.tag.plain { (t!(context, "web-care-not-yet")) },
-                _ => span.tag.warn { (t!(context, "web-care-needs-consent")) },
-            }
-        }
+    let mut found =
+        rpc!(context, Medicines.search_pharmacies(SearchPharmaciesRequest { line, consistency }))?;
+    found.pharmacies.retain(|it| complete.is_none_or(|at| at.pharmacy != it.pharmacy));
+
+    let limit = parts::options_max(context);
+    let (permitted, denied): (Vec<_>, Vec<_>) =
+        found.pharmacies.into_iter().partition(|it| it.denial() == ErrorReason::Unspecified);
+    Ok(permitted.into_iter().take(limit).chain(denied.into_iter().take(limit)).collect())
+}
+
+fn pharmacies(
+    context: &RequestContext<'_>,
+    line: &Line,
+    found: &[PharmacyCandidate],
+) -> Result<Card, PageError> {
+    let is_next = line.reservation.is_none() && line.supplies.is_empty();
+    let rows = found.iter().enumerate().map(|(index, it)| {
+        let counted = |age: &str| t!(context, "web-care-counted-ago", age);
+        let item = Item::new(parts::facility(&it.pharmacy)?).meta(&[
+            &context.cell_text(Cell::Distance { metres: it.distance_metres.into() }),
+            &t!(context, "web-care-pack-count", count = it.available_packs),
+            &ui::optional(it.report_time.map(|time| context.render_elapsed(counted, time))),
+        ]);
+
+        let at = &it.pharmacy.as_ref().required("pharmacy")?.name;
+        let fields = fields(context, line, "reserve").with("at", at);
+        let button = Button::submit(t!(context, "web-care-reserve")).main_if(is_next && index == 0);
+        Ok(match it.denial() {
+            ErrorReason::Unspecified => item.status(button.post("line", fields)),
+            ErrorReason::NotYetLawful => item.status(Tag::plain(t!(context, "web-care-not-yet"))),
+            _ => item.status(Tag::pending(t!(context, "web-care-needs-consent"))),
+        })
     });
-    Ok(forms::list_with_count(t!(context, "web-care-pharmacies"), rows))
+    parts::list(context, t!("web-care-pharmacies"), t!("web-care-no-pharmacies"), rows)
+}
+
+#[derive(Deserialize)]
+struct Handover {
+    /// The pickup code, or the collector's credential or CURP.
+    proof: String,
+    packs: u32,
 }
 
 /// Makes the change that the `do` field names.
-pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
     frame::patient(context)?;
     let name = frame::requested_name(context, "lines")?;
-    let text = |field| context.fields.text(field).trim();
     let next = frame::query_for(context, &name).to_url("line");
-    match text("do") {
+
+    match context.fields.text("do") {
         "reserve" => {
-            let pharmacies = vec![text("at").to_owned()];
+            let pharmacies = vec![context.required_field("at")?];
             rpc_write!(context, Medicines.reserve_line(ReserveLineRequest { name, pharmacies }))?;
         }
         action @ ("release" | "lack") => {
-            let out_of_stock =
-                if action == "lack" { context.caller.facility.clone() } else { String::new() };
-            let line = rpc_write!(
+            let out_of_stock = if action == "lack" { &context.caller.facility } else { "" }.into();
+            let released = rpc_write!(
                 context,
                 Medicines.release_line(ReleaseLineRequest { name, out_of_stock })
             )?;
             // A pharmacy that gives up a reservation may no longer see the line.
-            let is_issuer = frame::is_own(context, line.line.unwrap_or_default().issuer.as_ref());
-            if !is_issuer && frame::patient(context)?.is_none() {
+            let is_issuer = released.line.is_some_and(|line| is_own(context, &line.issuer));
+            if !is_issuer && frame::is_worklist(context) {
                 return layout::redirect("medicines");
             }
         }
         "dispense" => {
-            let is_code = text("proof").chars().all(|it| it.is_ascii_digit() || it == ' ');
-            let collector =
-                (!is_code).then(|| card::identify(context, text("proof"))).transpose()?;
+            let Handover { proof, packs } = context.form()?;
+            let is_code = proof.trim().chars().all(|it| it.is_ascii_digit() || it == ' ');
+            let (pickup_code, collector) = match is_code {
+                true => (proof.trim().to_owned(), None),
+                false => {
+                    (String::new(), person_reference(card::identify(context, proof.trim())?.0))
+                }
+            };
             rpc_write!(
                 context,
                 Medicines.dispense_line(DispenseLineRequest {
                     name,
-                    packs: context.fields.parsed("packs").unwrap_or_default(),
-                    pickup_code: if is_code { text("proof").to_owned() } else { String::new() },
-                    collector: collector.and_then(|(person, _)| person_reference(person)),
+                    packs,
+                    pickup_code,
+                    collector
                 })
             )?;
         }
@@ -249,8 +294,7 @@ pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
             let undone =
                 rpc_write!(context, Medicines.undo_dispense(UndoDispenseRequest { name, number }))?;
             // Unless the packs are reserved here again, the pharmacy may no longer see the line.
-            let pharmacy = undone.line.and_then(|line| line.reservation?.pharmacy);
-            if !frame::is_own(context, pharmacy.as_ref()) {
+            if !undone.line.is_some_and(|line| is_reserved_here(context, &line)) {
                 return layout::redirect("medicines");
             }
         }

@@ -1,112 +1,160 @@
 //! The pharmacy counter, and a patient's unfilled prescription lines.
 
-use super::{consent, frame, line};
-use crate::components::{forms, layout};
+use super::frame::{self, Frame};
+use super::{consent, line, parts};
+use crate::components::layout;
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Field, Icon, NextStep, Notice};
 use i18n::t;
 use ledger::limits::LINE_PACKS_MAX;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use prost::bytes::Bytes;
+use serde::Deserialize;
 use wire::v1::{self, LineStatus};
 
 /// The number of medicines that are offered when the typed words match several.
 const MATCHES_SHOWN: i32 = 20;
 
-pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
-    match frame::patient(context)? {
-        Some(person) => patient_page(context, &person, None, &[]).await,
-        None => counter_page(context, html! {}).await,
-    }
+/// A form that names a medicine and its packs, as it was typed.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct MedicineForm {
+    medicine: String,
+    pub packs: String,
+    folio: String,
+    last: String,
+    /// The medicines to choose from, if the typed words match several.
+    #[serde(skip)]
+    matches: Vec<v1::Medicine>,
+    #[serde(skip)]
+    pub error: Option<PageError>,
 }
 
-/// Enters a line for the chosen patient or, without one, finds the line of a pickup code.
-pub(super) async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let Some(person) = frame::patient(context)? else {
-        let found = match find_by_code(context).await {
-            Err(error) if !error.is_retryable() => {
-                forms::alert(&error.message_with_label(context, t!(context, "care-column-code")))
-            }
-            found => found?,
+impl MedicineForm {
+    /// Returns the medicine's key and its packs.
+    pub async fn resolve(
+        &mut self,
+        context: &RequestContext<'_>,
+    ) -> Result<v1::StockCount, PageError> {
+        let packs = self.packs.trim().parse();
+        let packs = packs.map_err(|_| context.input_error(t!("web-care-packs-invalid")))?;
+        let query = self.medicine.trim().to_owned();
+        let page_size = MATCHES_SHOWN;
+
+        let found =
+            rpc!(context, Medicines.list_medicines(ListMedicinesRequest { query, page_size }))?;
+        let problem = match &found.medicines[..] {
+            [only] => return Ok(v1::StockCount { clave: only.clave.clone(), packs }),
+            [] => t!("web-care-no-such-medicine"),
+            _ => t!("web-care-several-medicines"),
         };
-        return counter_page(context, found).await;
+        self.matches = found.medicines;
+        Err(context.input_error(problem))
+    }
+
+    /// Returns the error if it belongs beside the field with this name.
+    fn error_at(&self, context: &RequestContext<'_>, name: &str) -> Option<String> {
+        let error = self.error.as_ref()?;
+        let is_count = self.packs.trim().parse::<u32>().is_ok();
+        let (field, label) = match (error.rejected_field().as_deref(), is_count) {
+            (Some("packs"), _) | (_, false) => ("packs", t!(context, "care-column-packs")),
+            (Some("last_date"), _) => ("last", t!(context, "web-care-last-date")),
+            (Some("folio"), _) => ("folio", t!(context, "care-column-folio")),
+            _ => ("medicine", t!(context, "care-column-medicine")),
+        };
+        (field == name).then(|| error.message_with_label(context, label))
+    }
+
+    /// Renders a choice among the matches or, without any, a text field.
+    pub fn medicine_field(&self, context: &RequestContext<'_>) -> Markup {
+        let label = t!("web-care-medicine-input");
+        let error = self.error_at(context, "medicine");
+        if self.matches.is_empty() {
+            let field = Field::text("medicine", context.translate(label));
+            return field.value(&self.medicine).required().error(error).render();
+        }
+
+        let describe = |it: &v1::Medicine| format!("{} ({})", it.description, it.clave);
+        let options = self.matches.iter().map(|it| (it.clave.clone(), describe(it)));
+        let retype = frame::query(context).to_url(&context.page);
+        html! {
+            (parts::select(context, "medicine", label, options).autofocus(true).error(error))
+            (Button::link(t!(context, "web-care-type-another"), retype).quiet())
+        }
+    }
+
+    pub fn packs_field(&self, context: &RequestContext<'_>, label: &str) -> Field {
+        let field = Field::input("number", "packs", label).value(&self.packs);
+        field.required().error(self.error_at(context, "packs"))
+    }
+
+    fn entry_card(&self, context: &RequestContext<'_>) -> Card {
+        let fields = html! {
+            (Field::text("folio", t!(context, "web-care-folio")).value(&self.folio).required()
+                .error(self.error_at(context, "folio")))
+            (self.medicine_field(context))
+            (self.packs_field(context, t!(context, "web-care-packs-owed")).min(1)
+                .max(LINE_PACKS_MAX))
+            (Field::input("date", "last", t!(context, "web-care-last-date")).value(&self.last)
+                .error(self.error_at(context, "last")))
+            small { (t!(context, "web-care-enter-hint")) }
+            (ui::action_bar(Button::submit(t!(context, "web-care-enter-button")).main()))
+        };
+        let form = ui::form("medicines", frame::query(context), fields);
+        Card::new(t!(context, "web-care-enter")).body(form)
+    }
+
+    /// Enters the line, and redirects to it.
+    async fn enter(&mut self, context: &RequestContext<'_>, person: &Bytes) -> PageResult {
+        let v1::StockCount { clave, packs } = self.resolve(context).await?;
+        let person = reference_by_id(person);
+        let folio = self.folio.clone();
+        let last_date = self.last.clone();
+
+        let entered = rpc_write!(
+            context,
+            Medicines.enter_line(EnterLineRequest { person, folio, clave, packs, last_date })
+        )?;
+        let name = entered.line.required("line")?.name;
+        layout::redirect(&frame::query_for(context, &name).to_url("line"))
+    }
+}
+
+/// Shows the counter, or the chosen patient's lines. A POST enters one more line.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let Some(person) = frame::patient(context)? else { return counter(context).await };
+    let mut form: MedicineForm = context.form()?;
+    if context.is_post() {
+        match form.enter(context, &person).await {
+            Err(error) if !error.is_retryable() => form.error = Some(error),
+            result => return result,
+        }
+    }
+
+    let person = reference_by_id(&person);
+    let consistency = linearizable();
+    let listed = rpc!(context, Medicines.list_lines(ListLinesRequest { person, consistency }));
+    let consent = consent::form(context, "medicines", listed.is_err()).await?;
+    let frame = Frame::load(context, "medicines").await?;
+    let title = t!("web-care-medicines");
+    let mut lines = match listed {
+        Err(error) if parts::is_denial(&error) => {
+            return frame.render(title, Notice::error(error.message(context)), consent);
+        }
+        listed => listed?.lines,
     };
-    let clave = match find_medicine(context).await {
-        Ok(Ok(clave)) => clave,
-        Ok(Err(matches)) => {
-            return patient_page(
-                context,
-                &person,
-                Some(t!(context, "web-care-several-medicines")),
-                &matches,
-            )
-            .await;
-        }
-        Err(error) => {
-            return patient_page(context, &person, Some(&error.message(context)), &[]).await;
-        }
-    };
-    let entered = rpc_write!(
-        context,
-        Medicines.enter_line(EnterLineRequest {
-            person: reference_by_id(&person),
-            folio: context.fields.text("folio").to_owned(),
-            clave,
-            packs: context.fields.parsed("packs").unwrap_or_default(),
-            last_date: context.fields.text("last").to_owned(),
-        })
-    );
-    match entered {
-        Ok(entered) => layout::redirect(
-            &frame::query_for(context, &entered.line.unwrap_or_default().name).to_url("line"),
-        ),
-        Err(error) if error.is_retryable() => Err(error),
-        Err(error) => {
-            let label = match error.rejected_field().as_deref() {
-                Some("packs") => t!("care-column-packs"),
-                Some("last_date") => t!("web-care-last-date"),
-                _ => t!("care-column-folio"),
-            };
-            let message = error.message_with_label(context, context.translate(label));
-            patient_page(context, &person, Some(&message), &[]).await
-        }
-    }
+
+    lines.sort_by_key(line::is_open);
+    let rows = lines.iter().rev().map(|it| line::row(context, it, None));
+    let list = parts::list(context, t!("web-care-prescriptions"), t!("web-care-no-lines"), rows)?;
+    let entry = (!frame::is_citizen(context)).then(|| form.entry_card(context));
+    frame.render(title, html! { (list) (consent) }, ui::optional(entry))
 }
 
-/// Returns the key of the medicine that the `medicine` field names, or else its several matches.
-pub(super) async fn find_medicine(
-    context: &RequestContext<'_>,
-) -> Result<Result<String, Vec<v1::Medicine>>, PageError> {
-    let query = context.fields.text("medicine").trim().to_owned();
-    let page_size = MATCHES_SHOWN;
-    let found = rpc!(context, Medicines.list_medicines(ListMedicinesRequest { query, page_size }))?;
-    match &found.medicines[..] {
-        [] => Err(context.input_error(t!("web-care-no-such-medicine"))),
-        [only] => Ok(Ok(only.clave.clone())),
-        _ => Ok(Err(found.medicines)),
-    }
-}
-
-/// Renders the `medicine` field: a choice among `matches` or, without any, a text input.
-pub(super) fn medicine_input(context: &RequestContext<'_>, matches: &[v1::Medicine]) -> Markup {
-    let retype = frame::query(context).to_url(&context.page);
-    html! { label {
-        (t!(context, "web-care-medicine-input"))
-        @if matches.is_empty() {
-            input name="medicine" value=(context.fields.text("medicine")) required
-                autocomplete="off";
-        } @else {
-            select name="medicine" required autofocus {
-                option value="" { (t!(context, "web-care-choose")) }
-                @for it in matches { option value=(it.clave) { (it.description) " · " (it.clave) } }
-            }
-        }
-    }
-    @if !matches.is_empty() { p { a href=(retype) { (t!(context, "web-care-type-another")) } } } }
-}
-
+/// Finds the lines of a pickup code, and renders each with its patient and its handover form.
 async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let code: String = context.required_field("code")?;
     let lines = rpc_list!(
@@ -115,130 +163,74 @@ async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError>
             .list_lines(ListLinesRequest { pickup_code: code.clone(), consistency: linearizable() })
             .lines
     );
-    Ok(html! {
-        @if lines.is_empty() { (forms::alert(t!(context, "web-care-no-such-code"))) }
-        @for it in &lines { div.card {
-            @if let Some(name) = frame::full_name(context, &it.person).await { h2 { (name) } }
-            (line::summary(context, it))
-            (line::handover_form(context, it, &code))
-            @if !line::is_reserved_here(context, it) { (line_link(context, it)) }
-        } }
-    })
+    if lines.is_empty() {
+        return Err(context.input_error(t!("web-care-no-such-code")));
+    }
+
+    Ok(html! { @for it in &lines {
+        @let name = frame::full_name(context, &it.person).await;
+        @let card = Card::default().list([line::row(context, it, name.as_deref())?.selected(true)]);
+        (line::with_handover(context, card, it, &code))
+    } })
 }
 
-fn line_link(context: &RequestContext<'_>, line: &v1::Line) -> Markup {
-    let url = frame::query_for(context, &line.name).to_url("line");
-    html! { a.button href=(url) { (line::title(context, line)) } }
+fn code_form(context: &RequestContext<'_>, error: Option<PageError>) -> Markup {
+    let label = t!(context, "care-column-code");
+    let is_next = !context.is_post() || error.is_some();
+    let find = Button::submit(t!(context, "web-care-find")).icon(Icon::Find).main_if(is_next);
+    let code = Field::text("code", label).input_mode("numeric").required().button(find);
+    let code = match error.map(|it| it.message_with_label(context, label)) {
+        None => code.autofocus(is_next),
+        error => code.autofocus(true).value(context.fields.text("code")).error(error),
+    };
+
+    let title = t!(context, "web-care-handover-title");
+    let detail = html! { small { (t!(context, "web-care-handover-hint")) } };
+    let action = ui::form("medicines", frame::query(context), code);
+    html! { div.screen { (NextStep { turn: "", title, detail, action }) } }
 }
 
-async fn counter_page(context: &RequestContext<'_>, found: Markup) -> PageResult {
-    let statuses = vec![LineStatus::Waiting.into(), LineStatus::Reserved.into()];
+/// Shows the facility's open lines. A POST also finds those of a pickup code.
+async fn counter(context: &RequestContext<'_>) -> PageResult {
+    let found = if context.is_post() { Some(find_by_code(context).await) } else { None };
+    let lookup = match found.transpose() {
+        Err(error) if !error.is_retryable() => code_form(context, Some(error)),
+        found => html! { (ui::optional(found?)) (code_form(context, None)) },
+    };
     let lines = rpc_list!(
         context,
         Medicines
             .list_lines(ListLinesRequest {
-                statuses: statuses.clone(),
+                statuses: vec![LineStatus::Waiting.into(), LineStatus::Reserved.into()],
                 include_unreached: true,
                 consistency: linearizable()
             })
             .lines
     );
-    let (here, others): (Vec<_>, Vec<_>) =
-        lines.iter().partition(|it| line::is_reserved_here(context, it));
-    let mut issued: Vec<_> =
-        others.into_iter().filter(|it| frame::is_own(context, it.issuer.as_ref())).collect();
-    issued.sort_by_key(|it| !it.message_failed);
-    let is_pharmacy = context.portal == Some(Portal::Ward);
-    let shown = issued.iter().chain(if is_pharmacy { &here[..] } else { &[] });
-    let names = shown.map(|it| &it.name).collect();
-    let patients = frame::fetch_patients(context, names).await;
-    let row = |it: &v1::Line| {
-        html! {
-            div { (frame::patient_name(&patients, &it.name)) (line::summary(context, it)) }
-            (line_link(context, it))
-        }
-    };
-    let code = html! {
-        label for="code" { (t!(context, "care-column-code")) }
-        div.line {
-            input id="code" name="code" inputmode="numeric" required autofocus autocomplete="off";
-            button.main { (t!(context, "web-care-find")) }
-        }
-    };
-    let body = html! {
-        (found)
-        div.columns.screen {
-            @if is_pharmacy { div.card { (forms::form("medicines", frame::query(context), code)) } }
-            (frame::patient_box(context, "medicines"))
-        }
-        @if is_pharmacy {
-            div.actions {
-                a href="stock" { (t!(context, "web-care-stock")) }
-                button type="button" data-print { (t!(context, "web-booking-print")) }
-            }
-            (forms::list_with_count(t!(context, "web-care-set-aside-here"),
-                here.into_iter().map(row)))
-        }
-        div.screen[is_pharmacy] {
-            (forms::list_with_count(t!(context, "web-care-entered-here"),
-                issued.into_iter().map(row)))
-        }
-    };
-    frame::page(context, "medicines", t!(context, "web-care-counter"), body).await
-}
 
-async fn patient_page(
-    context: &RequestContext<'_>,
-    person: &Bytes,
-    error: Option<&str>,
-    matches: &[v1::Medicine],
-) -> PageResult {
-    let person = reference_by_id(person);
-    let consistency = linearizable();
-    let listed = rpc!(context, Medicines.list_lines(ListLinesRequest { person, consistency }));
-    let listed = frame::or_denial(context, listed)?.map(|mut listed| {
-        listed.lines.sort_by_key(line::is_open);
-        listed
-    });
-    let typed = |name| context.fields.text(name);
-    let entry = html! {
-        h2 { (t!(context, "web-care-enter")) }
-        @if let Some(error) = error { (forms::alert(error)) }
-        label {
-            (t!(context, "web-care-folio"))
-            input name="folio" value=(typed("folio")) required autocomplete="off";
-        }
-        (medicine_input(context, matches))
-        label {
-            (t!(context, "web-care-packs-owed"))
-            input name="packs" type="number" min="1" max=(LINE_PACKS_MAX)
-                    value=(typed("packs")) required;
-        }
-        label {
-            (t!(context, "web-care-last-date")) input name="last" type="date" value=(typed("last"));
-        }
-        p.hint { (t!(context, "web-care-enter-hint")) }
-        div.actions { button.main { (t!(context, "web-care-enter-button")) } }
+    let is_pharmacy = context.portal == Some(Portal::Ward);
+    let (here, mut issued): (Vec<_>, Vec<_>) =
+        lines.iter().partition(|it| line::is_reserved_here(context, it));
+    issued.retain(|it| parts::is_own(context, &it.issuer));
+    issued.sort_by_key(|it| !it.message_failed);
+    let shown = issued.iter().chain(here.iter().filter(|_| is_pharmacy));
+    let patients = context.fetch_patients(shown.map(|it| &it.name).collect()).await;
+    let frame = Frame::load(context, "medicines").await?;
+
+    let list = |title, lines: &[&v1::Line]| {
+        let rows = lines.iter().map(|it| line::row(context, it, patients.name(&it.name)));
+        parts::list(context, title, t!("web-care-no-lines"), rows)
     };
-    let body = html! {
-        @match &listed {
-            Err(denial) => (forms::alert(denial)),
-            Ok(listed) => {
-                @if listed.lines.is_empty() { p.empty { (t!(context, "web-care-no-lines")) } }
-                @for it in listed.lines.iter().rev() { div.card {
-                    h2 {
-                        a href=(frame::query_for(context, &it.name).to_url("line")) {
-                            (line::title(context, it))
-                        }
-                    }
-                    (line::summary(context, it))
-                } }
-                @if !frame::is_citizen(context) {
-                    div.card { (forms::form("medicines", frame::query(context), entry)) }
-                }
-            }
-        }
-        (consent::form(context, "medicines", listed.is_err()).await?)
-    };
-    frame::page(context, "medicines", t!(context, "web-care-pending-medicines"), body).await
+    let issued = list(t!("web-care-entered-here"), &issued)?;
+    if !is_pharmacy {
+        return frame.render(t!("web-care-pending-medicines"), issued, "");
+    }
+    let here = list(t!("web-care-set-aside-here"), &here)?
+        .aside(Button::print(t!(context, "web-booking-print")).quiet())
+        .foot(Button::link(t!(context, "web-care-stock"), "stock").quiet());
+    frame.render(
+        t!("web-care-counter"),
+        html! { (lookup) (here) },
+        html! { div.screen { (issued) } },
+    )
 }

@@ -1,11 +1,13 @@
 //! Studies, medicines and documents, for citizens, desks and wards. Each list shows one patient's
 //! records or, for staff who have not chosen a patient, the facility's worklist.
 
+mod confirm;
 mod consent;
 mod documents;
 mod frame;
 mod line;
 mod medicines;
+mod parts;
 mod requests;
 mod stock;
 mod studies;
@@ -21,12 +23,13 @@ use crate::request::portal::Portal;
 routes! {
     POST "care-patient" => frame::choose_patient;
     POST "care-consent" => consent::grant;
+    POST "care-confirm" => confirm::page;
     GET "medicines" => medicines::page;
-    POST "medicines" => medicines::submit;
+    POST "medicines" => medicines::page;
     GET "line" => line::page;
     POST "line" => line::change;
     GET "stock" => stock::page;
-    POST "stock" => stock::report;
+    POST "stock" => stock::page;
     GET "studies" => studies::list;
     GET "study" => studies::page;
     POST "study" => studies::change;
@@ -40,13 +43,12 @@ routes! {
 
 /// Returns whether the request is for one of these pages.
 pub fn handles(context: &RequestContext<'_>) -> bool {
-    let pages = "care-patient care-consent medicines line studies study study-search documents";
-    let is_shared = pages.split(' ').chain(["attachment"]).any(|page| page == context.page);
-    match (context.portal, context.page.as_str()) {
-        (Some(Portal::Ward), "stock") | (Some(Portal::Ward | Portal::Desk), "document-request") => {
-            true
-        }
-        (Some(Portal::Citizen | Portal::Desk | Portal::Ward), _) => is_shared,
-        _ => false,
+    let pages = "medicines line studies study study-search documents attachment";
+    let is_staff = matches!(context.portal, Some(Portal::Ward | Portal::Desk));
+    match context.page.as_str() {
+        "stock" => context.portal == Some(Portal::Ward),
+        "document-request" => is_staff,
+        _ if !is_staff && !frame::is_citizen(context) => false,
+        page => page.starts_with("care-") || pages.split(' ').any(|it| it == page),
     }
 }

@@ -1,12 +1,14 @@
 //! A request for a document or for a study's result: sending it, and fetching it.
 
-use super::frame;
+use super::parts::{self, is_own, time_at};
+use super::{confirm, frame};
 use crate::components::attachments::{self, transfer};
-use crate::components::{forms, layout};
+use crate::components::layout;
 use crate::limits::SEALINGS_MAX;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::ui::{self, Button, Facts, Item, Notice, Tag};
 use i18n::t;
 use identity::RandomBytes;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
@@ -16,150 +18,159 @@ use output::tables::labels;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 use wire::names::last_segment;
-use wire::v1::{self, DocumentRequestStatus as Status};
+use wire::v1::{DocumentRequest, DocumentRequestStatus as Status};
 
 const PAGE: &str = "document-request";
 
 /// Renders the warning that a result was corrected or retracted, if it was.
-pub(super) fn correction_notice(
-    context: &RequestContext<'_>,
-    number: u32,
-    retracted: bool,
-) -> Markup {
+pub fn correction_notice(context: &RequestContext<'_>, number: u32, retracted: bool) -> Markup {
     html! {
-        @if retracted { p.late { (t!(context, "care-result-retracted")) } }
-        @else if number > 0 { p.late { (t!(context, "care-result-corrected", number)) } }
+        @if retracted { (Notice::warning(t!(context, "care-result-retracted"))) }
+        @else if number > 0 { (Notice::warning(t!(context, "care-result-corrected", number))) }
     }
 }
 
-fn is_sealed(request: &v1::DocumentRequest) -> bool {
+fn is_sealed(request: &DocumentRequest) -> bool {
     matches!(request.status(), Status::Sent | Status::Fetched) && !request.sealed_to.is_empty()
 }
 
 /// Returns the name of the downloaded file. Each correction has its own.
-fn file_name(request: &v1::DocumentRequest) -> String {
+fn file_name(request: &DocumentRequest) -> String {
     format!("{}.sealed", sealed::file_stem(request, request.correction))
 }
 
-/// Renders a request with the actions of its custodian or its reader.
-pub(super) fn render(context: &RequestContext<'_>, request: &v1::DocumentRequest) -> Markup {
-    let custodian = request.custodian.as_ref();
-    let reader = request.reader.as_ref();
-    let status = request.status();
-    let number = last_segment(&request.name);
-    html! {
-        p {
-            strong {
-                (t!(context, "web-care-request-number", number,
-                    kind = context.cell_title(labels::document_kind(request.kind))))
-            }
-            " " span.tag.warn[status == Status::Overdue] {
-                (context.cell_title(labels::document_request_status(request.status)))
-            }
-            @if let Some(document) = &request.document {
-                br; (t!(context, "care-column-date")) ": " (document.date)
-            }
-            @if !request.study.is_empty() && context.page != "study" {
-                br; a href=(frame::query_for(context, &request.study).to_url("study")) {
-                    (t!(context, "web-care-result-of", number = last_segment(&request.study)))
-                }
-            }
-            br; (t!(context, "care-column-custodian")) ": " (frame::facility(custodian))
-            br; (t!(context, "care-column-reader")) ": " (frame::facility(reader))
-            @if matches!(status, Status::Owed | Status::Overdue) {
-                br; (t!(context, "care-column-due")) ": "
-                (frame::time_at(context, request.due_time, custodian))
-            }
-        }
+fn title(context: &RequestContext<'_>, name: &str, kind: i32) -> String {
+    let kind = context.cell_title(labels::document_kind(kind));
+    t!(context, "web-care-request-number", kind, number = last_segment(name))
+}
+
+/// Creates a row that names a request and its patient.
+pub fn item(context: &RequestContext<'_>, name: &str, kind: i32, patient: Option<&str>) -> Item {
+    let title = title(context, name, kind);
+    patient.map_or_else(|| Item::new(&title), |patient| Item::new(patient).line(&title))
+}
+
+/// Creates a request's row, with the actions of its custodian or its reader.
+pub fn row(
+    context: &RequestContext<'_>,
+    request: &DocumentRequest,
+    patient: Option<&str>,
+) -> Result<Item, PageError> {
+    let label = context.cell_title(labels::document_request_status(request.status));
+    let due = || time_at(context, request.due_time, &request.custodian).map(Some);
+    let (status, due) = match request.status() {
+        Status::Overdue => (Tag::warning(label), due()?),
+        Status::Owed => (Tag::pending(label), due()?),
+        Status::Sent => (Tag::good(label), None),
+        _ => (Tag::plain(label), None),
+    };
+    let (role, other) = match is_own(context, &request.custodian) {
+        true => (t!(context, "care-column-reader"), &request.reader),
+        false => (t!(context, "care-column-custodian"), &request.custodian),
+    };
+    let date = request.document.as_ref().and_then(|it| context.format_iso_day(&it.date));
+
+    let content = html! {
         @if context.page != "study" {
             (correction_notice(context, request.correction, request.retracted))
         }
-        (actions(context, request))
-        @if is_sealed(request) && frame::is_own(context, reader) { p.hint {
+        (upload(context, request))
+        (Facts::default().with_some(t!(context, "care-column-date"), date)
+            .with_some(t!(context, "care-column-due"), due).with(role, parts::facility(other)?))
+        div.chips { (actions(context, request)) }
+        @if is_sealed(request) && is_own(context, &request.reader) { small {
             (t!(context, "web-care-open-hint")) " "
             code {
-                "cupo document fetch " (number) " --sealed " (file_name(request))
-                " --key KEY --to FILE"
+                "cupo document fetch " (last_segment(&request.name)) " --sealed "
+                (file_name(request)) " --key KEY --to FILE"
             }
         } }
-    }
-}
-
-fn actions(context: &RequestContext<'_>, request: &v1::DocumentRequest) -> Markup {
-    let status = request.status();
-    let is_custodian = frame::is_own(context, request.custodian.as_ref());
-    let has_version = !request.sealed_sha256.is_empty();
-    let fields = |action| frame::query_for(context, &request.name).with("do", action);
-    let button = |action, label| forms::button(PAGE, fields(action), context.translate(label));
-    let file = request.attachment.as_ref().filter(|it| it.sealed_to.is_empty());
-    let is_released = file.is_some_and(|it| it.released);
-    let is_result = !request.study.is_empty();
-    let upload = html! {
-        @if is_result && request.reader_key.is_none() { label {
-            input type="checkbox" name="release" value="1" checked[is_released]; " "
-            (t!(context, "web-care-release-too"))
-        } }
-        (attachments::file_input(context))
-        div.actions { button.main { (t!(context, "web-care-send")) } }
     };
-    let upload = forms::upload_form(PAGE, fields("send"), upload);
+    Ok(item(context, &request.name, request.kind, patient).end(status).below(content))
+}
+
+/// Renders the form with which the custodian sends or corrects the document, or why it cannot.
+fn upload(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
+    let is_result = !request.study.is_empty();
+    let is_released = request.attachment.as_ref().is_some_and(|it| it.released);
+    let send = Button::submit(t!(context, "web-care-send")).main_if(context.page == "study");
+    let inputs = html! {
+        @if is_result && request.reader_key.is_none() {
+            (ui::checkbox("release", t!(context, "web-care-release-too"), is_released))
+        }
+        (attachments::file_input(context))
+        (ui::action_bar(send))
+    };
+    let fields = frame::query_for(context, &request.name).with("do", "send");
+    let form = ui::upload_form(PAGE, fields, inputs);
+
     html! {
-        @if !request.permitted { p.late { (t!(context, "web-care-request-needs-consent")) } }
+        @if !request.permitted { (Notice::warning(t!(context, "web-care-request-needs-consent"))) }
         @else if request.reader_key.is_none() && !request.accepts_upload {
-            p.late { (t!(context, "web-care-reader-has-no-key")) }
-        }
-        @else if is_custodian && !has_version { (upload) }
-        @else if is_custodian && is_result {
-            details { summary { (t!(context, "web-care-correct")) } (upload) }
-        }
-        @if is_released { p.hint { (t!(context, "web-care-result-released")) } }
-        div.actions {
-            @if let Some(file) = file {
-                @if request.permitted || is_custodian { (attachments::open_link(context, file)) }
-                @if is_custodian && is_result && !is_released {
-                    (forms::button(PAGE, fields("release").with("attachment", &file.name),
-                        t!(context, "web-care-release-result")))
-                }
-            }
-            @if is_custodian && has_version { details {
-                summary { (t!(context, "web-care-take-back")) }
-                (button("decline", t!("web-care-confirm-remove")))
-            } }
-            @if is_custodian && matches!(status, Status::Owed | Status::Overdue) {
-                (button("decline", t!("web-care-decline")))
-            }
-            @if frame::is_own(context, request.reader.as_ref()) && status != Status::Closed {
-                @if is_sealed(request) && request.permitted {
-                    (button("fetch", t!("web-care-fetch")))
-                }
-                details {
-                    summary { (t!(context, "web-care-close")) }
-                    (button("close", t!("web-care-confirm-close")))
-                }
-            }
-            @if context.page != "study" {
-                (frame::patient_button(context, &request.person, "documents"))
+            (Notice::warning(t!(context, "web-care-reader-has-no-key")))
+        } @else if is_own(context, &request.custodian) {
+            @if request.sealed_sha256.is_empty() { (form) } @else if is_result {
+                @let id = format!("{}/correct", request.name);
+                (ui::disclosure(&id, t!(context, "web-care-correct"), false, form))
             }
         }
     }
 }
 
-async fn fetch_request(
+fn actions(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
+    let is_custodian = is_own(context, &request.custodian);
+    let is_reader = is_own(context, &request.reader) && request.status() != Status::Closed;
+    let is_result = !request.study.is_empty();
+    let title = title(context, &request.name, request.kind);
+    let fields = |action| frame::query_for(context, &request.name).with("do", action);
+    let ask = |action, label| confirm::button(label, PAGE, fields(action), &title);
+
+    let rare = html! {
+        @if context.page != "study" {
+            @let study = frame::query_for(context, &request.study).to_url("study");
+            @if is_result { (Button::link(t!(context, "web-care-see-study"), study)) }
+            (frame::patient_button(context, &request.person, "documents"))
+        }
+        @if is_custodian && matches!(request.status(), Status::Owed | Status::Overdue) {
+            (Button::submit(t!(context, "web-care-decline")).post(PAGE, fields("decline")))
+        }
+        @if is_custodian && !request.sealed_sha256.is_empty() {
+            (ask("decline", t!(context, "web-care-take-back")))
+        }
+        @if is_reader { (ask("close", t!(context, "web-care-close"))) }
+    };
+    html! {
+        @if let Some(file) = request.attachment.as_ref().filter(|it| it.sealed_to.is_empty()) {
+            @if request.permitted || is_custodian { (attachments::open_link(context, file)) }
+            @if file.released { (Tag::good(t!(context, "web-care-result-released"))) }
+            @else if is_custodian && is_result {
+                (Button::submit(t!(context, "web-care-release-result"))
+                    .post(PAGE, fields("release").with("attachment", &file.name)))
+            }
+        }
+        @if is_reader && is_sealed(request) && request.permitted {
+            (Button::submit(t!(context, "web-care-fetch")).post(PAGE, fields("fetch")))
+        }
+        (ui::action_menu(context, &request.name, rare))
+    }
+}
+
+pub async fn fetch(
     context: &RequestContext<'_>,
     name: String,
-) -> Result<v1::DocumentRequest, PageError> {
+) -> Result<DocumentRequest, PageError> {
     let consistency = linearizable();
     let found = rpc!(
         context,
         Documents.get_document_request(GetDocumentRequestRequest { name, consistency })
     )?;
-    Ok(found.request.unwrap_or_default())
+    found.request.required("request")
 }
 
 /// Seals the form's document to the reader's key, and sends it.
 async fn send_sealed(
     context: &RequestContext<'_>,
-    request: v1::DocumentRequest,
+    request: DocumentRequest,
 ) -> Result<(), PageError> {
     static SEALINGS: Semaphore = Semaphore::const_new(SEALINGS_MAX);
     let mut permit = None;
@@ -197,12 +208,12 @@ async fn send_sealed(
 }
 
 /// Makes the change that the `do` field names, or downloads the sealed document.
-pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
     frame::patient(context)?;
     let name = frame::requested_name(context, "documentRequests")?;
     match context.fields.text("do") {
         "send" => {
-            let request = fetch_request(context, name).await?;
+            let request = fetch(context, name).await?;
             if request.reader_key.is_some() {
                 send_sealed(context, request).await?;
             } else {
@@ -214,7 +225,7 @@ pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
             rpc_write!(context, Documents.release_attachment(ReleaseAttachmentRequest { name }))?;
         }
         "fetch" => {
-            let request = fetch_request(context, name.clone()).await?;
+            let request = fetch(context, name.clone()).await?;
             if let Some(file) = &request.attachment {
                 let opened = transfer::transport(context).open(file.name.clone()).await;
                 let body = axum::body::Body::from_stream(opened.map_err(PageError::Rpc)?.1);
@@ -222,7 +233,7 @@ pub(super) async fn change(context: &RequestContext<'_>) -> PageResult {
             }
             let fetched =
                 rpc_write!(context, Documents.fetch_document(FetchDocumentRequest { name }))?;
-            let file = file_name(&fetched.request.unwrap_or_default());
+            let file = file_name(&fetched.request.required("request")?);
             return layout::download("application/octet-stream", &file, fetched.sealed);
         }
         "decline" => {

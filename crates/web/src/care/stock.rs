@@ -1,162 +1,141 @@
 //! A pharmacy's stock, and its reports by file or for one medicine.
 
-use super::{frame, medicines};
-use crate::components::{forms, layout};
+use super::frame::Frame;
+use super::medicines::MedicineForm;
+use crate::components::layout;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
-use i18n::t;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag, with};
+use crate::ui::{self, Button, Card, Field, Notice, Table};
+use i18n::{Texts, t};
 use input::medicines::read_stock;
 use input::table::Warnings;
 use ledger::model::Moment;
 use maud::{Markup, html};
+use serde::Deserialize;
 use uuid::Uuid;
 use wire::convert::request::creation_time;
 use wire::v1;
 
-pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, html! {}, &[]).await
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StockForm {
+    #[serde(rename = "do")]
+    has_file: Flag,
+    minutes: u32,
+    complete: Flag,
+    from: String,
+    reported: Flag,
 }
 
-async fn render(
-    context: &RequestContext<'_>,
-    notices: Markup,
-    matches: &[v1::Medicine],
-) -> PageResult {
-    let page_token = context.fields.text("from").to_owned();
+/// Shows the stock. A POST first reports the uploaded table, or the count of one medicine.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let form: StockForm = context.form()?;
+    let mut count: MedicineForm = context.form()?;
+    let mut warnings = Vec::new();
+    let mut file_error = None;
+    if context.is_post() {
+        match report(context, &form, &mut count).await {
+            Ok(texts) if texts.is_empty() => return layout::redirect("stock?reported=1"),
+            Ok(texts) => warnings = texts,
+            Err(error) if error.is_retryable() => return Err(error),
+            Err(error) if form.has_file.is_set() => file_error = Some(error.message(context)),
+            Err(error) => count.error = Some(error),
+        }
+    }
+
+    let page_token = form.from.clone();
     let consistency = linearizable();
     let facility = context.caller.facility.clone();
-    let page = rpc!(
+    let stock = rpc!(
         context,
         Medicines.list_stock(ListStockRequest { facility, page_token, consistency })
     )?;
-    let zone = context.own_facility().await?.time_zone;
+    let frame = Frame::load(context, "medicines").await?;
+
     let by_hand = html! {
-        h2 { (t!(context, "web-care-report-one")) }
-        (medicines::medicine_input(context, matches))
-        label {
-            (t!(context, "web-care-packs-on-shelf"))
-            input name="packs" type="number" min="0" value=(context.fields.text("packs")) required;
-        }
-        div.actions { button { (t!(context, "web-care-save-count")) } }
+        (count.medicine_field(context))
+        (count.packs_field(context, t!(context, "web-care-packs-on-shelf")).min(0)
+            .button(Button::submit(t!(context, "web-care-save-count"))))
     };
-    let headings = [
-        t!("care-column-clave"),
-        t!("care-column-medicine"),
-        t!("care-column-packs"),
-        t!("care-column-reserved"),
-    ];
-    let rows = html! { @for it in &page.stock {
-        @let medicine = it.medicine.clone().unwrap_or_default();
-        tr {
-            td { (medicine.clave) } td { (medicine.description) }
-            td { (it.packs) } td { (it.reserved_packs) }
+    let side = html! {
+        @if form.reported.is_set() || !warnings.is_empty() {
+            (Notice::success(t!(context, "web-care-reported")))
         }
+        @for text in warnings { (Notice::warning(text.into_language(context.language))) }
+        @if stock.stale { (Notice::warning(t!(context, "care-stock-stale"))) }
+        (ui::disclosure("count", t!(context, "web-care-report-one"), count.error.is_some(),
+            ui::form("stock", Fields::default(), by_hand)))
+        (Card::new(t!(context, "web-care-report-file")).body(file_form(context, &form, file_error)))
+    };
+    frame.render(t!("web-care-stock"), shelf(context, &stock)?, side)
+}
+
+fn shelf(context: &RequestContext<'_>, stock: &v1::ListStockResponse) -> Result<Card, PageError> {
+    let title = t!(context, "web-care-on-shelf");
+    let headings =
+        [t!("care-column-medicine"), t!("care-column-packs"), t!("care-column-reserved")];
+    let rows = html! { @for it in &stock.stock { tr {
+        @let medicine = it.medicine.as_ref().required("medicine")?;
+        th scope="row" { (medicine.description) small { (medicine.clave) } }
+        td.b { (it.packs) } td { (it.reserved_packs) }
+    } } };
+    let age = html! { @if let Some(time) = stock.report_time {
+        small { (t!(context, "care-column-reported")) " " (context.render_age(time)) }
     } };
-    let body = html! {
-        (notices)
-        @if context.fields.has("reported") { (forms::success(t!(context, "web-care-reported"))) }
-        @if page.stale { (forms::alert(t!(context, "care-stock-stale"))) }
-        @if page.report_time.is_some() {
-            p {
-                (t!(context, "care-column-reported")) ": "
-                (context.date_time(page.report_time, &zone))
-            }
-        }
-        div.columns {
-            div.card { (forms::upload_form("stock", with("do", "file"), file_inputs(context))) }
-            div.card { (forms::form("stock", Fields::default(), by_hand)) }
-        }
-        (forms::table(t!(context, "web-care-on-shelf"), &headings.map(|it| context.translate(it)),
-            rows))
-        @if !page.next_page_token.is_empty() {
-            p {
-                a href=(with("from", &page.next_page_token).to_url("stock")) {
-                    (t!(context, "web-care-more"))
-                }
-            }
-        }
+
+    let table = Table::new(title, &headings.map(|it| context.translate(it)), rows);
+    let more =
+        ui::next_page(t!(context, "web-care-more"), Fields::default(), &stock.next_page_token);
+    Ok(Card::new(title).aside(age).part(table).foot(more))
+}
+
+fn file_form(context: &RequestContext<'_>, form: &StockForm, error: Option<String>) -> Markup {
+    let fields = html! {
+        (Button::link(t!(context, "web-care-stock-template"), "import?sheet=stock").quiet())
+        (Field::file("file", t!(context, "web-care-file"), "")
+            .hint(t!(context, "care-help-stock-file")).required().error(error))
+        (Field::input("number", "minutes", t!(context, "web-care-minutes-ago")).min(0)
+            .value(form.minutes).required())
+        (ui::checkbox("complete", t!(context, "care-help-complete"), form.complete.is_set()))
+        (ui::action_bar(Button::submit(t!(context, "web-care-report")).main()))
     };
-    frame::page(context, "medicines", t!(context, "web-care-stock"), body).await
+    ui::upload_form("stock", with("do", "file"), fields)
 }
 
-fn file_inputs(context: &RequestContext<'_>) -> Markup {
-    html! {
-        h2 { (t!(context, "web-care-report-file")) }
-        p.hint { (t!(context, "care-help-stock-file")) }
-        p { a href="import?sheet=stock" { (t!(context, "web-care-stock-template")) } }
-        label { (t!(context, "web-care-file")) input type="file" name="file" required; }
-        label {
-            (t!(context, "web-care-minutes-ago"))
-            input name="minutes" type="number" min="0" value="0" required;
-        }
-        label {
-            input type="checkbox" name="complete" value="1"; " " (t!(context, "care-help-complete"))
-        }
-        div.actions { button.main { (t!(context, "web-care-report")) } }
-    }
-}
-
-/// Reports the uploaded table, or the count of one medicine.
-pub(super) async fn report(context: &RequestContext<'_>) -> PageResult {
-    // Count back from when the form was shown, so that a resubmitted form makes the same request.
-    let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
-    let (counts, mut warnings) = if context.fields.has("do") {
+/// Reports the submitted counts, and returns the warnings about them.
+async fn report(
+    context: &RequestContext<'_>,
+    form: &StockForm,
+    count: &mut MedicineForm,
+) -> Result<Vec<Texts<String>>, PageError> {
+    let mut warnings = Warnings::default();
+    let (counts, mut warnings) = if form.has_file.is_set() {
         let file = context.file.clone();
         let pharmacy = context.own_facility().await?;
         let now = context.now;
-        let read = tokio::task::spawn_blocking(move || {
-            let mut warnings = Warnings::default();
-            read_stock(&file, &pharmacy, now, &mut warnings).map(|counts| (counts, warnings))
-        });
-        match read.await.map_err(|_| PageError::NotFound)? {
-            Ok(read) => read,
-            Err(error) => {
-                let alert = forms::alert(&error.texts().into_language(context.language));
-                return render(context, alert, &[]).await;
-            }
-        }
+        let read =
+            move || read_stock(&file, &pharmacy, now, &mut warnings).map(|it| (it, warnings));
+        let read = tokio::task::spawn_blocking(read).await.map_err(|_| PageError::NotFound)?;
+        read.map_err(|it| PageError::InvalidInput(it.texts().into_language(context.language)))?
     } else {
-        match medicines::find_medicine(context).await {
-            Ok(Ok(clave)) => {
-                let packs = context.required_field("packs")?;
-                (vec![v1::StockCount { clave, packs }], Warnings::default())
-            }
-            Ok(Err(matches)) => {
-                return render(
-                    context,
-                    forms::alert(t!(context, "web-care-several-medicines")),
-                    &matches,
-                )
-                .await;
-            }
-            Err(error) => return render(context, forms::alert(&error.message(context)), &[]).await,
-        }
+        (vec![count.resolve(context).await?], warnings)
     };
-    let ago = u64::from(context.fields.parsed::<u32>("minutes").unwrap_or(0)) * 60_000_000;
+
+    // Count back from when the form was shown, so that a resubmitted form makes the same request.
+    let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
+    let ago = u64::from(form.minutes) * 60_000_000;
     let count_time = wire::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
-    let complete = context.fields.has("complete");
+    let complete = form.complete.is_set();
     let facility = context.caller.facility.clone();
-    match rpc_write!(
+    let reported = rpc_write!(
         context,
         Medicines.report_stock(ReportStockRequest { facility, counts, complete, count_time })
-    ) {
-        Ok(v1::ReportStockResponse { unknown_claves: unknown, .. }) => {
-            if let Some(claves) = unknown.first() {
-                warnings.add(t!("care-stock-unknown", count = unknown.len(), claves));
-            }
-            let warnings = warnings.texts();
-            if warnings.is_empty() {
-                return layout::redirect(&with("reported", 1).to_url("stock"));
-            }
-            let notices = html! {
-                (forms::success(t!(context, "web-care-reported")))
-                @for it in warnings { (forms::alert(&it.into_language(context.language))) }
-            };
-            render(context, notices, &[]).await
-        }
-        Err(error) if error.is_retryable() => Err(error),
-        Err(error) => render(context, forms::alert(&error.message(context)), &[]).await,
+    )?;
+
+    if let Some(claves) = reported.unknown_claves.first() {
+        warnings.add(t!("care-stock-unknown", count = reported.unknown_claves.len(), claves));
     }
+    Ok(warnings.texts())
 }

@@ -1,14 +1,18 @@
 //! The search for a pair of slots: a study, and the consultation that needs its result.
 
-use super::frame;
-use crate::components::{datetime, forms, places};
+use super::frame::{self, Frame};
+use super::parts;
+use crate::components::{datetime, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, none_if_forbidden};
+use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
+use crate::request::fields::Fields;
+use crate::translation::capitalize;
+use crate::ui::{self, Button, Field, Item, Notice, Tag};
 use calendar::LocalDate;
 use i18n::t;
 use input::values::time::parse_time_of_day;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use output::Cell;
 use output::tables::labels;
 use prost::bytes::Bytes;
@@ -17,228 +21,224 @@ use wire::convert::service::is_study;
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, ExclusionReason, Specialty};
 
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+struct Search {
+    /// The study to rebook; absent for a new one.
+    id: Option<u64>,
+    kind: i32,
+    /// A specialty's number, or the name of a booked consultation.
+    visit: String,
+    date: String,
+    time: String,
+    zone: String,
+}
+
 /// Renders the form that asks for the kind of study and for its consultation.
-pub(super) async fn form(
+pub async fn form(
     context: &RequestContext<'_>,
     person: &Bytes,
+    is_open: bool,
 ) -> Result<Markup, PageError> {
+    // A user who cannot read the patient's bookings can still book a new consultation.
     let found = context.fetch_permissions(person).await;
-    let mut visits = found.map(|it| it.commitments).unwrap_or_default();
+    let mut visits: Vec<_> = found.into_iter().flat_map(|it| it.commitments).collect();
     visits.retain(|it| it.status() == v1::CommitmentStatus::Booked && it.slot_start_time.is_some());
     let directory = context.fetch_directory(visits.iter().map(|it| &it.service).collect()).await?;
+
     let visits = visits.iter().filter_map(|it| {
         let kind = places::service_kind(directory.get(&it.service), &it.service)?;
-        let label = format!(
-            "{} · {}",
-            context.kind_label(Some(kind)),
-            context.date_time(it.slot_start_time, &it.time_zone)
-        );
-        (!matches!(kind.kind?, Kind::Outpatient(number) if is_study(number)))
-            .then_some((&it.name, label))
+        let time = context.date_time(it.slot_start_time?, &it.time_zone);
+        let label = format!("{}, {time}", context.kind_label(Some(kind)));
+        let is_study = matches!(kind.kind?, Kind::Outpatient(number) if is_study(number));
+        (!is_study).then(|| (it.name.clone(), t!(context, "web-care-booked-visit", label)))
     });
-    let [studies, specialties] = kinds(context);
-    Ok(html! { form.card action="study-search" {
-        h2 { (t!(context, "web-care-book-study")) }
-        (forms::hidden_inputs(&frame::query(context)))
-        label { (t!(context, "care-column-study")) select name="kind" required {
-            option value="" { (t!(context, "web-care-choose")) }
-            @for (label, number) in &studies { option value=(number) { (label) } }
-        } }
-        label { (t!(context, "web-care-visit-that-needs")) select name="visit" required {
-            option value="" { (t!(context, "web-care-choose")) }
-            @for (name, label) in visits {
-                option value=(name) { (t!(context, "web-care-booked-visit", label)) }
-            }
-            @for (label, number) in &specialties { option value=(number) { (label) } }
-        } }
-        div.actions { button.main { (t!(context, "web-care-find-slots")) } }
-    } })
+    let kind = parts::select(context, "kind", t!("care-column-study"), kinds(context, is_study));
+    let inputs = html! { (kind) (visit_field(context, visits.collect())) };
+    let form = search_form(context, &frame::query(context), inputs, true);
+    Ok(ui::disclosure("book", t!(context, "web-care-book-study"), is_open, form))
 }
 
-/// Returns the labels and numbers of the kinds of study, and those of the specialties.
-fn kinds(context: &RequestContext<'_>) -> [Vec<(String, i32)>; 2] {
-    let all = (1..=i32::from(u8::MAX)).filter(|number| Specialty::try_from(*number).is_ok());
-    let all = all.map(|number| (context.cell_title(labels::specialty(number)), number));
-    let (studies, mut specialties): (Vec<_>, Vec<_>) =
-        all.partition(|(_, number)| is_study(*number));
-    specialties.sort();
-    [studies, specialties]
+/// Returns the numbers and labels of some specialties or kinds of study.
+fn kinds(context: &RequestContext<'_>, is_wanted: fn(i32) -> bool) -> Vec<(String, String)> {
+    let all = (1..=u8::MAX.into()).filter(|it| Specialty::try_from(*it).is_ok() && is_wanted(*it));
+    all.map(|number| (number.to_string(), context.cell_title(labels::specialty(number)))).collect()
 }
 
-/// Renders the form that asks for a study's consultation, if the earlier one is no longer known.
-fn specialty_form(context: &RequestContext<'_>) -> Markup {
-    let [_, specialties] = kinds(context);
-    html! { form.card action="study-search" {
-        (forms::hidden_inputs(&context.fields.only(&["case", "id"])))
-        label { (t!(context, "web-care-visit-that-needs")) select name="visit" required {
-            option value="" { (t!(context, "web-care-choose")) }
-            @for (label, number) in &specialties { option value=(number) { (label) } }
-        } }
-        div.actions { button.main { (t!(context, "web-care-find-slots")) } }
-    } }
+fn visit_field(context: &RequestContext<'_>, booked: Vec<(String, String)>) -> Field {
+    let mut specialties = kinds(context, |number| !is_study(number));
+    specialties.sort_by(|one, other| one.1.cmp(&other.1));
+    parts::select(context, "visit", t!("web-care-visit-that-needs"), [booked, specialties].concat())
 }
 
-pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
-    let body = html! {
-        (options(context).await?)
-        p { a href=(frame::query(context).to_url("studies")) { (t!(context, "web-go-back")) } }
-    };
-    frame::page(context, "studies", t!(context, "web-care-book-study"), body).await
+fn search_form(
+    context: &RequestContext<'_>,
+    kept: &Fields,
+    inputs: Markup,
+    is_main: bool,
+) -> Markup {
+    let find = ui::action_bar(Button::submit(t!(context, "web-care-find-slots")).main_if(is_main));
+    html! { form.stack action="study-search" { (ui::hidden_inputs(kept)) (inputs) (find) } }
+}
+
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let [options, form] = search(context).await?;
+    Frame::load(context, "studies").await?.render(t!("web-care-book-study"), options, form)
 }
 
 /// Returns the position of the user's facility or, for a citizen, of their usual clinic.
 async fn origin(context: &RequestContext<'_>) -> Result<v1::Position, PageError> {
-    let mut name = context.caller.facility.clone();
+    let mut name = Some(context.caller.facility.clone());
     if frame::is_citizen(context) {
         let found = context.fetch_details(&context.caller.person, None).await;
-        name =
-            none_if_forbidden(found)?.and_then(|it| it.details).unwrap_or_default().home_facility;
+        name = none_if_forbidden(found)?.and_then(|it| Some(it.details?.home_facility));
     }
-    if name.is_empty() {
-        return Err(context.input_error(t!("web-care-no-origin")));
-    }
-    Ok(context.facility(&name).await?.position.unwrap_or_default())
+
+    let name = name.filter(|it| !it.is_empty());
+    let name = name.ok_or_else(|| context.input_error(t!("web-care-no-origin")))?;
+    context.facility(&name).await?.position.required("position")
 }
 
-/// Renders the pairs of slots for the study in the `id` field, or else for the submitted [`form`].
-pub(super) async fn options(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    let patient = frame::patient(context)?;
-    let mut search = v1::SearchStudySlotsRequest::default();
-    if context.fields.has("id") {
-        search.study = frame::requested_name(context, "studies")?;
-    } else if patient.is_none() {
+/// Runs the request's search. Returns its pairs of slots, and the form that repeats it.
+pub async fn search(context: &RequestContext<'_>) -> Result<[Markup; 2], PageError> {
+    let mut search: Search = context.form()?;
+    if frame::patient(context)?.is_none() && search.id.is_none() {
         return Err(PageError::NotFound);
     }
-    if let Some(specialty) = context.fields.parsed("visit") {
-        let kind =
-            Some(v1::need::Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() }));
-        let near = Some(origin(context).await?);
-        search.visit_need = Some(v1::Need { kind, near, ..Default::default() });
-    } else if search.study.is_empty() {
-        search.visit = context.required_field("visit")?;
-    }
-    search.person = patient.as_ref().and_then(reference_by_id);
-
-    let earliest = match earliest_time(context) {
+    let earliest = match search.earliest_time(context) {
         Ok(earliest) => earliest,
-        Err(error) => return Ok(failed_search(context, &error)),
+        Err(error) => return Ok([search.later_form(context, Some(error)), html! {}]),
     };
-    let mut found = find_pairs(context, search.clone(), earliest).await;
-    let shows_earlier = earliest.is_some() && found.as_ref().is_ok_and(|it| it.options.is_empty());
-    if shows_earlier {
-        found = find_pairs(context, search, None).await;
+
+    let mut found = search.find_pairs(context, earliest).await;
+    let is_earlier = earliest.is_some() && found.as_ref().is_ok_and(|it| it.options.is_empty());
+    if is_earlier {
+        found = search.find_pairs(context, None).await;
     }
 
-    let found = match found {
+    let options = match found {
+        // The study's earlier consultation is no longer known.
         Err(error)
-            if context.fields.has("id")
-                && error.rejected_field().as_deref() == Some("visit_need") =>
+            if search.id.is_some() && error.rejected_field().as_deref() == Some("visit_need") =>
         {
-            return Ok(specialty_form(context));
+            let visit = visit_field(context, Vec::new()).render();
+            let form = search_form(context, &context.fields.only(&["case", "id"]), visit, true);
+            return Ok([ui::panel(form), html! {}]);
         }
-        Err(error) if !error.is_retryable() => return Ok(failed_search(context, &error)),
-        found => found?,
+        Err(error) if error.is_retryable() => return Err(error),
+        Err(error) => Notice::error(error.message(context)).render(),
+        Ok(found) => {
+            let first = found.options.first().and_then(|it| it.visit.as_ref());
+            search.zone = first.map_or(search.zone, |it| it.time_zone.clone());
+            options(context, &found, is_earlier)?
+        }
     };
-    let needs_consent =
-        found.exclusions.iter().any(|it| it.reason() == ExclusionReason::NeedsPermission);
+    Ok([options, search.later_form(context, None)])
+}
+
+impl Search {
+    async fn find_pairs(
+        &self,
+        context: &RequestContext<'_>,
+        earliest_time: Option<Timestamp>,
+    ) -> Result<v1::SearchStudySlotsResponse, PageError> {
+        let mut visit_need = None;
+        if let Ok(specialty) = self.visit.parse() {
+            let kind = v1::need::Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() });
+            let near = Some(origin(context).await?);
+            visit_need = Some(v1::Need { kind: Some(kind), near, ..Default::default() });
+        }
+
+        let is_booked = visit_need.is_none() && self.id.is_none();
+        rpc!(
+            context,
+            Studies.search_study_slots(SearchStudySlotsRequest {
+                specialty: self.kind,
+                visit_need,
+                visit: if is_booked { self.visit.clone() } else { String::new() },
+                study: self.id.map_or_else(String::new, |id| format!("studies/{id}")),
+                person: frame::patient(context)?.as_ref().and_then(reference_by_id),
+                earliest_time,
+                consistency: linearizable(),
+            })
+        )
+    }
+
+    /// Renders the form that repeats the search from a later time.
+    fn later_form(&self, context: &RequestContext<'_>, error: Option<PageError>) -> Markup {
+        let kept = context.fields.only(&["case", "id", "kind", "visit"]).with("zone", &self.zone);
+        let inputs = html! {
+            (Field::input("date", "date", t!(context, "web-care-from-day")).value(&self.date))
+            (Field::text("time", t!(context, "web-care-from-time")).value(&self.time)
+                .error(error.as_ref().map(|it| it.message(context))))
+        };
+        ui::panel(search_form(context, &kept, inputs, error.is_some()))
+    }
+
+    /// Returns the time from which to search, if any. The defaults are today and midnight.
+    fn earliest_time(&self, context: &RequestContext<'_>) -> Result<Option<Timestamp>, PageError> {
+        let zone = datetime::zone(&self.zone);
+        let date = match self.date.as_str() {
+            "" if self.time.is_empty() => return Ok(None),
+            "" => Some(zone.to_local(context.now).date),
+            date => LocalDate::parse(date).ok(),
+        };
+        let time = parse_time_of_day(if self.time.is_empty() { "00:00" } else { &self.time });
+        let time = time.map_err(|error| context.invalid_input(&error))?;
+
+        let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
+        let start = start.ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))?;
+        Ok(wire::time::timestamp(start))
+    }
+}
+
+fn options(
+    context: &RequestContext<'_>,
+    found: &v1::SearchStudySlotsResponse,
+    is_earlier: bool,
+) -> Result<Markup, PageError> {
+    let rows =
+        found.options.iter().take(parts::options_max(context)).enumerate().map(|(index, it)| {
+            let visit = it.visit.as_ref().required("visit")?;
+            let fields = context.fields.only(&["case", "id"]).with("do", "book");
+            let fields = fields.with("study", it.study.as_ref().map_or("", |it| &it.place));
+            let book = Button::submit(t!(context, "web-care-book-pair")).main_if(index == 0);
+            let slots = html! {
+                @if let Some(study) = &it.study { (slot(context, study, it.keeps_study)?) }
+                (slot(context, visit, it.keeps_visit)?)
+            };
+            let item = Item::default().detail(ui::field_grid(slots)).selected(index == 0);
+            Ok(item.status(book.post("study", fields.with("visit", &visit.place))))
+        });
+    let hints = [
+        (ExclusionReason::OrderRequired, t!(context, "web-citizen-more-with-order")),
+        (ExclusionReason::NeedsPermission, t!(context, "web-care-more-with-consent")),
+    ];
+
     Ok(html! {
-        @if shows_earlier && !found.options.is_empty() {
-            (forms::alert(t!(context, "web-care-only-earlier-pairs")))
+        @if is_earlier && !found.options.is_empty() {
+            (Notice::warning(t!(context, "web-care-only-earlier-pairs")))
         }
-        (forms::list_with_count(t!(context, "web-care-pairs"),
-            found.options.iter().map(|it| option(context, it))))
-        @if found.options.is_empty() { p { (t!(context, "web-care-no-pairs")) } }
-        @if found.exclusions.iter().any(|it| it.reason() == ExclusionReason::OrderRequired) {
-            p.hint { (t!(context, "web-citizen-more-with-order")) }
+        (parts::list(context, t!("web-care-pairs"), t!("web-care-no-pairs"), rows)?)
+        @for (reason, hint) in hints {
+            @if found.exclusions.iter().any(|it| it.reason() == reason) { p.soft { (hint) } }
         }
-        @if needs_consent { p.hint { (t!(context, "web-care-more-with-consent")) } }
-        (later_form(context, &found.options))
     })
 }
 
-async fn find_pairs(
+fn slot(
     context: &RequestContext<'_>,
-    search: v1::SearchStudySlotsRequest,
-    earliest_time: Option<Timestamp>,
-) -> Result<v1::SearchStudySlotsResponse, PageError> {
-    rpc!(
-        context,
-        Studies.search_study_slots(SearchStudySlotsRequest {
-            specialty: context.fields.parsed("kind").unwrap_or_default(),
-            visit_need: search.visit_need,
-            visit: search.visit,
-            study: search.study,
-            person: search.person,
-            earliest_time,
-            consistency: linearizable(),
-        })
-    )
-}
+    slot: &v1::Candidate,
+    is_kept: bool,
+) -> Result<Markup, PageError> {
+    let time = context.date_time(slot.start_time.required("start_time")?, &slot.time_zone);
+    let distance = slot.distance_metres.map(|it| Cell::Distance { metres: it.into() });
+    let distance = ui::optional(distance.map(|it| context.cell_text(it)));
 
-/// Renders an error above the form, so that the user can correct what they typed.
-fn failed_search(context: &RequestContext<'_>, error: &PageError) -> Markup {
-    html! { (forms::alert(&error.message(context))) (later_form(context, &[])) }
-}
-
-/// Renders the form that repeats the search from a later time, in the zone of the first option.
-fn later_form(context: &RequestContext<'_>, options: &[v1::StudyOption]) -> Markup {
-    let visit = options.first().and_then(|it| it.visit.as_ref());
-    let zone = visit.map_or(context.fields.text("zone"), |it| &it.time_zone);
-    let fields = context.fields.only(&["case", "id", "kind", "visit"]).with("zone", zone);
-    html! { form.narrow action="study-search" {
-        (forms::hidden_inputs(&fields))
-        label {
-            (t!(context, "web-care-from-day"))
-            input type="date" name="date" value=(context.fields.text("date"));
-        }
-        label {
-            (t!(context, "web-ward-8-00"))
-            input name="time" value=(context.fields.text("time"));
-        }
-        div.actions { button { (t!(context, "web-care-find-slots")) } }
-    } }
-}
-
-/// Returns the time that [`later_form`] submitted, if any. The defaults are today and midnight.
-fn earliest_time(context: &RequestContext<'_>) -> Result<Option<Timestamp>, PageError> {
-    let fields = &context.fields;
-    if !fields.has("date") && !fields.has("time") {
-        return Ok(None);
-    }
-    let time = parse_time_of_day(if fields.has("time") { fields.text("time") } else { "00:00" });
-    let time = time.map_err(|error| context.invalid_input(&error))?;
-    let zone = datetime::zone(fields.text("zone"));
-    let today = zone.to_local(context.now).date;
-    let date =
-        if fields.has("date") { LocalDate::parse(fields.text("date")).ok() } else { Some(today) };
-    let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
-    start
-        .map(wire::time::timestamp)
-        .ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))
-}
-
-fn option(context: &RequestContext<'_>, option: &v1::StudyOption) -> Markup {
-    let study = option.study.clone().unwrap_or_default();
-    let visit = option.visit.clone().unwrap_or_default();
-    let slot = |it: &v1::Candidate, is_kept: bool| {
-        html! { p {
-            strong { (context.kind_label(it.kind)) ": " }
-            (context.date_time(it.start_time, &it.time_zone))
-            @if is_kept { " " span.tag.plain { (t!(context, "web-care-kept")) } }
-            br;
-            (it.facility_display_name) " · " (places::institution_label(&it.institution))
-            @if let Some(metres) = it.distance_metres {
-                " · " (context.cell_text(Cell::Distance { metres: metres.into() }))
-            }
-        } }
-    };
-    let fields = context.fields.only(&["case", "id"]).with("do", "book");
-    let fields = fields.with("study", &study.place).with("visit", &visit.place);
-    html! {
-        div {
-            @if option.study.is_some() { (slot(&study, option.keeps_study)) }
-            (slot(&visit, option.keeps_visit))
-        }
-        (forms::button("study", fields, t!(context, "web-care-book-pair")))
-    }
+    Ok(html! { p {
+        small { (context.kind_label(slot.kind)) } " " b { (capitalize(&time)) } " "
+        @if is_kept { (Tag::plain(t!(context, "web-care-kept"))) }
+        small { (slot.facility_display_name) }
+        (ui::meta(&[&places::institution_label(&slot.institution), &distance]))
+    } })
 }

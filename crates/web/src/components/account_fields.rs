@@ -1,45 +1,31 @@
 //! The inputs of the forms that register an account, sign in to it and set its job.
 
-use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
+use crate::ui::{self, Button, Field};
 use i18n::t;
-use maud::{Markup, html};
+use maud::Markup;
 use output::tables::accounts as labels;
 use wire::v1::{Job, Role};
 
-/// Renders a password input. It never has a value, so no response contains a password.
-pub fn password(name: &str, label: &str, autocomplete: &str, hint: Option<&str>) -> Markup {
-    html! {
-        label for=(name) { (label) }
-        @if let Some(hint) = hint { p.hint id={ (name) "-hint" } { (hint) } }
-        input id=(name) name=(name) type="password" required autocomplete=(autocomplete)
-            aria-describedby=[hint.map(|_| format!("{name}-hint"))];
-    }
+/// Creates a password field. Never give it a value: no response may contain a password.
+pub fn password(name: &str, label: &str, autocomplete: &'static str, hint: Option<&str>) -> Field {
+    let field = Field::input("password", name, label).autocomplete(autocomplete).required();
+    if let Some(hint) = hint { field.hint(hint) } else { field }
 }
 
-/// Renders the input for an authenticator app's code.
-pub fn code(context: &RequestContext<'_>) -> Markup {
-    html! {
-        label for="code" { (t!(context, "web-account-code")) }
-        p.hint id="code-hint" { (t!(context, "web-account-code-hint")) }
-        input id="code" name="code" required inputmode="numeric" autocomplete="one-time-code"
-            aria-describedby="code-hint";
-    }
+/// Creates the field for an authenticator app's code.
+pub fn code(context: &RequestContext<'_>) -> Field {
+    let field = Field::text("code", t!(context, "web-account-code")).input_mode("numeric");
+    field.hint(t!(context, "web-account-code-hint")).autocomplete("one-time-code").required()
 }
 
-/// Renders the list of jobs. At a desk, only a director has different pages.
-pub fn job(context: &RequestContext<'_>, role: Role, selected: i32) -> Markup {
+/// Creates the list of jobs. At a desk, only a director has different pages.
+pub fn job(context: &RequestContext<'_>, role: Role, selected: i32) -> Field {
     let applies = |job: &Job| role != Role::Desk || matches!(job, Job::Unspecified | Job::Director);
     let numbers = labels::all_jobs().filter(applies).map(i32::from);
-    html! { label {
-        (t!(context, "web-account-job"))
-        select name="job" { @for number in numbers {
-            option value=(number) selected[number == selected] {
-                (context.cell_title(labels::job(number)))
-            }
-        } }
-    } }
+    let options = numbers.map(|number| (number, context.cell_title(labels::job(number))));
+    Field::select("job", t!(context, "web-account-job"), options).value(selected)
 }
 
 /// Renders a form that changes a job.
@@ -50,9 +36,6 @@ pub fn job_form(
     role: Role,
     selected: i32,
 ) -> Markup {
-    let inputs = html! { div.narrow {
-        (job(context, role, selected))
-        p { button { (t!(context, "web-account-save-job")) } }
-    } };
-    forms::form(action, hidden.clone(), inputs)
+    let save = Button::submit(t!(context, "web-account-save-job"));
+    ui::form(action, hidden.clone(), job(context, role, selected).button(save))
 }

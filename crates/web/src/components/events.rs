@@ -1,17 +1,16 @@
 //! Describes journal events: the actor, the action and the legal basis.
 
-use crate::components::places;
 use crate::components::staff::{StaffNames, login_resource};
+use crate::components::{places, representatives};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use i18n::t;
 use input::normalize::normalize;
-use maud::{Markup, html};
 use output::Cell;
 use output::tables::{self, labels};
 use wire::v1::event::Happening;
-use wire::v1::{self, Role, person_change};
+use wire::v1::{self, Role, commitment_change, person_change};
 
 /// Fetches the facilities of these events and of their authors.
 pub async fn fetch_facilities(
@@ -30,22 +29,6 @@ pub async fn fetch_names(
     let staff = authors.into_iter().flatten().filter(|author| author.role() != Role::Citizen);
     let logins = staff.map(|author| login_resource(&author)).collect();
     context.fetch_staff_names(logins).await
-}
-
-/// Renders a staff member as a link to `url`. The role and login are always shown, because staff
-/// choose their own display names.
-pub fn staff_label(
-    context: &RequestContext<'_>,
-    author: v1::Author,
-    display_name: &str,
-    url: &str,
-) -> Markup {
-    let login = login_label(context, author);
-    html! { span.who {
-        @if display_name.is_empty() { a href=(url) { (login) } } @else {
-            a href=(url) { bdi { (display_name) } } " " small { (login) }
-        }
-    } }
 }
 
 /// Names a login by its role and number, as in `Referral desk, account 17`.
@@ -70,7 +53,7 @@ pub fn parse_login(context: &RequestContext<'_>, text: &str) -> Option<v1::Autho
 
 /// Returns the label of an author's role.
 pub fn role_label(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'static str {
-    context.translate(match author.unwrap_or_default().role() {
+    context.translate(match author.map_or(Role::Unspecified, |it| it.role()) {
         Role::Unspecified => t!("web-system"),
         Role::Desk => t!("web-referral-desk"),
         Role::Facility => t!("web-hospital-staff"),
@@ -89,44 +72,65 @@ pub fn format_purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
     context.cell_text(Cell::List(all.iter().map(word).collect()))
 }
 
-/// Describes an event.
+/// Describes an event in a sentence without a full stop. The messages select it by the API's name
+/// for the kind. Events about no patient keep the CLI's words.
 pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
-    let words = tables::kind_and_status(event).into_iter().filter(|word| *word != Cell::Empty);
-    let mut words: Vec<Cell> = words.collect();
-    words.dedup_by_key(|word| context.cell_text(word.clone()));
-    let summary = context.cell_title(Cell::List(words));
-    let change = match &event.happening {
-        Some(Happening::Person(change)) => change,
-        Some(Happening::Cluster(change)) => {
-            return describe_cluster_change(context, summary, change);
+    let [kind, status] = tables::kind_and_status(event);
+    let label = context.cell_title(kind);
+    let status = context.cell_text(status);
+
+    match &event.happening {
+        Some(Happening::Commitment(change)) => {
+            use commitment_change::Kind::{Corrected, Ended, Granted};
+            let kind = match change.kind() {
+                Granted | Ended => change.status().as_str_name(),
+                Corrected if change.undone_status() == v1::CommitmentStatus::Cancelled => {
+                    "RESTORED"
+                }
+                kind => kind.as_str_name(),
+            };
+            t!(context, "web-event-booking", kind, label, status)
         }
-        _ => return summary,
-    };
+        Some(Happening::Referral(change)) => {
+            let text = t!(context, "web-event-referral", kind = change.kind().as_str_name(), label);
+            let has_status = change.stage != 0 || change.offer.iter().any(|it| it.refusal != 0);
+            if has_status { format!("{text} ({status})") } else { text }
+        }
+        Some(Happening::Care(change)) => {
+            let kind = change.kind().as_str_name().trim_start_matches("CARE_CHANGE_");
+            t!(context, "web-event-care", kind, label)
+        }
+        Some(Happening::Person(change)) => describe_person_change(context, &label, change),
+        Some(Happening::Cluster(change)) => describe_cluster_change(context, label, change),
+        _ => label,
+    }
+}
+
+fn describe_person_change(
+    context: &RequestContext<'_>,
+    label: &str,
+    change: &v1::PersonChange,
+) -> String {
     let mut text = match change.kind() {
         person_change::Kind::Disclosed => t!(context, "web-viewed-data").to_owned(),
         person_change::Kind::Denied => t!(context, "web-denied-access").to_owned(),
-        _ => summary,
+        kind => t!(context, "web-event-person", kind = kind.as_str_name(), label),
     };
     if let Some(item) = &change.representation {
-        text = format!(
-            "{text}: {}",
-            crate::components::representatives::representative_label(context, item)
-        );
+        text = format!("{text}: {}", representatives::representative_label(context, item));
     }
-    if !change.institution_code.is_empty() {
-        text = format!("{text} ({})", places::institution_label(&change.institution_code));
+
+    // A read on behalf of no institution needs no legal basis, and so no purpose.
+    let institution = &change.institution_code;
+    let needs_purpose = change.kind() != person_change::Kind::Disclosed || !institution.is_empty();
+    if needs_purpose && !change.purposes.is_empty() {
+        let purposes = format_purposes(context, &change.purposes);
+        text = t!(context, "web-text-purposes", text, purposes);
     }
-    match &change.purposes[..] {
-        [] => text,
-        // Omit the purposes if the data was read without acting for an institution, which needs no
-        // legal basis.
-        _ if change.kind() == person_change::Kind::Disclosed
-            && change.institution_code.is_empty() =>
-        {
-            text
-        }
-        all => t!(context, "web-text-purposes", text, purposes = format_purposes(context, all)),
+    if !institution.is_empty() {
+        text = format!("{text} ({})", places::institution_label(institution));
     }
+    text
 }
 
 /// Appends to `summary` the login that was renamed, if any, and its new display name or the
@@ -147,11 +151,11 @@ fn describe_cluster_change(
     }
 }
 
-/// Describes an event's legal basis, or returns `None` if none is recorded or needed.
+/// States an event's legal basis in a sentence, or returns `None` if none is recorded or needed.
 pub fn legal_basis(context: &RequestContext<'_>, event: &v1::Event) -> Option<String> {
     let (basis, default_basis) = match event.happening.as_ref()? {
         Happening::Commitment(change) => {
-            let is_grant = change.kind() == v1::commitment_change::Kind::Granted;
+            let is_grant = change.kind() == commitment_change::Kind::Granted;
             let is_policy_checked = event.policy_version.is_some() && !change.person.is_empty();
             (
                 change.basis,
@@ -168,7 +172,8 @@ pub fn legal_basis(context: &RequestContext<'_>, event: &v1::Event) -> Option<St
         Happening::Care(change) => (change.basis, None),
         _ => return None,
     };
-    let recorded = basis.map(|basis| context.cell_text(labels::basis_kind(basis.kind)));
+
+    let recorded = basis.map(|it| t!(context, "web-event-basis", kind = it.kind().as_str_name()));
     recorded.or(default_basis.map(|text| context.translate(text).to_owned()))
 }
 

@@ -46,7 +46,7 @@ impl RequestContext<'_> {
             let consistency = self.read_consistency();
             let response =
                 rpc!(self, Staff.get_display_names(GetDisplayNamesRequest { names, consistency }));
-            fetched.0.extend(response.unwrap_or_default().display_names);
+            fetched.0.extend(response.into_iter().flat_map(|it| it.display_names));
         }
         fetched
     }

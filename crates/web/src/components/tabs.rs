@@ -31,7 +31,15 @@ const CITIZEN_SECTIONS: &[Section] = &[
 
 const OPERATIONS_SECTIONS: &[Section] = &[(t!("web-workplace-operations"), Icon::Home, &[""])];
 
-const AUDITOR_SECTIONS: &[Section] = &[(t!("web-workplace-auditor"), Icon::Home, &[""])];
+const AUDITOR_SECTIONS: &[Section] = &[
+    (t!("web-auditor-search"), Icon::Find, &["", "person", "booking", "journal", "verify"]),
+    (t!("web-auditor-open"), Icon::Warning, &["findings", "owed", "disputes"]),
+    (t!("web-auditor-tab-summary"), Icon::Chart, &["summary"]),
+    (t!("web-auditor-tab-accesses"), Icon::Shield, &["accesses"]),
+];
+
+/// The filter that all of an auditor's reports have, and that their tabs keep.
+pub const AUDIT_SCOPE: &[&str] = &["first", "last_day", "role", "facility"];
 
 /// A section of the ward's or the desk's portal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -227,8 +235,9 @@ pub fn links(context: &RequestContext<'_>) -> Vec<TabLink> {
         }
     };
 
+    let kept = if context.portal == Some(Portal::Auditor) { AUDIT_SCOPE } else { &[] };
     let to_link = |(label, icon, pages): &Section| {
-        let path = context.home_path() + pages[0];
+        let path = context.home_path() + &context.fields.only(kept).to_url(pages[0]);
         TabLink::new(context.translate(*label), path, pages.contains(&here)).icon(*icon)
     };
     sections.iter().map(to_link).collect()

@@ -32,6 +32,7 @@ pub struct Field {
     is_required: bool,
     has_focus: bool,
     hides_label: bool,
+    is_read_only: bool,
 }
 
 impl Field {
@@ -126,6 +127,11 @@ impl Field {
         Self { has_focus, ..self }
     }
 
+    /// Prevents changes to an input's value.
+    pub fn read_only(self) -> Self {
+        Self { is_read_only: true, ..self }
+    }
+
     /// Keeps the label for screen readers only, as in a table's cell.
     pub fn hide_label(self) -> Self {
         Self { hides_label: true, ..self }
@@ -144,7 +150,7 @@ impl Field {
                     max=[&self.max] maxlength=[self.max_length] accept=[self.accept]
                     inputmode=[self.input_mode] autocomplete=[self.autocomplete] spellcheck="false"
                     required[self.is_required] autofocus[self.has_focus] aria-invalid=[invalid]
-                    aria-describedby=[description];
+                    aria-describedby=[description] readonly[self.is_read_only];
             }
             Control::TextArea => {
                 textarea.input id=(id) name=(name) maxlength=[self.max_length] autocomplete="off"

@@ -1,6 +1,7 @@
 //! Tabs and menus.
 
-use crate::ui::{Icon, badge, optional};
+use crate::request::fields::Fields;
+use crate::ui::{Button, Icon, badge, optional};
 use i18n::{Localize, t};
 use maud::{Markup, Render, html};
 
@@ -44,6 +45,13 @@ impl Render for TabLink {
 /// Renders the tabs of a card.
 pub fn tabs(label: &str, links: impl IntoIterator<Item = TabLink>) -> Markup {
     html! { nav.tabs aria-label=(label) { @for link in links { (link) } } }
+}
+
+/// Renders the link to the rest of a list, unless `token` is empty. It is passed as `from`.
+pub fn next_page(label: &str, fields: Fields, token: &str) -> Markup {
+    html! { @if !token.is_empty() {
+        (Button::link(label, fields.with("from", token).to_url("")).quiet())
+    } }
 }
 
 /// Renders a switch between a few views of one page.

@@ -10,6 +10,7 @@ pub struct Item {
     lead: Markup,
     title: Markup,
     details: Markup,
+    status: Option<Markup>,
     end: Markup,
     url: Option<String>,
     is_selected: bool,
@@ -46,6 +47,21 @@ impl Item {
         self
     }
 
+    /// Adds a line of text under the title.
+    pub fn line(self, text: impl Render) -> Self {
+        self.detail(html! { " " div { (text) } })
+    }
+
+    /// Puts a tag or an action beside the text or, where that would squeeze it, under the text.
+    pub fn status(self, status: impl Render) -> Self {
+        Self { status: Some(status.render()), ..self }
+    }
+
+    /// Ends the row with stacked content that has its whole width, such as a form.
+    pub fn below(self, content: impl Render) -> Self {
+        self.end(html! { div.stack.below { (content) } })
+    }
+
     /// Adds a tag or an action at the end of the row.
     pub fn end(mut self, content: impl Render) -> Self {
         content.render_to(&mut self.end.0);
@@ -55,9 +71,11 @@ impl Item {
 
 impl Render for Item {
     fn render(&self) -> Markup {
-        let content = html! {
-            (self.lead) div.grow { b { (self.title) } (self.details) } (self.end)
-        };
+        let mut text = html! { div.grow { b { (self.title) } (self.details) } };
+        if let Some(status) = &self.status {
+            text = html! { div.grow.row.wrap.tight { (text) (status) } };
+        }
+        let content = html! { (self.lead) (text) (self.end) };
 
         html! {
             @if let Some(url) = &self.url {
