@@ -32,7 +32,7 @@ export async function fill(user, fields) {
 const shownKey = async (user) => (await user.page.innerText("#key")).replaceAll(" ", "");
 
 /** @param {Visitor} user */
-export const shownLinks = (user) => user.page.locator("code.link").allInnerTexts();
+export const shownLinks = (user) => user.page.locator("main code").allInnerTexts();
 
 /** Accepts an invitation, and returns the app's key. @param {Visitor} user @param {string} link */
 export async function register(user, link, startPage = "") {
@@ -53,17 +53,18 @@ export const accountTasks = {
     const clues = (await demo.call("ward", "caller")).facility.split("/")[1];
 
     await operator.open("/web/operator/");
-    await operator.activate("Personal", "#status");
+    await operator.activate(/^Personal$/);
+    await operator.expectText("CLUES", "accounts-facility");
     await operator.submit(clues);
     await operator.expectText("Invitar a una persona", "accounts-empty");
     if (!(await operator.page.isVisible("#name"))) await operator.expand("Invitar a una persona");
-    await operator.page.selectOption("[name=manager]", { label: "Sí" });
+    await operator.page.check("[name=manager]");
     await fill(operator, { name: "Olga Muestra", new: "olga peña" });
     await operator.expectText(/«Usuario» debe tener/, "accounts-error");
     await fill(operator, { new: boss });
     await register(manager, (await shownLinks(operator))[0]);
 
-    await manager.activate("Personal");
+    await manager.activate(/^Personal$/);
     await manager.expand("Invitar a varias personas");
     const table = `usuario\tnombre\n${username}\tAna Muestra\n${other}\tLuis <b>Muestra</b>`;
     await manager.page.fill("#table", table);
@@ -99,7 +100,7 @@ export const accountTasks = {
     // the next `open`.
     await nurse.open("about:blank");
     await manager.activate("Volver a las cuentas");
-    await manager.expand(`Administrar ${username}`);
+    await manager.activate(username);
     await manager.expectText("último acceso", "accounts-list");
     await manager.activate("Emitir una invitación nueva");
     await nurse.open("/web/ward/");
@@ -108,7 +109,7 @@ export const accountTasks = {
 
     await nurse.open("about:blank");
     await manager.activate("Volver a las cuentas");
-    await manager.expand(`Administrar ${username}`);
+    await manager.activate(username);
     await manager.activate("Revocar la cuenta");
     await manager.expectText("La cuenta quedó revocada", "accounts-revoked");
     await nurse.open("/web/ward/");

@@ -58,10 +58,11 @@ export const auditorTasks = {
     await auditor.open("/web/auditor/");
     await auditor.expectText("Buscar en la bitácora", "auditor-home");
     await auditor.submit(curp.toLowerCase().replace(/\d{6}/, "-$&-"));
-    await auditor.expectText("Consentimiento revocado", "auditor-person");
+    await auditor.expectText("Se retiró un consentimiento", "auditor-person");
+    await auditor.expectText("Se canceló la reserva");
     await auditor.activate("Folio");
-    await auditor.expectText(/Otorgado/, "auditor-booking");
-    assert.match(await auditor.download("↓"), /cupo-receipt-1:/);
+    await auditor.expectText(/Se (reservó|apartó) un lugar/, "auditor-booking");
+    assert.match(await auditor.download(/^\d+$/), /cupo-receipt-1:/);
     await auditor.activate("Hospital");
     await auditor.reloadUntil("Lo más reciente primero", "auditor-facility");
     await auditor.open("/web/auditor/");
@@ -69,9 +70,9 @@ export const auditorTasks = {
     await auditor.expectText("Personal del hospital, cuenta 2");
     await auditor.open("/web/auditor/");
     await auditor.submit("personal del hospital 2");
-    await auditor.expectText("Oferta aceptada");
+    await auditor.expectText("Una unidad aceptó al paciente");
     await auditor.page.fill("#until", "2024-01-01T08:00");
-    await auditor.activate("Buscar");
+    await auditor.activate("Filtrar");
     await auditor.expectText("No se encontraron resultados");
     await auditor.open("/web/auditor/");
     await auditor.activate("Consentimientos revocados");
@@ -100,11 +101,13 @@ export const auditorTasks = {
       `=Olga <b>Ejemplo Operador del servicio, cuenta ${author.principal}`,
       "auditor-summary",
     );
+    await auditor.expand("Filtros");
     await auditor.page.fill("#facility", "x");
     await auditor.activate("Filtrar");
     await auditor.expectText("CLUES", "auditor-invalid-filter");
     assert.equal(await auditor.page.getByRole("alert").count(), 1);
     await auditor.activate("Quitar filtros");
+    await auditor.expand("Filtros");
     await auditor.page.selectOption("#role", { label: "Operador del servicio" });
     await auditor.activate("Filtrar");
     await waitForIndex(demo);
@@ -112,7 +115,8 @@ export const auditorTasks = {
     assert.ok(summary.includes(`${login},'=Olga <b>Ejemplo,`), summary);
     assert.doesNotMatch(summary, /desk:|auditor:/);
 
-    await auditor.activate("Accesos inusuales", "header");
+    await auditor.activate("Por revisar", "header");
+    assert.match(auditor.page.url(), /role=/, "the tabs keep the filter");
     await auditor.reloadUntil(
       /Consultó los datos de \d+ personas.*El umbral es 50/,
       "auditor-findings",

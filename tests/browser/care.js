@@ -73,7 +73,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await operator.expectText(/Insulina de muestra.*6\s*12/, "operator-shortages");
   await operator.close();
   await ward.open("/web/ward/");
-  await ward.activate("Farmacia y estudios");
+  await ward.activate("Farmacia");
   await ward.expectText(/Apartados aquí 1.*aún pendientes 6/, "ward-counter");
   await openPatient(ward, "/web/ward/medicines");
   await ward.page.fill("[name=folio]", "R-100");
@@ -81,10 +81,11 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await ward.page.fill("[name=medicine]", "sedante");
   await ward.activate("Registrar y buscar existencias");
   await ward.expectText(/controlado/, "ward-medicines");
+  assert.equal(await ward.page.inputValue("[name=folio]"), "R-100");
   await ward.page.fill("[name=medicine]", "ejemplol");
   await ward.activate("Registrar y buscar existencias");
-  await ward.expectText(/En espera de existencias.*Envases pendientes: 3 de 3/);
-  const title = `Medicamento n.º ${ward.id()}`;
+  await ward.expectText(/En espera de existencias.*Faltan 3 envases de 3/, "ward-line-waiting");
+  const id = ward.id();
 
   await ward.open("/web/ward/stock");
   await upload(ward, "clave,existencia\n999.000.0002.00,dos\n");
@@ -106,7 +107,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await ward.expectText(/Se reportaron las existencias.*ya caducaron/);
   const message = await readMessage(
     demo,
-    new RegExp(`pendiente ${title.split(" ").pop()} .*esta apartado`),
+    new RegExp(`pendiente ${id} .*esta apartado`),
   );
   assert.doesNotMatch(message, /Ejemplol|999\.000/);
   const code = message.match(/codigo: (\d{6})/)?.[1] ?? assert.fail(message);
@@ -119,22 +120,24 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await citizen.open("/web/citizen/");
   await citizen.activate("Medicamentos");
   await citizen.expectText("Ejemplol", "citizen-medicines");
-  await citizen.activate(title);
+  await citizen.activate("Ejemplol");
   await citizen.activate("Liberar el apartado");
   await citizen.activate("Apartar aquí");
-  await citizen.expectText(new RegExp(`Envases apartados: 2.*${code}`), "citizen-line");
+  await citizen.expectText(new RegExp(`2 envases por recoger.*${code}`), "citizen-line");
+  assert.doesNotMatch(await citizen.page.innerText("main"), /Envases.*: \d|n\.º/);
+  assert.doesNotMatch(await citizen.page.title(), /Ejemplol/);
 
   await ward.open("/web/ward/medicines");
   await ward.submit(code);
-  await ward.expectText(/José Ejemplo.*Ejemplol/);
+  await ward.expectText(/José Ejemplo.*Ejemplol/, "ward-handover");
   await ward.activate("Entregar");
-  await ward.expectText(/José Ejemplo.*Envases pendientes: 1 de 3/, "ward-line");
+  await ward.expectText(/José Ejemplo.*Falta 1 envase de 3/, "ward-line");
   await ward.activate("Deshacer");
   await ward.page.fill("[name=proof]", CURP);
   await ward.page.fill("[name=packs]", "1");
   await ward.activate("Entregar");
   await citizen.page.reload();
-  await citizen.expectText(/Envases pendientes: 2 de 3.*Envases apartados: 1/);
+  await citizen.expectText(/1 envase por recoger.*Faltan 2 envases de 3/);
 }
 
 /** @param {Fixture} fixture */
@@ -169,7 +172,7 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.page.fill("[name=date]", nextWeek);
   await citizen.page.fill("[name=time]", "2:30 p.m.");
   await citizen.activate("Buscar horarios");
-  await citizen.expectText(/laboratorio: [^:]*(1[5-9]|2[0-3]):00/);
+  await citizen.expectText(/laboratorio [^:]*(1[5-9]|2[0-3]):00/);
   await citizen.page.fill("[name=date]", "");
   await citizen.activate("Buscar horarios");
   await citizen.expectText("Agendar estos horarios");
@@ -229,7 +232,7 @@ async function deliverResult({ citizen, demo, desk, ward }) {
   await ward.activate(/^Enviar$/);
   await desk.page.reload();
   assert.equal(await openFile(desk), RESULT);
-  await desk.expand("Cerrar la solicitud");
+  await desk.activate("Cerrar la solicitud");
   await citizen.page.reload();
   await citizen.expectText("resultado recibido");
   assert.equal(await citizen.page.locator('a[href^="attachment?"]').count(), 0);
@@ -265,7 +268,7 @@ async function correctResult({ citizen, desk, ward }) {
   await desk.open("/web/desk/");
   await desk.reloadUntil("Resultados corregidos o retirados: 1");
   await desk.activate("Resultados corregidos o retirados");
-  await desk.expectText(/José Ejemplo.*Resultado corregido \(corrección 1\)/);
+  await desk.expectText(/José Ejemplo.*Resultado corregido \(corrección 1\)/, "desk-requests");
   assert.equal(await openFile(desk), "Corrección de muestra");
   // The laboratory is at the same facility, so a read does not end the warning.
   await desk.open("/web/desk/");
@@ -273,13 +276,13 @@ async function correctResult({ citizen, desk, ward }) {
   await citizen.page.reload();
   await citizen.expectText(/Sustituye al anterior.*No uses la copia/, "citizen-result");
   assert.equal(await openFile(citizen), "Corrección de muestra");
-  await ward.expand("Retirar lo enviado");
+  await ward.activate("Retirar lo enviado");
   await ward.activate("Sí, retirarlo");
   await ward.open("/web/ward/day");
   await ward.reloadUntil("Resultados corregidos o retirados: 1");
   await desk.open("/web/desk/documents");
   await desk.expectText("El resultado se retiró después de recibirse");
-  await desk.expand("Cerrar la solicitud");
+  await desk.activate("Cerrar la solicitud");
   await desk.activate("Sí, ya no lo necesitamos");
   await desk.open("/web/desk/");
   assert.doesNotMatch(await desk.page.innerText("main"), /Resultados corregidos/);
@@ -290,7 +293,7 @@ async function shareDocument({ citizen, desk, demo }) {
   await waitForSamples(citizen);
   await openPatient(desk, "/web/desk/documents");
   await desk.expectText(/nota de egreso.*solo.*consentimiento/i, "desk-documents");
-  await desk.activate("Solicitar", '.rows > li:has-text("nota de egreso")');
+  await desk.activate("Solicitar", '.list > li:has-text("nota de egreso")');
   await desk.reloadUntil(/Abrir texto/);
   assert.match(await openFile(desk), /^Nota de egreso de muestra/);
   await desk.expand("Agregar un documento al índice");
@@ -301,7 +304,8 @@ async function shareDocument({ citizen, desk, demo }) {
   await citizen.open("/web/citizen/");
   await citizen.activate("Documentos");
   await citizen.expectText(/Índice de documentos 3.*Lo descargó el/, "citizen-documents");
-  await citizen.expand("Retirar del índice", '.rows > li:has-text("resumen clínico")');
+  await citizen.activate("Retirar del índice", '.list > li:has-text("resumen clínico")');
+  await citizen.expectText(/Resumen clínico.*No se puede deshacer/, "citizen-remove-document");
   await citizen.activate("Sí, retirarlo");
   await citizen.expectText("Índice de documentos 2");
 
@@ -357,11 +361,11 @@ export async function exchangeSealed(fixture) {
   await ward.activate(/^Enviar$/);
   await desk.page.reload();
   assert.equal(await fetchAndOpen(desk, demo), RESULT);
-  await desk.expand("Cerrar la solicitud");
+  await desk.activate("Cerrar la solicitud");
   await desk.activate("Sí, ya no lo necesitamos");
 
   await openPatient(desk, "/web/desk/documents");
-  await desk.activate("Solicitar", '.rows > li:has-text("nota de egreso")');
+  await desk.activate("Solicitar", '.list > li:has-text("nota de egreso")');
   await desk.reloadUntil(/Descargar cifrado/);
   assert.match(await fetchAndOpen(desk, demo), /^Nota de egreso de muestra/);
 }

@@ -47,7 +47,7 @@ export const jobTasks = {
     await manager.expectText("Clínica de Ejemplo", "clinic-requests");
     assert.match(manager.page.url(), /\/ward\/\?board=1$/);
 
-    await manager.activate("Personal");
+    await manager.activate(/^Personal$/);
     await manager.expand("Invitar a una persona");
     await manager.page.selectOption("[name=job]:visible", { label: "Farmacia" });
     await fill(manager, { name: "Eva Muestra", new: "eva.muestra" });
@@ -63,13 +63,13 @@ export const jobTasks = {
     await staff.expectText("Agendar una cita");
 
     await manager.activate("Volver a las cuentas");
-    await manager.activate("Permisos temporales", "header");
-    await manager.expectText("Citas · cubrir a un colega", "taken-permissions");
+    await manager.activate("Permisos temporales");
+    await manager.expectText("Citas Cubrir a un colega", "taken-permissions");
     await manager.activate("Retirar el permiso");
-    await manager.expand("Administrar eva.muestra");
+    await manager.activate("eva.muestra");
     await manager.page.getByRole("checkbox", { name: "Camas" }).check();
     await manager.activate("Guardar los permisos");
-    await manager.expand("Administrar eva.muestra");
+    await manager.activate("eva.muestra");
     assert.ok(await manager.page.getByRole("checkbox", { name: "Camas" }).isChecked());
     await manager.page.selectOption("[name=job]:visible", { label: "Dirección" });
     await manager.activate("Guardar el puesto");

@@ -132,7 +132,7 @@ export async function createVisitor(browser, address, options = {}) {
       await self.tabTo(label, within);
       await page.keyboard.press("Enter");
     },
-    /** @param {string} label */
+    /** @param {string | RegExp} label */
     async download(label) {
       await self.tabTo(label);
       const [file] = await Promise.all([

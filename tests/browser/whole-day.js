@@ -273,7 +273,7 @@ async function seeWhoLooked({ patient }) {
   await patient.reloadUntil(STAFF.ward.name);
   assert.match(await entriesOf(STAFF.reception), new RegExp(CLINIC));
   assert.match(await entriesOf(STAFF.desk), new RegExp(`Mesa de referencia, ${CLINIC}`));
-  const consented = new RegExp(`${HOSPITAL}.*Fundamento: consentimiento`, "s");
+  const consented = new RegExp(`${HOSPITAL}.*El paciente dio su consentimiento`, "s");
   assert.match(await entriesOf(STAFF.ward), consented);
   await patient.expectText(/Elena Muestra.*Se le negó el acceso/, "citizen-whole-day");
 }

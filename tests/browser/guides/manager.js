@@ -32,7 +32,7 @@ export async function takePictures(browser) {
 async function invite(user) {
   await user.activate("Personal", "header");
   await user.expand("Invitar a una persona");
-  const form = user.page.locator("details[open] .narrow");
+  const form = user.page.locator("#one");
   await fillByLabel(form, { "Nombre completo": "Eva Muestra", Usuario: "eva.muestra" });
   await form.getByLabel("Puesto").selectOption({ label: "Farmacia" });
   await photograph(form, "manager-invite", button(user, "Crear la invitación"));
@@ -42,11 +42,11 @@ async function invite(user) {
 
 /** @param {Visitor} user */
 async function revokeAndReinvite(user) {
-  await user.page.getByText("Administrar eva.muestra").click();
-  const row = user.page.locator(".rows > li", { hasText: "Eva Muestra" });
+  await user.activate("eva.muestra");
+  const row = user.page.locator(".drawer");
   await photograph(row, "manager-account", button(user, "Emitir una invitación nueva"));
   await user.activate("Revocar la cuenta");
-  await user.expand("Administrar eva.muestra");
+  await user.activate("eva.muestra");
   await user.activate("Emitir una invitación nueva");
   await user.expectText("Enlace para Eva Muestra");
 }

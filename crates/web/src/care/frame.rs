@@ -146,15 +146,15 @@ impl<'a> Frame<'a> {
             page = page.back(query(context).to_url(section));
         }
 
-        let links = ui::optional(is_list.then(|| self.links()));
         if is_citizen(context) {
-            return page.render(context, html! { (links) (main) (side) });
+            return page.render(context, html! { (main) (side) });
         } else if self.patient.is_some() {
             page = page.own_heading();
         } else if is_list {
             page = page.actions(self.patient_box());
         }
 
+        let links = ui::optional(is_list.then(|| self.links()));
         let body = html! {
             @if let Some((name, end)) = self.patient {
                 (PatientBanner { name: &name, chips: html! {}, facts: Facts::default(), end })

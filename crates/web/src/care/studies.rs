@@ -191,7 +191,7 @@ fn actions(context: &RequestContext<'_>, study: &Study) -> Markup {
             @else { (search(t!(context, "web-care-find-visit"))) }
         }
         @if study.result.is_empty() && !is_cancelled || awaits_repetition(study) {
-            (cancel("cancel", t!(context, "web-care-cancel-study-only")))
+            (cancel("cancel", t!(context, "web-care-cancel-study")))
             (cancel("cancel-both", t!(context, "web-care-cancel-both")))
         }
     };
