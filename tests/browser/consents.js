@@ -17,7 +17,7 @@ async function reopenPatient(desk, curp, status) {
   await desk.expectText(status);
   const patientUrl = desk.page.url();
   await desk.submit("UCI adulto rojo");
-  await desk.expectText("Reservar ahora");
+  await desk.expectText("Enviar aquí");
   await desk.open(patientUrl);
 }
 

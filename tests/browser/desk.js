@@ -4,7 +4,15 @@ import assert from "node:assert/strict";
 import { bookSlot, revokeConsent } from "./citizen.js";
 import { receiveCode } from "./messages.js";
 import { newCurp, registerMember } from "./patients.js";
-import { addService, cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./steps.js";
+import {
+  addService,
+  cancelBooking,
+  getBooking,
+  HOUR,
+  LAST_DAY,
+  OWN_INSTITUTION,
+  sendPatient,
+} from "./steps.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -150,14 +158,14 @@ export const deskTasks = {
     await desk.activate("Paciente sin identificar");
     await desk.expectText("¿Qué necesita el paciente?", "desk-need");
     await desk.submit("UCI mujer 70 años infarto con ventilaodr, rojo");
-    await desk.expectText(/70 años · mujer.*motivo: infarto.*se leyó como «ventilador»/);
+    await desk.expectText(/70 años.*mujer.*Motivo: infarto.*se leyó como «ventilador»/);
     await desk.submit();
     await desk.expectText("El motivo sugiere Código Infarto", "desk-pathway-question");
-    assert.equal(await desk.page.locator(".places").count(), 0, "Enter is not an answer");
+    assert.equal(await desk.page.locator("#places").count(), 0, "Enter is not an answer");
     await desk.activate("No, buscar sin código");
     const stored = JSON.stringify([desk.page.url(), await desk.page.context().cookies()]);
     assert.doesNotMatch(stored, /mujer|infarto/, "the summary is in no URL or readable cookie");
-    await desk.expectText("Reservar ahora", "desk-emergency");
+    await desk.expectText("Enviar aquí", "desk-emergency");
     await desk.submit();
     await desk.expectText(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
     const id = desk.id();
@@ -185,21 +193,27 @@ export const deskTasks = {
     await desk.expectText("el triage nunca se adivina", "desk-unclear-triage");
     await desk.activate("Naranja");
     await desk.activate("Hospitalización");
-    await desk.expectText(/Se interpretó como.*45 años.*motivo: fractura.*naranja/);
-    const places = await desk.page.locator(".places > li").count();
+    await desk.expectText(/Naranja.*45 años.*Motivo: fractura/);
+    const places = await desk.page.locator("#places li").count();
     assert.equal(await desk.page.locator(".nearby .pin").count(), places);
+    assert.equal(await desk.page.locator("#places .timebar").count(), places);
     assert.ok(await desk.page.locator(".nearby .land ~ .town").count(), "the map names towns");
-    const last = ".places > li:last-child";
+    const last = "#places li:last-child";
     const ward = await desk.page.inputValue(`${last} [name=place]`);
-    await desk.activate("Reservar ahora", last);
+    const name = await desk.page.innerText(`${last} .what b`);
+    await desk.expand("Enviar aquí", last);
+    const question = await desk.page.locator(".popover:visible").innerText();
+    assert.ok(question.startsWith(`¿Enviar al paciente a ${name}?`), question);
+    await desk.activate("Sí, enviar", last);
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
     await desk.activate("buscar otro lugar");
+    await desk.activate("Cambiar");
     await desk.page.fill("#need", "cama naranja");
     await desk.submit();
-    const second = ".places > li:nth-child(2)";
+    const second = "#places li:nth-child(2)";
     const otherWard = await desk.page.inputValue(`${second} [name=place]`);
-    await desk.activate("Reservar ahora", second);
+    await sendPatient(desk, second);
     assert.equal(desk.id(), id, "the case keeps its number");
     await desk.expectText(/45 años · fractura/);
     assert.equal((await getReferral(demo, id)).offers.at(-1).service, otherWard);
@@ -214,8 +228,9 @@ export const deskTasks = {
     assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
     await colleague.activate("buscar otro lugar");
+    await colleague.activate("Cambiar");
     await colleague.activate("Rojo");
-    await colleague.activate("Reservar ahora");
+    await sendPatient(colleague);
     await colleague.expectText("el paciente ya tiene esta");
     assert.equal(colleague.id(), id, "there is no second bed");
     await closeReferral(colleague);
@@ -225,11 +240,13 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("cama adulto naranja");
+    await desk.activate("Cambiar");
     await desk.expand("Partir de otra ubicación");
     await desk.page.fill("#near", "68000");
-    await desk.activate("Usar esta ubicación");
     await desk.activate("Rojo");
-    await desk.expectText("Búsqueda desde 68000 Oaxaca de Juárez", "desk-postcode");
+    await desk.activate("Sus datos");
+    await desk.activate("Volver al paciente");
+    await desk.expectText("Desde 68000 Oaxaca de Juárez", "desk-postcode");
     await desk.submit();
     const { need } = await getReferral(demo, desk.id());
     assert.deepEqual(need.near, { latitude: 17.07, longitude: -96.72 });
@@ -253,10 +270,13 @@ export const deskTasks = {
     const report = (count) =>
       demo.call("operator", "capacities:report", { counts: [{ name, ...count }] });
     await report({ beds: { outOfOrder: 1 } });
-    await desk.expectUpdate(/fuera de servicio.*Mejor alternativa/, "desk-bed-lost");
+    await desk.expectUpdate(
+      /fuera de servicio.*Mejor alternativa.*Destino actual/,
+      "desk-bed-lost",
+    );
     await desk.open("/web/desk/");
     await desk.activate(`Referencia ${id}`, "#list-alerts");
-    await desk.activate("Cambiar el destino a");
+    await sendPatient(desk, "#destinations");
     await desk.expectText("Cama reservada");
     const turned = await getReferral(demo, id);
     assert.equal(turned.stage, "REFERRAL_STAGE_DEPARTED");
@@ -271,9 +291,9 @@ export const deskTasks = {
     const curp = await coverPatient(demo, "1981-02-03", "H");
     await desk.open("/web/desk/");
     await desk.submit(curp);
-    await desk.submit("cama hombre 45 años motivo: herida en el pie");
+    await desk.page.fill("#need", "cama hombre 45 años motivo: herida en el pie");
     await desk.activate("Rojo");
-    await desk.activate("Reservar ahora");
+    await sendPatient(desk);
     const id = desk.id();
     await desk.expectText(/45 años · hombre · herida en el pie/);
     await desk.activate("Abrir su registro");
@@ -295,7 +315,7 @@ export const deskTasks = {
     await justifyAll(desk);
     await desk.submit("inigo prue");
     await desk.expectText(/Pacientes con ese nombre 1\s*Íñigo/, "desk-matches");
-    await desk.activate(`Referencia ${id}`, ".matches");
+    await desk.activate(`Referencia ${id}`, "#matches");
     await desk.expand("Corregir la edad");
     await desk.page.fill("[name=age]", "5");
     await desk.submit();
@@ -313,7 +333,7 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.submit(newCurp(`${new Date().getFullYear() - 4}-01-01`));
     await desk.submit("UCI rojo");
-    await desk.expectText(/Se interpretó como.*pediatría.*[34] años/);
+    await desk.expectText(/[34] años.*pediatría/);
     assert.doesNotMatch(await desk.page.locator(".results").innerText(), /adulto/);
   },
 
@@ -325,8 +345,8 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.submit(curp);
     await desk.submit("UCI mujer 20 años rojo");
-    await desk.expectText(/no coincide con el registro.*Reservar ahora/, "desk-contradiction");
-    assert.equal(await desk.page.locator(".places [autofocus]").count(), 0);
+    await desk.expectText(/no coincide con el registro.*Enviar aquí/, "desk-contradiction");
+    assert.equal(await desk.page.locator("#places [autofocus]").count(), 0);
   },
 
   async "a desk takes consent by a one-time code"({ desk, demo }) {
@@ -345,7 +365,7 @@ export const deskTasks = {
     await desk.submit(number);
     await desk.expectText("Nombre no disponible");
     const patientUrl = desk.page.url();
-    await desk.submit("cama adulto verde");
+    await desk.submit("cama adulto");
     await desk.activate("Apartar y pedir consentimiento");
     await desk.page.fill("#otp", await sendCode());
     await desk.submit();
@@ -376,12 +396,17 @@ export const deskTasks = {
     }
     await desk.page.fill("#need", "cama adulto amarillo");
     await desk.submit();
-    await desk.expectText("requiere su consentimiento", "desk-places");
+    await desk.expectText("Requiere su consentimiento", "desk-places");
+    assert.equal(await desk.page.innerText("main .btn.main"), "Referir al paciente");
+    assert.equal(await desk.page.locator("[action=keep]").count(), 0, "a hospital must accept");
+    await desk.activate("Cambiar");
+    await desk.page.fill("#need", "cama adulto");
+    await desk.submit();
     if (script) {
       const places = desk.page.url();
       await desk.page.keyboard.type("XEXA40");
       await desk.submit();
-      await desk.expectText("No se reconoce");
+      await desk.expectText(/CURP.*Atender a un paciente/);
       await desk.open(places);
     }
     await desk.activate("Apartar y pedir consentimiento");
@@ -406,7 +431,8 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("teleconsulta medicina general");
-    await desk.activate("agregar un consultorio de esta unidad", `li:has([href*="${remote}"])`);
+    await desk.expectText("de cita", "desk-appointments");
+    await desk.activate("Consultorio o serie", `li:has([href*="${remote}"])`);
     const params = new URL(desk.page.url()).searchParams;
     /** Opens the slot that starts this many slots from now. @param {number} slots */
     const openSlot = (slots) =>
@@ -414,7 +440,7 @@ export const deskTasks = {
 
     await openSlot(1);
     await desk.expectText("Teleconsulta desde esta unidad", "desk-several");
-    const option = desk.page.locator("#room option", { hasText: "(room)" });
+    const option = desk.page.locator('#room option[value*="/room/"]');
     await desk.page.selectOption("#room", await option.getAttribute("value"));
     await desk.activate("Apartar todos estos lugares juntos");
     await desk.activate("El paciente acepta");
@@ -427,6 +453,6 @@ export const deskTasks = {
     await desk.page.fill("[name=days]", "lun-dom");
     await desk.page.fill("[name=count]", "3");
     await desk.submit();
-    await desk.expectText("Citas reservadas: 3 de 3", "desk-series");
+    await desk.expectText("3 citas reservadas de 3", "desk-series");
   },
 };

@@ -37,6 +37,7 @@ export const diversionTasks = {
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("UCI adulto rojo +TAC");
+    await desk.activate("Cambiar");
     await desk.activate("Banco de sangre");
     await desk.expectText("+ tomografía + banco de sangre", "desk-capabilities");
   },

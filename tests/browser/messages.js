@@ -111,7 +111,7 @@ export const messageTasks = {
     const id = new URL(desk.page.url()).searchParams.get("permit");
     await demo.call("operator", `consents/${id}:countersign`, {});
     await desk.activate("Reservar todas o ninguna");
-    await desk.expectText("Citas reservadas: 3 de 3");
+    await desk.expectText("3 citas reservadas de 3");
 
     const timeZone = "America/Mexico_City";
     const day = new Date(start / 1000).toLocaleDateString("sv", { timeZone });

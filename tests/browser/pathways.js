@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { closeReferral, getReferral, justifyAll } from "./desk.js";
+import { sendPatient } from "./steps.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -31,13 +32,34 @@ async function activateHeartAttack({ desk, demo }) {
 
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const pathwayTasks = {
+  async "a heart attack is sent in three taps"({ desk, demo }) {
+    await desk.open("/web/desk/");
+    await desk.activate("Paciente sin identificar");
+
+    let taps = 1;
+    await desk.activate("Código Infarto");
+    await desk.expectText("Necesita hemodinamia", "desk-heart-attack");
+    for (; !desk.page.url().includes("/referral?"); taps++) {
+      assert.ok(taps < 3, "three taps did not send the patient");
+      await desk.page.locator("main .btn.main:visible").last().click();
+      await desk.page.waitForLoadState();
+    }
+
+    const { need, stage } = await getReferral(demo, desk.id());
+    assert.equal(need.pathway, "PATHWAY_HEART_ATTACK");
+    assert.equal(stage, "REFERRAL_STAGE_ACCEPTED");
+    await closeReferral(desk);
+    await desk.open("/web/desk/");
+    await justifyAll(desk);
+  },
+
   async "a heart attack goes from the desk to its discharge"(fixture) {
     const { desk, demo, visit } = fixture;
     const hospital = await activateHeartAttack(fixture);
     await desk.expectText("Hospital más cercano para estabilizar", "desk-pathway");
-    const tier = `ol.places li:has([value="${hospital.place}"]) [name=tier]`;
+    const tier = `#places li:has([value="${hospital.place}"]) [name=tier]`;
     assert.equal(await desk.page.locator(tier).inputValue(), "1");
-    await desk.activate("Reservar ahora", `ol.places li:has([value="${hospital.place}"])`);
+    await sendPatient(desk, `#places li:has([value="${hospital.place}"])`);
     const id = desk.id();
     await desk.expectText("Límite para el tratamiento de elección", "desk-pathway-booked");
     await desk.expectText("Aún sin confirmar de enterado");
@@ -78,18 +100,28 @@ export const pathwayTasks = {
     );
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
-    await desk.submit("urgencias 61 años rojo +código-infarto");
+    await desk.page.fill("#need", "urgencias 61 años rojo +código-infarto");
     await desk.expand("Partir de otra ubicación");
     await desk.page.fill("#near", `${position.latitude},${position.longitude}`);
     await desk.activate("Usar esta ubicación");
+    await desk.activate("Hora del diagnóstico");
     await desk.expectText(/Hora del diagnóstico.*corre desde la solicitud/);
+
+    const typed = "urgencias 62 años rojo +código-infarto";
+    await desk.page.fill("#need", typed);
+    await desk.page.fill("#onset", "25:99");
+    await desk.submit();
+    await desk.expectText("62 años", "desk-wrong-onset");
+    assert.equal(await desk.page.inputValue("#onset[aria-invalid]"), "25:99");
+    assert.equal(await desk.page.inputValue("#need"), typed);
+    assert.equal(await desk.page.inputValue("#near"), `${position.latitude},${position.longitude}`);
 
     await desk.page.fill("#onset", new Date(Date.now() - 150 * 60_000).toISOString());
     await desk.activate("Contar desde esta hora");
     const steps = /Primero, trombólisis aquí.*Después, /;
-    await desk.expectText(/corre desde hace 2 h.*Excede el límite/);
+    await desk.expectText(/Venció hace 3\d min.*Ninguna opción cumple el límite.* tarde/);
     await desk.expectText(steps, "desk-two-steps");
-    await desk.activate("Reservar ahora", "ol.places");
+    await sendPatient(desk, "#places");
     await desk.expectText(steps);
     const referral = await getReferral(demo, desk.id());
     assert.ok(referral.need.onsetTime);
@@ -97,6 +129,7 @@ export const pathwayTasks = {
 
     await desk.activate("Abrir su registro");
     await desk.expectText("ya tiene cama para el tratamiento de elección");
+    await desk.activate("Hora del diagnóstico");
     await desk.page.fill("#onset", new Date(Date.now() - 180 * 60_000).toISOString());
     await desk.activate("Contar desde esta hora");
     const corrected = await getReferral(demo, desk.id());
@@ -122,8 +155,10 @@ export const pathwayTasks = {
     await desk.expectUpdate("Tratamiento de elección: hemodinamia");
     await desk.activate("Abrir su registro");
     await desk.expand("Elegir otro hospital");
-    await desk.expectText("Tratamiento alternativo: trombólisis", "desk-overrides");
-    await desk.activate("Reservar ahora", '#overrides li:has-text("trombólisis")');
+    await desk.expectText("Solo trombólisis, sin hemodinamia", "desk-overrides");
+    await desk.expand("Enviar aquí", '#overrides li:has-text("trombólisis")');
+    assert.match(await desk.page.innerText(".popover:visible"), /sin hemodinamia/);
+    await desk.activate("Sí, enviar");
     assert.equal(desk.id(), id);
     await desk.expectText(/Código Infarto.*Tratamiento alternativo: trombólisis/);
     assert.equal((await getReferral(demo, id)).treatment.tier, "TREATMENT_TIER_FALLBACK");

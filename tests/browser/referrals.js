@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { newCurp } from "./patients.js";
 import { startPilot } from "./pilot.js";
-import { avoidEndOfHour, HOUR } from "./steps.js";
+import { avoidEndOfHour, HOUR, sendPatient } from "./steps.js";
 import { createVisitor, PHONE } from "./visitor.js";
 
 /**
@@ -95,7 +95,7 @@ async function openPatient(desk, curp) {
 async function referEmergency({ desk }, curp) {
   await openPatient(desk, curp);
   await desk.submit("UCI naranja motivo: disnea");
-  await desk.activate("Reservar ahora");
+  await sendPatient(desk);
   await desk.expectText(/Falta la nota de traslado.*Cama reservada/);
   return desk.id();
 }

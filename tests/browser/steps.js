@@ -23,6 +23,19 @@ export async function avoidEndOfHour() {
   while (new Date().getUTCMinutes() >= 58) await sleep(1000);
 }
 
+/**
+ * Sends an emergency to the first hospital in `within`, and confirms if the page asks.
+ * @param {Visitor} desk
+ */
+export async function sendPatient(desk, within = "#places") {
+  await desk.tabTo(/Enviar aquí|Dejar en tu unidad|Desviar aquí/, within);
+  if (await desk.page.evaluate(() => document.activeElement?.matches("summary"))) {
+    await desk.page.keyboard.press("Enter");
+    await desk.tabTo("Sí, enviar", within);
+  }
+  await desk.submit();
+}
+
 /** @param {Visitor} user */
 export async function cancelBooking(user) {
   await user.activate("Cancelar la reserva");

@@ -195,7 +195,7 @@ async function referWithConsent({ desk, ward, patient }) {
   await desk.submit(CURP);
   await desk.expectText(new RegExp(`${NAME}.*${AGE} · hombre`));
   await desk.submit(`UCI aislamiento verde motivo: ${REASON}`);
-  await desk.expectText(new RegExp(`${HOSPITAL}.*requiere su consentimiento`));
+  await desk.expectText(new RegExp(`${HOSPITAL}.*Requiere su consentimiento`));
   await expectNoTrace(desk);
   await desk.activate("Referir");
   await desk.expectText(new RegExp(`${NAME}.*${AGE} · hombre · ${REASON}`));

@@ -4,47 +4,52 @@
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 
 addEventListener("keydown", (event) => {
+  const { target, key, ctrlKey, metaKey } = event;
+  if (!(target instanceof HTMLElement) || ctrlKey || metaKey) return;
+  if (target.matches("textarea, select, input:not(#find)")) return;
+
   // A scanner types and then presses Enter. Move focus to the input, so that Enter never activates
   // a button of the previous patient.
-  const { target, key, ctrlKey, metaKey } = event;
-  if (
-    /^\w$/.test(key) &&
-    !ctrlKey &&
-    !metaKey &&
-    target instanceof HTMLElement &&
-    !target.matches("input, select")
-  ) {
+  if (/^\w$/.test(key) && target.id !== "find") {
     target.blur();
-    const line = all(".line input")[0] ?? all("#find")[0];
+    const line = all(".entry input").find((el) => el.offsetParent) ?? all("#find")[0];
     line?.focus();
     if (line instanceof HTMLInputElement) line.select();
   }
+
   // From an empty input or from a row, → moves to the worklists.
   if (key === "ArrowRight" && !(target instanceof HTMLInputElement && target.value))
     all("#lists a")[0]?.focus();
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step || (target instanceof HTMLElement && target.matches("label > *, select"))) return;
-  const stops = all(".find, .line, .rows > li");
-  const next = stops[stops.findIndex((el) => el.contains(document.activeElement)) + step];
+
+  const step = { ArrowDown: 1, ArrowUp: -1 }[key];
+  const stops = all(".find, .summary, .list > li:has(a, .btn)");
+  const next = step && stops[stops.findIndex((el) => el.contains(target)) + step];
   if (!next) return;
   event.preventDefault();
-  (all("[required], button", next)[0] ?? all("a", next)[0])?.focus();
+  (all("#find, .btn", next)[0] ?? all("a", next).at(-1))?.focus();
 });
 
-// Save the typed need as a draft that survives an interruption. Credentials are never stored.
-const need = document.getElementById("need");
-if (need instanceof HTMLInputElement) {
-  const [id] = `${new FormData(need.form ?? undefined).get("case")}`.split(".");
-  const key = `need ${id}`;
-  need.value ||= sessionStorage.getItem(key) ?? "";
-  need.oninput = () => sessionStorage.setItem(key, need.value);
-  need.form?.addEventListener("submit", () => sessionStorage.removeItem(key));
+// Save the typed need as drafts that survive an interruption. Credentials are never stored.
+for (const input of all("[action=case] .input")) {
+  if (!(input instanceof HTMLInputElement) || !input.form) continue;
+  const [id] = `${new FormData(input.form).get("case")}`.split(".");
+  const key = `${input.name} ${id}`;
+  input.value = sessionStorage.getItem(key) ?? input.value;
+  if (input.value) input.closest("details")?.setAttribute("open", "");
+  input.oninput = () => sessionStorage.setItem(key, input.value);
+  input.form.addEventListener("submit", () => sessionStorage.removeItem(key));
 }
 
-// Highlight the pin of the place that has the focus.
-for (const [row, place] of all(".places > li").entries()) {
+// Highlight the place that has the focus, and its pin.
+const places = all(".results .option");
+for (const [row, place] of places.entries()) {
   place.addEventListener("focusin", () => {
-    for (const [nth, pin] of all(".nearby .pin").entries())
-      pin.classList.toggle("chosen", nth === row);
+    for (const other of places) other.classList.toggle("sel", other === place);
+    for (const [nth, pin] of all(".nearby .pin").entries()) pin.classList.toggle("on", nth === row);
   });
 }
+
+for (const popover of all(".popover"))
+  popover.parentElement?.addEventListener("toggle", () =>
+    popover.scrollIntoView({ block: "nearest" }),
+  );

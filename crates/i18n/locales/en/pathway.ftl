@@ -31,7 +31,7 @@ pathway-check-failed = The summary was saved, but could not be checked for an em
 pathway-needs = Needs { $capabilities } within { $duration }.
 pathway-unapproved = Example rule: a physician has yet to approve it.
 pathway-limit-missing = The policy gives this pathway no time limit. Search without the pathway, and tell the operations room.
-pathway-none-in-time = No hospital with a free bed is known to meet the limit. Confirm the destination with the physician.
+pathway-none-in-time = No option meets the limit. Ask the doctor.
 pathway-already-booked = The patient already has a bed for the preferred treatment. Booking another hospital releases it.
 pathway-chosen-is-worse = The hospital that you chose does not provide the treatment that is booked. Ask the physician before changing.
 pathway-plan-here = First, { $treatment } here ({ $name }) before the transfer, if the physician orders it.
@@ -39,7 +39,12 @@ pathway-plan-first = First, { $treatment } at { $name }.
 pathway-plan-stabilise = First, stabilise the patient at { $name }.
 pathway-plan-onward = Then { $name }, { $minutes } min from there, for the preferred treatment.
 pathway-plan-no-onward = No hospital with a free bed is known to provide the preferred treatment afterwards.
-pathway-late = { $duration } over the limit
+pathway-late = { $duration } late
+pathway-fallback-only = Only { $offered }, no { $preferred }
+pathway-options-in-time = { $count ->
+    [one] { $count } option in time
+   *[other] { $count } options in time
+  }
 pathway-onset-needs-pathway = applies only to an emergency pathway; choose one, or leave the time out
 pathway-onset-invalid = must be within the last { $days } days; check the date and the time
 pathway-onset-help = Start of the pathway's time limit: the diagnosis, or the first symptom if its rule has within_onset [default: now]

@@ -10,24 +10,54 @@ web-desk-see-place-already = See the place already requested for this patient
 web-desk-served-earlier-computer = Served earlier at this computer: { $text }
 web-desk-see-bed-already-booked = See the bed already booked for this patient, booking { $id }
 web-desk-patient-need = What does the patient need?
+web-desk-edit-need = Change
+web-desk-coverage = Coverage
 web-desk-example-icu-adult = For example: ICU woman 70 years stroke red · cardiology
-web-desk-adult-assumed = Age unknown: searching for an adult bed
+web-desk-adult-assumed = No age: adult bed
 web-desk-search = Search
 web-desk-use-choose-enter-take = Use ↑ ↓ to choose and Enter to take the place.
 web-desk-free = free: { $free }
 # Link under an appointment slot in the search results.
-web-desk-another-day-time = another day or time
+web-desk-another-day-time = Another day or time
 # Link under an appointment slot in the search results.
-web-desk-series-visits = a series of visits
+web-desk-series-visits = Series of visits
 # Link under an appointment slot in the search results.
-web-desk-consulting-room-series = add a consulting room at this facility, or book a series
+web-desk-consulting-room-series = Room or series
 web-desk-no-consent-needed = no consent needed
-web-desk-needs-consent = needs their consent
+web-desk-needs-consent = Needs their consent
 web-desk-legal-basis = legal basis: { $basis_kind }
 # Button that reserves a place temporarily, until it is confirmed.
 web-desk-hold = Hold
 web-desk-hold-ask-consent = Hold and ask for consent
-web-desk-book-now = Book now
+web-desk-book-now = Send here
+web-desk-keep-here = Keep at your facility
+web-desk-send-question = Send the patient to { $name }?
+web-desk-send-ask-doctor = Check with the doctor first.
+web-desk-send-confirm = Yes, send
+web-desk-sending-explained = Sending books the bed and alerts the hospital.
+web-desk-acceptance-needed = A hospital must accept the patient
+web-desk-referral-explained = When you refer them, the system finds a place and asks for you.
+web-desk-refer-relaxed = Ask for such a bed
+web-desk-closest-matches = The closest matches
+web-desk-beds-found = { $count ->
+    [one] { $count } option with a free bed
+   *[other] { $count } options with a free bed
+  }
+web-desk-appointments-found = { $count ->
+    [one] { $count } appointment option
+   *[other] { $count } appointment options
+  }
+web-desk-free-beds = { $count ->
+    [one] { $count } free bed
+   *[other] { $count } free beds
+  }
+web-desk-free-beds-of = { $count } of { $total } free
+web-desk-time-bar = { $travel } min of travel and { $wait } min of waiting on arrival
+web-desk-treated-in = in { $duration }
+web-desk-legend-elapsed = Elapsed
+web-desk-legend-travel = Travel
+web-desk-legend-wait = Wait
+web-desk-legend-limit = Limit
 web-desk-no-place-type-available = No place of this type is available right now.
 web-desk-no-facility-country-offers = No facility in the country offers this.
 web-desk-without-isolation = Without isolation
@@ -36,7 +66,7 @@ web-desk-without-isolation-ventilator = Without isolation or ventilator
 # Heading of the alternatives offered when a search finds no place.
 web-desk-later = At a later date
 web-desk-excluded-places = Excluded places
-web-desk-refer-system-searches = Refer the patient: the system searches for hospitals and contacts them
+web-desk-refer-system-searches = Refer the patient
 web-desk-credential = Patient with a credential
 
 web-desk-record-consent = Record their consent
@@ -79,6 +109,8 @@ web-desk-credential-curp = Credential or CURP
 web-desk-scan-type-press-enter = scan or type it in the search box, and press Enter. It also finds a referral, a booking, or the name of one of this facility's patients.
 web-desk-open-2 = Open
 web-desk-unidentified-patient = Unidentified patient
+web-desk-new-patient = Attend to a patient
+web-desk-identify-hint = Scan their credential or type their CURP in the search box above.
 web-desk-served-computer = Served at this computer
 web-desk-no-need-entered-yet = no bed type or specialty entered yet
 web-desk-emergencies-justify = Emergencies to justify
@@ -148,7 +180,10 @@ web-desk-book-despite-conflict = Both are needed: book anyway
 web-desk-bed-already-booked = Your facility has already booked a suitable bed for this patient, so no other was requested. To change the hospital, cancel that booking first.
 web-desk-series-consent = Ask whether the patient authorises { $institution } to book and provide these visits. A series needs their credential, a code sent to their phone, or a colleague's countersignature.
 web-desk-series-consent-until = The consent is valid until { $day }.
-web-desk-visits-booked = Visits booked: { $booked } of { $visits_count }
+web-desk-visits-booked = { $booked ->
+    [one] { $booked } visit booked of { $visits_count }
+   *[other] { $booked } visits booked of { $visits_count }
+  }
 
 web-desk-search-box = Search by CURP, credential, booking, referral or name
 web-desk-home = Home
@@ -181,7 +216,7 @@ web-desk-paediatric = Paediatric
 web-desk-triage = Triage
 # Followed by the search terms recognised in what the user typed.
 web-desk-understood = Interpreted as:
-web-desk-reason-is = reason: { $reason }
+web-desk-reason-is = Reason: { $reason }
 web-desk-need-contradicts-details = The age or sex that you typed does not match this patient's record ({ $stored }). Check that this is the right patient. If so, correct it, or choose a place to continue with what you typed.
 web-desk-specialty-booked = The patient already has an appointment for this specialty: { $when }, at { $facility }. Book another only if both are needed.
 web-desk-specialty-referred = The patient is already referred to this specialty, with an appointment yet to be confirmed: { $when }, at { $facility }.
@@ -198,6 +233,11 @@ web-desk-chosen-bed-taken = The hospital that you chose no longer had a bed. Che
 web-desk-bed-kept = No second referral was created: the patient already has this one.
 web-desk-check-destination = Check the destination
 web-desk-redirect-to = Change the destination to { $name }
+web-desk-best-alternative = Best alternative
+web-desk-divert-here = Divert here
+web-desk-from-start = from the starting point
+web-desk-current-destination = Current destination
+web-desk-destination-unchanged = The patient is not going to the hospital that you chose.
 web-desk-decide-destination = Talk to the hospital and the ambulance. The destination changes only if you change it.
 web-desk-alternative-travel = Best alternative, { $duration } from the point of departure:
 web-desk-no-alternative = No other hospital has a suitable bed now.
@@ -210,6 +250,8 @@ web-desk-step-requested = Requested
 web-desk-start-elsewhere = Start from another location
 web-desk-start-at-facility = Start from this facility
 web-desk-start-here = Use this location
+web-desk-start-empty = Leave it empty if the patient is at your facility.
+web-desk-starts-at = From { $name }
 web-desk-step-booked = Place booked
 web-desk-step-departed = Departure
 web-desk-step-arrived = Arrival

@@ -31,7 +31,7 @@ pathway-check-failed = El resumen se guardó, pero no se pudo revisar si sugiere
 pathway-needs = Necesita { $capabilities } en { $duration } o menos.
 pathway-unapproved = Regla de ejemplo: falta que un médico la apruebe.
 pathway-limit-missing = La política no indica el límite de tiempo de este código. Busca sin el código y avisa a la sala de situación.
-pathway-none-in-time = No se sabe de ningún hospital con cama libre que cumpla el límite. Confirma el destino con el médico.
+pathway-none-in-time = Ninguna opción cumple el límite. Consulta al médico.
 pathway-already-booked = El paciente ya tiene cama para el tratamiento de elección. Si reservas en otro hospital, la pierde.
 pathway-chosen-is-worse = El hospital que elegiste no ofrece el tratamiento ya reservado. Consulta al médico antes de cambiar.
 pathway-plan-here = Primero, { $treatment } aquí ({ $name }) antes del traslado, si el médico lo indica.
@@ -39,7 +39,12 @@ pathway-plan-first = Primero, { $treatment } en { $name }.
 pathway-plan-stabilise = Primero, estabilizar al paciente en { $name }.
 pathway-plan-onward = Después, { $name }, a { $minutes } min de ahí, para el tratamiento de elección.
 pathway-plan-no-onward = No se sabe de ningún hospital con cama libre que pueda dar después el tratamiento de elección.
-pathway-late = Excede el límite por { $duration }
+pathway-late = { $duration } tarde
+pathway-fallback-only = Solo { $offered }, sin { $preferred }
+pathway-options-in-time = { $count ->
+    [one] { $count } opción a tiempo
+   *[other] { $count } opciones a tiempo
+  }
 pathway-onset-needs-pathway = solo se usa con un código de emergencia; elige uno o quita la hora
 pathway-onset-invalid = debe estar dentro de los últimos { $days } días; revisa la fecha y la hora
 pathway-onset-help = Desde cuándo corre el límite del código: el diagnóstico, o el primer síntoma si su regla tiene within_onset [predeterminado: ahora]

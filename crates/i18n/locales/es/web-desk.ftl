@@ -10,20 +10,53 @@ web-desk-see-place-already = Ver el lugar que ya se solicitó para este paciente
 web-desk-served-earlier-computer = Se le atendió antes en este equipo: { $text }
 web-desk-see-bed-already-booked = Ver la cama que ya tiene reservada, folio { $id }
 web-desk-patient-need = ¿Qué necesita el paciente?
+web-desk-edit-need = Cambiar
+web-desk-coverage = Derechohabiencia
 web-desk-example-icu-adult = Por ejemplo: UCI mujer 70 años infarto rojo · cardiología
-web-desk-adult-assumed = Edad desconocida: se busca cama de adulto
+web-desk-adult-assumed = Sin edad: cama de adulto
 web-desk-search = Buscar
 web-desk-use-choose-enter-take = Usa ↑ ↓ para elegir y Enter para tomar el lugar.
 web-desk-free = libres: { $free }
-web-desk-another-day-time = otro día u hora
-web-desk-series-visits = serie de citas
-web-desk-consulting-room-series = agregar un consultorio de esta unidad, o reservar una serie
+web-desk-another-day-time = Otro día u hora
+web-desk-series-visits = Serie de citas
+web-desk-consulting-room-series = Consultorio o serie
 web-desk-no-consent-needed = no requiere consentimiento
-web-desk-needs-consent = requiere su consentimiento
+web-desk-needs-consent = Requiere su consentimiento
 web-desk-legal-basis = fundamento: { $basis_kind }
 web-desk-hold = Apartar
 web-desk-hold-ask-consent = Apartar y pedir consentimiento
-web-desk-book-now = Reservar ahora
+web-desk-book-now = Enviar aquí
+web-desk-keep-here = Dejar en tu unidad
+web-desk-send-question = ¿Enviar al paciente a { $name }?
+web-desk-send-ask-doctor = Confírmalo antes con el médico.
+web-desk-send-confirm = Sí, enviar
+web-desk-sending-explained = Al enviar se reserva la cama y se avisa al hospital.
+web-desk-acceptance-needed = Un hospital debe aceptar al paciente
+web-desk-referral-explained = Al referirlo, el sistema busca lugar y pregunta por ti.
+web-desk-refer-relaxed = Pedir una cama así
+web-desk-closest-matches = Lo más parecido
+web-desk-beds-found = { $count ->
+    [one] { $count } opción con cama libre
+   *[other] { $count } opciones con cama libre
+  }
+web-desk-appointments-found = { $count ->
+    [one] { $count } opción de cita
+   *[other] { $count } opciones de cita
+  }
+web-desk-free-beds = { $count ->
+    [one] { $count } cama libre
+   *[other] { $count } camas libres
+  }
+web-desk-free-beds-of = { $count ->
+    [one] { $count } libre de { $total }
+   *[other] { $count } libres de { $total }
+  }
+web-desk-time-bar = { $travel } min de traslado y { $wait } min de espera al llegar
+web-desk-treated-in = en { $duration }
+web-desk-legend-elapsed = Ya pasó
+web-desk-legend-travel = Traslado
+web-desk-legend-wait = Espera
+web-desk-legend-limit = Límite
 web-desk-no-place-type-available = Por ahora no hay lugares de este tipo.
 web-desk-no-facility-country-offers = Ninguna unidad médica del país ofrece este servicio.
 web-desk-without-isolation = Sin aislamiento
@@ -31,7 +64,7 @@ web-desk-without-ventilator = Sin ventilador
 web-desk-without-isolation-ventilator = Sin aislamiento ni ventilador
 web-desk-later = En una fecha posterior
 web-desk-excluded-places = Lugares descartados
-web-desk-refer-system-searches = Referir al paciente: el sistema busca hospitales y los consulta
+web-desk-refer-system-searches = Referir al paciente
 web-desk-credential = Paciente con credencial
 
 web-desk-record-consent = Registrar su consentimiento
@@ -72,6 +105,8 @@ web-desk-credential-curp = Credencial o CURP
 web-desk-scan-type-press-enter = escanéala o escríbela en el buscador y presiona Enter. También encuentra una referencia, un folio o el nombre de un paciente de esta unidad.
 web-desk-open-2 = Abrir
 web-desk-unidentified-patient = Paciente sin identificar
+web-desk-new-patient = Atender a un paciente
+web-desk-identify-hint = Escanea su credencial o escribe su CURP en el buscador de arriba.
 web-desk-served-computer = Atendidos en este equipo
 web-desk-no-need-entered-yet = aún sin tipo de cama ni especialidad
 web-desk-emergencies-justify = Urgencias por justificar
@@ -137,7 +172,10 @@ web-desk-book-despite-conflict = Necesita las dos: reservar de todos modos
 web-desk-bed-already-booked = Tu unidad ya le reservó una cama adecuada a este paciente, así que no se pidió otra. Para cambiar de hospital, cancela primero esa reserva.
 web-desk-series-consent = Pregunta al paciente si autoriza a { $institution } a reservarle y darle estas citas. Para una serie se necesita su credencial, un código enviado a su teléfono o la firma de un colega.
 web-desk-series-consent-until = El consentimiento vale hasta el { $day }.
-web-desk-visits-booked = Citas reservadas: { $booked } de { $visits_count }
+web-desk-visits-booked = { $booked ->
+    [one] { $booked } cita reservada de { $visits_count }
+   *[other] { $booked } citas reservadas de { $visits_count }
+  }
 
 web-desk-search-box = Buscar por CURP, credencial, folio, referencia o nombre
 web-desk-home = Inicio
@@ -168,7 +206,7 @@ web-desk-isolation = Aislamiento
 web-desk-paediatric = Pediátrica
 web-desk-triage = Triage
 web-desk-understood = Se interpretó como:
-web-desk-reason-is = motivo: { $reason }
+web-desk-reason-is = Motivo: { $reason }
 web-desk-need-contradicts-details = La edad o el sexo que escribiste no coincide con el registro de este paciente ({ $stored }). Revisa que sea el paciente correcto. Si lo es, corrige el dato o elige un lugar para continuar con lo que escribiste.
 web-desk-specialty-booked = Ya tiene una cita de esta especialidad: { $when }, en { $facility }. Agenda otra solo si necesita las dos.
 web-desk-specialty-referred = Ya tiene una referencia a esta especialidad, con una cita por confirmar: { $when }, en { $facility }.
@@ -185,6 +223,11 @@ web-desk-chosen-bed-taken = El hospital que elegiste ya no tenía cama. Revisa e
 web-desk-bed-kept = No se creó otra referencia: el paciente ya tiene esta.
 web-desk-check-destination = Revisar el destino
 web-desk-redirect-to = Cambiar el destino a { $name }
+web-desk-best-alternative = Mejor alternativa
+web-desk-divert-here = Desviar aquí
+web-desk-from-start = desde el punto de salida
+web-desk-current-destination = Destino actual
+web-desk-destination-unchanged = El paciente no va al hospital que elegiste.
 web-desk-decide-destination = Habla con el hospital y con la ambulancia. El destino solo cambia si tú lo cambias.
 web-desk-alternative-travel = Mejor alternativa, a { $duration } del punto de salida:
 web-desk-no-alternative = Por ahora ningún otro hospital tiene una cama adecuada.
@@ -197,6 +240,8 @@ web-desk-step-requested = Solicitud
 web-desk-start-elsewhere = Partir de otra ubicación
 web-desk-start-at-facility = Partir de esta unidad
 web-desk-start-here = Usar esta ubicación
+web-desk-start-empty = Déjalo vacío si el paciente está en tu unidad.
+web-desk-starts-at = Desde { $name }
 web-desk-step-booked = Lugar reservado
 web-desk-step-departed = Salida
 web-desk-step-arrived = Llegada

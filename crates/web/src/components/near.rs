@@ -1,10 +1,10 @@
 //! The `near` field: the postcode, municipality or position from which to search.
 
-use super::forms::{self, TextInput};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Field};
 use i18n::t;
 use input::location;
 use maud::{Markup, html};
@@ -22,28 +22,30 @@ pub fn name(context: &RequestContext<'_>) -> Option<String> {
     location::resolve(context.fields.text("near")).ok().map(|(_, name)| name)
 }
 
-/// Renders a form that opens `page` with these fields plus `near`. If the request's own `near`
-/// identifies no location, the form says why, and links to those that the user may mean.
+/// Renders a form that opens `page` with these fields plus `near`.
 pub fn form(context: &RequestContext<'_>, page: &str, fields: &Fields, button: &str) -> Markup {
+    let hidden = ui::hidden_inputs(&fields.clone().with("near", ""));
+    html! { form.stack action=(page) { (hidden) (field(context, button)) } }
+}
+
+/// Renders the field and its button. If the request's own `near` identifies no location, it says
+/// why, and has a button for each one that the user may mean.
+pub fn field(context: &RequestContext<'_>, button: &str) -> Markup {
     let value = context.fields.text("near");
     let unresolved = if value.is_empty() { None } else { location::resolve(value).err() };
     let error =
         unresolved.as_ref().map(|it| capitalize(&it.error.texts().into_language(context.language)));
-    let suggestions = unresolved.map(|it| it.suggestions).unwrap_or_default();
-    let links =
-        suggestions.iter().map(|it| (it.to_string(), fields.clone().with("near", it).to_url(page)));
-    let label = t!(context, "web-near-label");
-    let hint = t!(context, "web-near-hint");
-    let line = TextInput { name: "near", label, hint, value, error: error.as_deref(), button };
+
     html! {
-        form action=(page) {
-            (forms::hidden_inputs(&fields.clone().with("near", "")))
-            (line.render_with_focus(error.is_some()))
+        (Field::text("near", t!(context, "web-near-label")).hint(t!(context, "web-near-hint"))
+            .value(value).autofocus(error.is_some()).error(error).button(Button::submit(button)))
+        @if let Some(unresolved) = unresolved.filter(|it| !it.suggestions.is_empty()) {
+            b { (t!(context, "web-citizen-choose")) }
+            // A button's value replaces the field's, because it comes later in the form.
+            @for place in &unresolved.suggestions {
+                (Button::submit(place.to_string()).value("near", place))
+            }
         }
-        @if !suggestions.is_empty() {
-            p { strong { (t!(context, "web-citizen-choose")) } }
-            (forms::link_list(links))
-        }
-        p { small { (t!(context, "web-near-credit")) } }
+        small { (t!(context, "web-near-credit")) }
     }
 }

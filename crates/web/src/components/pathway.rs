@@ -2,6 +2,7 @@
 
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::ui::Tag;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, pathways};
@@ -14,8 +15,8 @@ pub fn render(
     treatment: Option<&v1::Treatment>,
 ) -> Markup {
     html! { @if let Some(need) = need.filter(|need| need.pathway != 0) {
-        " " strong.tag.warn { (context.cell_text(pathways::pathway(need.pathway))) } " "
-        @if let Some(treatment) = treatment { (treatment_label(context, treatment)) }
+        " " (Tag::good(context.cell_text(pathways::pathway(need.pathway))))
+        @if let Some(treatment) = treatment { (treatment_tag(context, treatment)) }
     } }
 }
 
@@ -31,13 +32,11 @@ pub fn render_alternative(
     let is_unknown = |code: &&String| facility.capabilities.iter().all(|it| it.code != **code);
 
     html! {
-        p.late[is_lesser] {
-            (treatment_label(context, treatment)) ". "
-            @if is_lesser { (t!(context, "pathway-alternative-not-preferred")) }
-        }
+        (treatment_tag(context, treatment))
+        @if is_lesser { small { (t!(context, "pathway-alternative-not-preferred")) } }
         @for code in treatment.capabilities.iter().filter(is_unknown) {
             @let name = context.cell_text(diversion::capability(code));
-            p.late { (t!(context, "pathway-alternative-undeclared", name)) }
+            (Tag::warning(t!(context, "pathway-alternative-undeclared", name)))
         }
     }
 }
@@ -45,6 +44,13 @@ pub fn render_alternative(
 /// Returns the tier of the treatment at a suggested ward, or 0 without a pathway.
 pub fn alternative_tier(ward: &v1::DecisionRow) -> i32 {
     ward.treatment.as_ref().map_or(0, |treatment| treatment.tier)
+}
+
+fn treatment_tag(context: &RequestContext<'_>, treatment: &v1::Treatment) -> Tag {
+    match treatment.tier() {
+        v1::TreatmentTier::Primary => Tag::plain(treatment_label(context, treatment)),
+        _ => Tag::warning(treatment_label(context, treatment)),
+    }
 }
 
 /// Describes a treatment by its tier and capabilities.

@@ -1,7 +1,8 @@
 //! Display text for facilities, needs and triage levels.
 
-use crate::components::{datetime, forms};
+use crate::components::datetime;
 use crate::request::context::RequestContext;
+use crate::ui::{self, Field, Tag};
 use i18n::{Localize, t};
 use maud::{Markup, html};
 use output::Cell;
@@ -46,20 +47,14 @@ pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
 pub fn facility_label(facility: &v1::Facility) -> Markup {
     html! {
         (facility.display_name) " · " (institution_label(&facility.institution))
-        @if !facility.telephone.is_empty() { " · " (forms::telephone_link(&facility.telephone)) }
+        @if !facility.telephone.is_empty() { " · " (ui::telephone(&facility.telephone)) }
     }
 }
 
 /// Renders the `state` field, whose value is a state's CLUES prefix.
 pub fn state_select(context: &RequestContext<'_>, selected: &str) -> Markup {
-    html! { label {
-        (t!(context, "web-operator-state"))
-        select name="state" { @for state in &geography::STATES {
-            option value=(state.clues_prefix) selected[state.clues_prefix == selected] {
-                (state.name)
-            }
-        } }
-    } }
+    let states = geography::STATES.iter().map(|state| (state.clues_prefix, state.name));
+    html! { (Field::select("state", t!(context, "web-operator-state"), states).value(selected)) }
 }
 
 /// Describes a type of bed as a phrase. It omits an age group that the area implies.
@@ -83,7 +78,7 @@ impl RequestContext<'_> {
     /// Returns the `state` field, or else the CLUES prefix of the user's facility.
     pub fn chosen_state(&self) -> &str {
         match self.fields.text("state") {
-            "" => wire::names::last_segment(&self.caller.facility).get(..2).unwrap_or_default(),
+            "" if let Some(own) = wire::names::last_segment(&self.caller.facility).get(..2) => own,
             state => state,
         }
     }
@@ -128,12 +123,7 @@ impl RequestContext<'_> {
 
     /// Renders a triage level with its colour and name.
     pub fn triage_label(&self, level: i32) -> Markup {
-        let word = labels::triage(level);
-        html! {
-            span class={ "triage " (word.to_csv_field()) } {
-                @if level == 0 { (t!(self, "web-not-triaged")) } @else { (self.cell_text(word)) }
-            }
-        }
+        ui::triage(self, level)
     }
 
     /// Formats a travel time, and marks it if it is an estimate.
@@ -147,15 +137,14 @@ impl RequestContext<'_> {
         if is_remote(place.kind) {
             return t!(self, "web-no-travel").to_owned();
         }
-        let time =
-            self.travel_time(place.cost.unwrap_or_default().way_seconds, place.travel_measured);
-        let metres = place.distance_metres.unwrap_or_default().into();
-        t!(
-            self,
-            "web-time-away-distance",
-            time,
-            distance = self.cell_text(Cell::Distance { metres })
-        )
+        // A search without a start has no distances.
+        let Some((cost, metres)) = place.cost.zip(place.distance_metres) else {
+            return String::new();
+        };
+
+        let time = self.travel_time(cost.way_seconds, place.travel_measured);
+        let distance = self.cell_text(Cell::Distance { metres: metres.into() });
+        t!(self, "web-time-away-distance", time, distance)
     }
 
     /// Renders an emergency's estimated wait at a hospital, if there is one.
@@ -172,14 +161,14 @@ impl RequestContext<'_> {
         time: Option<prost_types::Timestamp>,
         freshness: v1::Freshness,
     ) -> Markup {
+        let Some(time) = time else {
+            return html! { (Tag::warning(t!(self, "web-never-reported"))) };
+        };
+
         html! {
-            @if time.is_none() {
-                span.late { (t!(self, "web-never-reported")) }
-            } @else {
-                (self.render_elapsed(|age| t!(self, "web-reported-ago", age), time))
-                @if freshness != v1::Freshness::Fresh {
-                    " " span.late { (self.cell_text(labels::freshness(freshness.into()))) }
-                }
+            (self.render_elapsed(|age| t!(self, "web-reported-ago", age), time))
+            @if freshness != v1::Freshness::Fresh {
+                " " (Tag::warning(self.cell_text(labels::freshness(freshness.into()))))
             }
         }
     }
@@ -188,6 +177,7 @@ impl RequestContext<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::{self, Field, Tag};
     use i18n::Language;
 
     #[test]

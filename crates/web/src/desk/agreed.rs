@@ -3,11 +3,13 @@
 //! is held and confirmed directly, because a referral could choose another ward.
 
 use super::need::{self, CaseWithNeed};
-use super::patient::{self, PatientHeader};
-use crate::components::{datetime, error_page, forms, places, suspensions};
+use super::{patient, take};
+use crate::components::page::Page;
+use crate::components::{datetime, places, suspensions};
 use crate::downtime::fetch_hospitals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Button, Field, Icon};
 use crate::ward::is_ward;
 use i18n::t;
 use input::values;
@@ -20,48 +22,38 @@ use wire::v1::{self, ErrorReason};
 /// Lists a state's hospitals, each with a button for every ward.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let case_need = CaseWithNeed::read(context).await?;
-    let details = patient::fetch_details(context, &case_need.case.person()).await;
-    let header = PatientHeader::from_case(context, &case_need.case, details.as_ref());
+    let patient = patient::case_card(context, &case_need.case).await;
+    let zone = datetime::zone(&context.own_facility().await?.time_zone);
     let state = context.chosen_state();
     let mut hospitals = fetch_hospitals(context, state).await?;
     hospitals.sort_by(|a, b| a.display_name.cmp(&b.display_name));
-    let query = need::query(context);
-    let back = html! { a.button href=(query.to_url("case")) { (t!(context, "web-go-back")) } };
-    let summary = html! {
-        div.card {
-            (header.render(&back))
-            p {
-                (context.need_label(Some(&case_need.need))) " "
-                (context.triage_label(case_need.triage))
-            }
-        }
-    };
-    let facility = context.own_facility().await?;
-    let now = timestamp(context.now);
-    let today = datetime::zone(&facility.time_zone).to_local(context.now).date;
+
+    let title = t!(context, "web-desk-agreed");
+    let now = zone.to_local(context.now);
+    let hour = datetime::format_time_of_day(now.time.second_of_day() / 60);
+    let time = Field::input("datetime-local", "agreed", t!(context, "web-desk-agreed-time"));
     let wards = html! {
         // Without a disabled default button, Enter in the time field would book the first ward.
-        button disabled hidden { (t!(context, "web-desk-agreed")) }
-        label.narrow {
-            (t!(context, "web-desk-agreed-time"))
-            input type="datetime-local" name="agreed" required
-                value={ (today) "T" (datetime::format_hour(now, &facility.time_zone)) };
-        }
-        @for hospital in &hospitals { (render_hospital(context, hospital)) }
-    };
-    let body = html! {
-        (summary)
-        p { (t!(context, "web-desk-agreed-hint")) }
-        form.narrow {
-            (forms::hidden_inputs(&query))
-            (places::state_select(context, state))
-            div.actions { button { (t!(context, "web-desk-agreed-show")) } }
-        }
+        button disabled hidden { (title) }
+        (time.value(format!("{}T{hour}", now.date)).required())
         h2 { (t!(context, "web-desk-agreed-wards")) }
-        @if hospitals.is_empty() { (forms::alert(t!(context, "web-downtime-no-hospitals"))) }
-        (forms::form("agreed", query.clone(), wards))
+        @for hospital in &hospitals { (render_hospital(context, hospital)) }
+        @if hospitals.is_empty() {
+            (ui::empty_state(Icon::Bed, t!(context, "web-downtime-no-hospitals"), ""))
+        }
     };
-    context.page(t!(context, "web-desk-agreed"), body)
+    let introduction = ui::panel(html! {
+        h2 { (title) }
+        p { (ui::triage(context, case_need.triage)) (context.need_label(Some(&case_need.need))) }
+        p.soft { (t!(context, "web-desk-agreed-hint")) }
+        (ui::filter_form("agreed", &need::query(context), html! {
+            (places::state_select(context, state))
+            (Button::submit(t!(context, "web-desk-agreed-show")))
+        }))
+    });
+
+    let body = html! { (patient) (introduction) (ui::form("agreed", need::query(context), wards)) };
+    Page::new(title).own_heading().render(context, body)
 }
 
 /// Returns the time at which the transfer was agreed, or `None` for any other form.
@@ -78,18 +70,16 @@ pub async fn submitted_time(context: &RequestContext<'_>) -> Result<Option<Times
 
 fn render_hospital(context: &RequestContext<'_>, hospital: &v1::Facility) -> Markup {
     let is_open_ward = |it: &&v1::Service| is_ward(it) && it.status() == v1::ServiceStatus::Open;
-    let wards = hospital.services.iter().filter(is_open_ward);
-    let buttons = html! { ul.choices { @for ward in wards { li {
-        button name="place" value=(ward.name) { (context.service_label(hospital, &ward.name)) }
-    } } } };
-    html! { details {
-        summary {
-            (hospital.display_name) " · " (places::institution_label(&hospital.institution)) " · "
-            (last_segment(&hospital.name))
-        }
+    let clues = last_segment(&hospital.name);
+    let meta = ui::meta(&[&places::institution_label(&hospital.institution), &clues]);
+    let wards = html! {
         (suspensions::render_all(context, &hospital.suspensions))
-        (buttons)
-    } }
+        div.chips { @for ward in hospital.services.iter().filter(is_open_ward) {
+            (Button::submit(context.service_label(hospital, &ward.name)).value("place", &ward.name))
+        } }
+    };
+
+    ui::disclosure(clues, html! { (hospital.display_name) (meta) }, false, wards)
 }
 
 /// Returns the reason for exceeding the ward's capacity; empty until the clerk has confirmed it.
@@ -104,14 +94,15 @@ pub fn overcapacity_reason(context: &RequestContext<'_>) -> String {
 pub fn rejected(context: &RequestContext<'_>, failure: PageError) -> PageResult {
     match failure.reason() {
         Some(ErrorReason::Taken) if !context.fields.has("overcapacity") => {
-            let fields = context.fields.clone().with("overcapacity", 1);
-            let button =
-                forms::button("agreed", fields, t!(context, "web-desk-agreed-overcapacity"));
             let full = context.input_error(t!("web-desk-agreed-full"));
-            Ok(error_page::page_with_action(context, &full, &button))
+            let label = t!(context, "web-desk-agreed-overcapacity");
+            take::offer_override(context, &full, "overcapacity", label)
         }
         Some(ErrorReason::HasAnother) if let Some(other) = failure.metadata("booking") => {
-            confirm_second_bed(context, &other.replace("bookings/", ""))
+            let other = other.replace("bookings/", "");
+            let booked = PageError::InvalidInput(t!(context, "web-desk-agreed-duplicate", other));
+            let label = t!(context, "web-desk-agreed-left-bed");
+            take::offer_override(context, &booked, "another", label)
         }
         Some(ErrorReason::StaleFacility | ErrorReason::NeverReported) => {
             Err(context.input_error(t!("web-desk-agreed-unreported")))
@@ -122,11 +113,4 @@ pub fn rejected(context: &RequestContext<'_>, failure: PageError) -> PageResult 
         }
         _ => Err(failure),
     }
-}
-
-fn confirm_second_bed(context: &RequestContext<'_>, other: &str) -> PageResult {
-    let fields = context.fields.clone().with("another", 1);
-    let button = forms::button("agreed", fields, t!(context, "web-desk-agreed-left-bed"));
-    let duplicate = PageError::InvalidInput(t!(context, "web-desk-agreed-duplicate", other));
-    Ok(error_page::page_with_action(context, &duplicate, &button))
 }

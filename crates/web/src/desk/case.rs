@@ -1,16 +1,20 @@
 //! Opens and shows a case: one patient's visit to the desk, which starts when the clerk identifies
 //! the patient.
 
-use super::need::{self, CaseWithNeed};
-use super::{patient, referral, results, start, worklists};
-use crate::components::layout::{self, Layout};
-use crate::components::{booking, card, forms, places};
+use super::editor::{self, Editor};
+use super::need::{self, CaseWithNeed, PatientFacts};
+use super::results::Results;
+use super::{onset, pathways, patient, referral, worklists};
+use crate::components::page::Page;
+use crate::components::{booking, card, datetime, layout, near, places};
 use crate::request::calls::{min_revision, person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Countdown, Icon, Notice, Tag};
 use i18n::t;
+use input::values::need::ParsedNeed;
 use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1::person_reference::Person;
@@ -19,16 +23,25 @@ use wire::v1::{self, ErrorReason};
 /// Opens a case from a scanned credential or a CURP, registering the patient if needed. The case
 /// continues the referral in the `referral` field, or else the patient's emergency pathway.
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
-    let made = context.fields.parsed::<u64>("referral").map(referral::url);
-    let case = identify(context).await?;
-    let made = match made {
-        Some(made) => Some(made),
-        None => Box::pin(find_pathway_referral(context, &case)).await.map(referral::url),
+    let mut case = identify(context).await?;
+    let continued = match context.fields.parsed("referral") {
+        Some(id) => Some(id),
+        None => Box::pin(find_pathway_referral(context, &case)).await,
     };
-    let case = case.with("made", &made.unwrap_or_default());
-    let near = Box::pin(start::of_referral(context, &case)).await?;
-    let url = need::save(context, &case, context.fields.text("need"));
-    layout::redirect(&start::add_to_url(url, &near))
+    if let Some(id) = continued {
+        case = case.with("made", &referral::url(id));
+    }
+
+    // A colleague searches from the same place as the referral did.
+    let referral = Box::pin(need::fetch_bed_referral(context, &case)).await;
+    let own = referral.filter(|item| item.origin == context.caller.facility);
+    if let Some(start) = own.and_then(|item| item.need?.near)
+        && context.own_facility().await?.position != Some(start)
+    {
+        case = case.with_start(&format!("{},{}", start.latitude, start.longitude));
+    }
+
+    layout::redirect(&need::save(context, &case, context.fields.text("need")))
 }
 
 /// Returns this facility's referral that is taking the patient to a pathway's treatment. A failure
@@ -53,11 +66,8 @@ pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Markup {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
     });
     html! { @for other in &all { @if let Some(to) = created_item_url(other) {
-        p {
-            a href=(to) {
-                (t!(context, "web-desk-served-earlier-computer", text = other.0.text("need")))
-            }
-        }
+        @let text = other.0.text("need");
+        (Button::link(t!(context, "web-desk-served-earlier-computer", text), to).quiet())
     } } }
 }
 
@@ -126,108 +136,179 @@ pub fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
         .ok_or_else(|| context.input_error(t!("web-desk-patient-record-no-longer")))
 }
 
-/// Renders the patient, the need input and its search results.
+/// Renders the patient with the results for their need, or with the form that edits it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let case = match require_case(context) {
-        Ok(case) => case,
-        Err(failure) => {
-            let alert = forms::alert(&failure.message(context));
-            return Box::pin(worklists::render_home(context, alert)).await;
+    match require_case(context) {
+        Ok(case) => {
+            let text = need::typed_text(context, &case);
+            Box::pin(show(context, case, text, None)).await
         }
-    };
-    let details = patient::fetch_details(context, &case.person()).await;
-    let known = Box::pin(need::PatientFacts::fetch(context, &case, details.as_ref())).await;
-    let text = need::typed_text(context, &case);
-    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
-    let rules = policy.as_ref().map(|policy| policy.pathways.as_slice()).unwrap_or_default();
-    // Show a failed search as an error on the input, so that the clerk can enter another need.
-    let searched = async || {
-        let case_need = CaseWithNeed::new(context, case.clone(), &known, rules)?;
-        Box::pin(results::render(context, &case_need, policy.as_ref())).await
-    };
-    let lacks_start = start::is_unresolved(context);
-    let results = if text.is_empty() || lacks_start { None } else { Some(searched().await) };
-    let error = results.as_ref().and_then(|found| Some(found.as_ref().err()?.message(context)));
-    let results = results.and_then(Result::ok);
-    let beds = if results.is_none() { booked_beds(context, &case).await? } else { Vec::new() };
-    let made = created_item_url(&case);
-    let form = need::Form {
-        text: &text,
-        known: &known,
-        pathways: rules,
-        error: error.as_deref(),
-        has_focus: results.is_none() && made.is_none() && !lacks_start,
-    };
-    let header = patient::PatientHeader::from_case(context, &case, details.as_ref());
-    let body = html! {
-        div.card {
-            (header.render(&render_links(context, &case)))
-            (render_coverage(context, &case))
-            (form.render(context, &case))
-            (start::render(context))
-        }
-        (earlier_case_links(context, &case))
-        @for bed in &beds { (render_booked_bed(context, &case, bed)) }
-        @if let Some(to) = made {
-            p.done { a href=(to) autofocus[!lacks_start] {
-                (t!(context, "web-desk-see-place-already"))
-            } }
-        }
-        @if let Some(results) = results { (results) }
-    };
-    worklists::page_with_counts(
-        context,
-        t!(context, "web-desk-new-request"),
-        Layout::default(),
-        body,
-    )
-    .await
-}
-
-/// Renders the patient's coverage, and any doubt about their credential.
-fn render_coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
-    let own = places::institution_label(&context.caller.institution_code);
-    let text = match case.0.text("covered") {
-        "" if case.0.has("permitted") => t!(context, "web-desk-not-cover-but", own),
-        "" => t!(context, "web-desk-neither-covers-nor-consent", own),
-        covered => t!(context, "web-desk-covered-another", covered),
-    };
-    html! {
-        p.hint {
-            (text)
-            @if case.0.text("card") == "unchecked" {
-                " " (t!(context, "web-desk-whether-credential-replaced"))
-            }
-        }
-        @if case.0.text("card") == "void" {
-            (forms::alert(t!(context, "web-desk-credential-no-longer-valid")))
-        }
+        Err(failure) => Box::pin(worklists::home_with_error(context, &failure)).await,
     }
 }
 
-/// Renders links to this desk's actions on the patient's record.
-fn render_links(context: &RequestContext<'_>, case: &Case) -> Markup {
-    let last = match case.0.has("covered") {
-        true => ("representatives", t!("web-desk-representatives")),
-        false => ("consent", t!("web-desk-record-consent")),
+/// Like [`page`], for the need in `text`. `rejected_onset` names a pathway and its error.
+pub async fn show(
+    context: &RequestContext<'_>,
+    case: Case,
+    text: String,
+    rejected_onset: Option<(i32, PageError)>,
+) -> PageResult {
+    let page = Page::new(t!(context, "web-desk-new-request")).layout("search").own_heading();
+    let known = Box::pin(PatientFacts::fetch(context, &case)).await?;
+    let (typed, mut error) = match ParsedNeed::parse(&text) {
+        Ok(typed) => (typed, None),
+        Err(error) => (ParsedNeed::default(), Some(context.invalid_input(&error))),
     };
-    let links = [
-        ("details", t!("web-desk-details")),
-        ("bookings", t!("web-desk-bookings")),
-        ("studies", t!("web-care-all")),
-        last,
-    ];
-    html! { @for (to, label) in links {
-        a.button href=(case.query().to_url(to)) { (context.translate(label)) }
+    let typed = known.fill_missing(typed);
+    let view = CaseView { case: &case, known: &known, typed: &typed };
+    let lacks_start = context.fields.has("near") && near::name(context).is_none();
+
+    // A failed search shows beside the need, so that the clerk can enter another.
+    if !(text.is_empty() || lacks_start || context.fields.has("edit") || rejected_onset.is_some()) {
+        let search = async {
+            let request = CaseWithNeed::new(context, &case, &known, &text)?;
+            let results = Results::fetch(context, &request).await?;
+            view.render_results(context, &request, &results)
+        };
+        match Box::pin(search).await {
+            Ok(body) => return worklists::page_with_sidebar(context, page, body).await,
+            Err(failure) => error = Some(failure),
+        }
+    }
+
+    let beds = booked_beds(context, &case).await?;
+    let zone = context.own_facility().await?.time_zone;
+    let has_focus =
+        !lacks_start && rejected_onset.is_none() && context.fields.text("edit") != "onset";
+    let pathway = rejected_onset.as_ref().map_or(typed.pathway, |(pathway, _)| *pathway);
+    let onset = known.rule(pathway).map(|rule| {
+        let saved = known.onset(&case, pathway).map(|it| datetime::format_exact_time(it, &zone));
+        onset::field(context, rule, saved, rejected_onset.map(|(_, it)| it.message(context)))
+    });
+    let error = error.filter(|_| !text.is_empty()).map(|failure| failure.message(context));
+    let editor =
+        Editor { case: &case, text: &text, typed: &typed, known: &known, error, onset, has_focus };
+
+    let body = html! {
+        (view.render_patient(context, None))
+        (render_created_item(context, &case, false))
+        @for bed in &beds { (booked_bed_notice(context, &case, bed)) }
+        (editor.render(context))
+        (render_coverage(context, &case))
+        (earlier_case_links(context, &case))
+    };
+    worklists::page_with_sidebar(context, page, body).await
+}
+
+struct CaseView<'a> {
+    case: &'a Case,
+    known: &'a PatientFacts,
+    typed: &'a ParsedNeed,
+}
+
+impl CaseView<'_> {
+    fn render_patient(&self, context: &RequestContext<'_>, limit: Option<Countdown<'_>>) -> Markup {
+        let Self { case, known, typed } = *self;
+        let link = |label, page| Button::link(label, case.query().to_url(page));
+        let links = html! {
+            (link(t!(context, "web-desk-details"), "details").icon(Icon::User))
+            (link(t!(context, "web-desk-bookings"), "bookings").icon(Icon::Calendar))
+            (link(t!(context, "web-care-all"), "studies").icon(Icon::Pill))
+            @if case.0.has("covered") {
+                (link(t!(context, "web-desk-representatives"), "representatives")
+                    .icon(Icon::People))
+            } @else {
+                (link(t!(context, "web-desk-record-consent"), "consent").icon(Icon::Shield))
+            }
+        };
+
+        let end = html! { (ui::optional(limit)) (ui::action_menu(context, "record", links)) };
+        let mut banner = patient::banner(context, case, known.details.as_ref(), end);
+        banner.chips = html! {
+            @if typed.triage != 0 || typed.bed.area != 0 { (ui::triage(context, typed.triage)) }
+            @if typed.pathway != 0 {
+                (Tag::good(context.cell_text(output::tables::pathways::pathway(typed.pathway))))
+            }
+            (context.age_and_sex(&typed.summary))
+        };
+
+        html! {
+            (banner)
+            @if case.0.text("card") == "void" {
+                (Notice::error(t!(context, "web-desk-credential-no-longer-valid")))
+            }
+        }
+    }
+
+    fn render_results(
+        &self,
+        context: &RequestContext<'_>,
+        request: &CaseWithNeed,
+        results: &Results<'_>,
+    ) -> Result<Markup, PageError> {
+        let onset = request.need.onset_time;
+        let due = onset.zip(pathways::limit_seconds(request)).and_then(|(onset, limit)| {
+            wire::time::timestamp(datetime::moment(onset).plus_seconds(limit.into()))
+        });
+        let edit = |field| need::query(context).with("edit", field).to_url("case");
+
+        Ok(html! {
+            (self.render_patient(context, due.map(|due| context.deadline(due, results.zone()))))
+            div.card.summary id="need-summary" {
+                p.chips.grow { (editor::summary(context, self.typed)) }
+                @if let Some(rule) = &request.rule {
+                    @let time = onset.map(|it| context.format_short_time(it, results.zone()));
+                    @let label = html! { (onset::label(context, rule)) " " (ui::optional(time)) };
+                    (Button::link(label, edit("onset")).icon(Icon::Time).quiet())
+                }
+                (Button::link(t!(context, "web-desk-edit-need"), edit("need"))
+                    .icon(Icon::Pen).quiet())
+            }
+            @if let Some(stored) = request.contradicted.as_ref().map(|it| context.age_and_sex(it)) {
+                (Notice::error(t!(context, "web-desk-need-contradicts-details", stored)))
+            }
+            (render_created_item(context, self.case, true))
+            (results.render()?)
+            (earlier_case_links(context, self.case))
+        })
+    }
+}
+
+fn render_created_item(context: &RequestContext<'_>, case: &Case, has_focus: bool) -> Markup {
+    html! { @if let Some(url) = created_item_url(case) {
+        @let link = Button::link(t!(context, "web-desk-see-place-already"), url);
+        (Notice::success(link.quiet().autofocus(has_focus)))
     } }
 }
 
-fn render_booked_bed(context: &RequestContext<'_>, case: &Case, bed: &v1::Commitment) -> Markup {
-    let (to, label) = match last_segment(&bed.referral) {
+/// Explains the patient's coverage, and any doubt about their credential.
+fn render_coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
+    let own = places::institution_label(&context.caller.institution_code);
+
+    html! { small {
+        @match case.0.text("covered") {
+            "" if case.0.has("permitted") => (t!(context, "web-desk-not-cover-but", own)),
+            "" => (t!(context, "web-desk-neither-covers-nor-consent", own)),
+            covered => (t!(context, "web-desk-covered-another", covered)),
+        }
+        @if case.0.text("card") == "unchecked" {
+            " " (t!(context, "web-desk-whether-credential-replaced"))
+        }
+    } }
+}
+
+/// Returns the URL of a page that treats the case's patient as present at the desk.
+pub fn url_in_case(case: &Case, page: &str) -> String {
+    format!("{HOME}for-{}/{page}", case.0.text("case"))
+}
+
+fn booked_bed_notice(context: &RequestContext<'_>, case: &Case, bed: &v1::Commitment) -> Notice {
+    let (page, label) = match last_segment(&bed.referral) {
         "" => (booking::url(bed.id), t!(context, "web-desk-see-bed-already-booked", id = bed.id)),
         id => (referral::url(id), t!(context, "web-desk-see-bed-of-referral", id)),
     };
-    html! { p.done { a href={ (HOME) "for-" (case.0.text("case")) "/" (to) } { (label) } } }
+    Notice::success(Button::link(label, url_in_case(case, &page)).quiet())
 }
 
 /// Returns the patient's bed bookings. It is empty if this institution does not cover the patient,
@@ -240,7 +321,6 @@ async fn booked_beds(
         return Ok(Vec::new());
     }
     let results = context.fetch_permissions(&case.person()).await;
-    let mut all = none_if_forbidden(results)?.unwrap_or_default().commitments;
-    all.retain(|entry| entry.slot_start_time.is_none());
-    Ok(all)
+    let all = none_if_forbidden(results)?.into_iter().flat_map(|it| it.commitments);
+    Ok(all.filter(|entry| entry.slot_start_time.is_none()).collect())
 }

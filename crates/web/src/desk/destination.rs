@@ -1,11 +1,13 @@
 //! The alerts about a referral's destination, and the buttons that change it.
 
-use super::referral;
-use crate::components::{forms, pathway, places, suspensions};
+use super::comparison::{Comparison, Hospital, SendForm, is_declared};
+use super::{onset, referral};
+use crate::components::{pathway, suspensions};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, labels};
@@ -38,11 +40,8 @@ pub fn render(
     chosen_tier: i32,
 ) -> Markup {
     let button = |ward: &str, tier: i32, label: &str| {
-        forms::button("referral", with("id", item.id).with("ward", ward).with("tier", tier), label)
-    };
-    let redirect_button = |ward: &str, tier: i32| {
-        let name = &directory.get(ward).display_name;
-        button(ward, tier, &t!(context, "web-desk-redirect-to", name))
+        let fields = with("id", item.id).with("ward", ward).with("tier", tier);
+        Button::submit(label).post("referral", fields)
     };
     let advice = match item.alert() {
         BedAlert::Unspecified => None,
@@ -65,38 +64,88 @@ pub fn render(
         && referral::accepted_offer(item).is_some()
         && !has_no_bed(item)
         && !suspensions::concerns_treatment(item.alert());
+
+    let current = referral::accepted_offer(item).map(|offer| {
+        let facility = directory.get(&offer.service);
+        (facility, render_limitations(context, item, facility, &offer.service, preferred))
+    });
+    let current = current.filter(|(_, limitations)| advice.is_some() || !limitations.0.is_empty());
+    let current = current.map(|(facility, limitations)| {
+        Item::new(&facility.display_name)
+            .meta(&[&t!(context, "web-desk-current-destination")])
+            .detail(html! { div.chips { (limitations) } })
+            .end(ui::optional(Button::call(&facility.telephone)))
+    });
+    let card = match &item.alternative {
+        Some(ward) => Some(alternative_card(context, item, ward, directory, preferred)),
+        None if has_no_bed(item) => Some(Card::new(t!(context, "web-desk-no-alternative"))),
+        None => current.is_some().then(Card::default),
+    };
+
     html! {
-        @if let Some(advice) = advice { div.card {
-            (forms::alert(&context.cell_title(labels::bed_alert(item.alert))))
-            p { (context.translate(advice)) }
-            @if let Some(ward) = &item.alternative {
-                @let facility = directory.get(&ward.service);
-                @let duration = context.travel_time(ward.way_seconds, ward.travel_measured);
-                p {
-                    (t!(context, "web-desk-alternative-travel", duration)) " "
-                    (places::facility_label(facility)) " "
-                    (context.wait_on_arrival(ward.wait_seconds))
-                }
-                (pathway::render_alternative(context, ward, facility))
-                (redirect_button(&ward.service, pathway::alternative_tier(ward)))
-            } @else if has_no_bed(item) {
-                p { (t!(context, "web-desk-no-alternative")) }
-            }
-        } }
-        @if let Some(offer) = referral::accepted_offer(item) {
-            @let facility = directory.get(&offer.service);
-            (render_limitations(context, item, facility, &offer.service, preferred))
+        @if let Some(advice) = advice {
+            (Notice::error(context.cell_title(labels::bed_alert(item.alert)))
+                .advice(context.translate(advice)))
         }
-        @if offers_chosen && tier != 0 && chosen_tier > tier {
-            (forms::alert(t!(context, "pathway-chosen-is-worse")))
+        @if let Some(card) = card { (card.id("destinations").list(current)) }
+        @if offers_chosen {
+            @let name = &directory.get(chosen).display_name;
+            (Notice::warning(match tier != 0 && chosen_tier > tier {
+                true => t!(context, "pathway-chosen-is-worse"),
+                false => t!(context, "web-desk-destination-unchanged"),
+            }).action(button(chosen, chosen_tier, &t!(context, "web-desk-redirect-to", name))))
         }
-        @if offers_chosen { div.actions { (redirect_button(chosen, chosen_tier)) } }
-        @if !item.own_ward.is_empty() { div.card.row.screen {
-            @if has_treatment { (forms::alert(t!(context, "pathway-transfer-gains-nothing"))) }
-            @else { p { (t!(context, "web-desk-own-ward-has-bed")) } }
-            (button(&item.own_ward, tier, t!(context, "web-desk-use-own-ward")))
+        @if !item.own_ward.is_empty() { div.screen {
+            (match has_treatment {
+                true => Notice::warning(t!(context, "pathway-transfer-gains-nothing")),
+                false => Notice::success(t!(context, "web-desk-own-ward-has-bed")),
+            }.action(button(&item.own_ward, tier, t!(context, "web-desk-use-own-ward"))))
         } }
     }
+}
+
+fn alternative_card(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    ward: &v1::DecisionRow,
+    directory: &FacilityDirectory,
+    preferred: &[String],
+) -> Card {
+    let need = item.need.as_ref();
+    let hospital = Hospital {
+        facility: directory.get(&ward.service),
+        travel_seconds: ward.way_seconds,
+        wait_seconds: ward.wait_seconds,
+        treatment: ward.treatment.as_ref(),
+        checked: need.map_or(&[], |need| &need.capabilities),
+        caveats: Vec::new(),
+    };
+
+    // Travel is measured from the start, so after the departure it gives no time of arrival.
+    let has_left = item.stage() >= Stage::Departed;
+    let start = need.and_then(|need| need.onset_time).or(item.request_time);
+    let has_limit = ward.treatment.is_some() && !has_left;
+    let elapsed_seconds = has_limit.then(|| onset::elapsed_seconds(context, start));
+    let zone = &item.time_zone;
+    let mut comparison = Comparison { context, preferred, elapsed_seconds, scale_seconds: 0, zone };
+    comparison.fit(&hospital);
+
+    let form = SendForm {
+        id: &format!("divert-{}", ward.service_number),
+        action: "referral",
+        fields: with("id", item.id).with("ward", &ward.service),
+        label: t!(context, "web-desk-divert-here"),
+        is_recommended: true,
+    };
+    let mut row = comparison.row(&hospital);
+    row.is_recommended = true;
+    row.action = comparison.confirm_button(&hospital, &form);
+    if has_left {
+        row.time = format!("{} min", hospital.seconds_to_treatment().div_ceil(60));
+        row.caption = html! { (t!(context, "web-desk-from-start")) };
+    }
+
+    Card::new(t!(context, "web-desk-best-alternative")).aside(comparison.legend()).list([row])
 }
 
 /// Whether the booked ward has no bed for the patient.
@@ -128,14 +177,13 @@ fn render_limitations(
             || required.contains(&it.capability)
             || preferred.contains(&it.capability)
     });
-    let is_declared =
-        |code: &str| facility.capabilities.iter().any(|it| it.code == code && !it.absent);
+
     html! {
         (suspensions::render_all(context, &relevant))
-        @for code in required.iter().filter(|code| !is_declared(code)) {
+        @for code in required.iter().filter(|code| !is_declared(facility, code)) {
             @let name = context.cell_title(diversion::capability(code));
             @let status = context.cell_text(diversion::capability_status(facility, code));
-            p.late { (t!(context, "diversion-confirm-by-telephone", name, status)) }
+            (Tag::warning(t!(context, "diversion-confirm-by-telephone", name, status)))
         }
     }
 }

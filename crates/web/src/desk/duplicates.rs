@@ -1,16 +1,16 @@
 //! Warns that the patient already has an appointment for the specialty that the clerk searches.
 
+use super::case;
 use super::need::CaseWithNeed;
-use crate::components::{booking, forms, places};
+use crate::components::{booking, places};
 use crate::request::context::RequestContext;
-use crate::request::portal::HOME;
+use crate::ui::{Button, Notice};
 use i18n::t;
-use maud::{Markup, html};
 use wire::v1::{self, CommitmentStatus, need, service_kind::Kind};
 
-/// Renders the patient's next appointment for the need's specialty, in person or remote. Returns
+/// Warns of the patient's next appointment for the need's specialty, in person or remote. Returns
 /// `None` if there is none, or if it cannot be read: a search must not depend on it.
-pub async fn warning(context: &RequestContext<'_>, case_need: &CaseWithNeed) -> Option<Markup> {
+pub async fn warning(context: &RequestContext<'_>, case_need: &CaseWithNeed) -> Option<Notice> {
     let specialty = match case_need.need.kind.as_ref()? {
         need::Kind::Outpatient(slot) | need::Kind::Teleconsultation(slot) => slot.specialty,
         need::Kind::Bed(_) => return None,
@@ -30,19 +30,17 @@ pub async fn warning(context: &RequestContext<'_>, case_need: &CaseWithNeed) -> 
     let directory = context.fetch_directory(services).await.ok()?;
     visits.retain(|it| specialty_of(directory.get(&it.service), &it.service) == Some(specialty));
     let next = visits.iter().min_by_key(|it| it.slot_start_time.map(|time| time.seconds))?;
-    let when = context.date_time(next.slot_start_time, &next.time_zone);
+    let when = context.date_time(next.slot_start_time?, &next.time_zone);
     let facility = &directory.get(&next.service).display_name;
     let text = if next.status() == CommitmentStatus::Booked {
         t!(context, "web-desk-specialty-booked", when, facility)
     } else {
         t!(context, "web-desk-specialty-referred", when, facility)
     };
-    Some(html! {
-        (forms::alert(&text))
-        p { a href={ (HOME) "for-" (case.0.text("case")) "/" (booking::url(next.id)) } {
-            (t!(context, "web-desk-open-existing", id = next.id))
-        } }
-    })
+
+    let url = case::url_in_case(case, &booking::url(next.id));
+    let link = Button::link(t!(context, "web-desk-open-existing", id = next.id), url);
+    Some(Notice::warning(text).action(link.main()))
 }
 
 fn specialty_of(facility: &v1::Facility, service: &str) -> Option<i32> {

@@ -1,15 +1,16 @@
 //! The referral desk's portal. Keyboard focus is always on the usual next step: the clerk enters
-//! the credential and the need, then presses Enter to search, again to hold the best place, and
-//! again to confirm it.
+//! the credential and the need, then presses Enter to search and again to take the best place.
 
 mod agreed;
 mod case;
 mod codes;
+mod comparison;
 mod consents;
 mod death;
 mod destination;
 mod details;
 mod duplicates;
+mod editor;
 mod multi_booking;
 mod need;
 mod onset;
@@ -22,7 +23,6 @@ mod reservation;
 mod results;
 mod search;
 mod series_consent;
-mod start;
 mod summary;
 mod take;
 mod transfer;
@@ -39,7 +39,7 @@ routes! {
     GET "" => worklists::home;
     POST "" => search::submit;
     GET "case" => case::page;
-    POST "case" => need::submit;
+    POST "case" => editor::submit;
     POST "onset" => onset::submit;
     GET "hours" => results::hours_page;
     POST "keep" => take::hold;

@@ -2,19 +2,23 @@
 //! telemedicine station at the desk's facility, or a series of visits.
 
 use super::{case, consents, patient, series_consent};
-use crate::components::{booking, datetime, forms, hours, layout, places};
+use crate::components::page::Page;
+use crate::components::{booking, datetime, hours, layout, places};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::HOME;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Field, Item, Notice, Tag};
+use crate::ward::is_ward;
 use i18n::t;
 use input::shifts;
 use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::html;
 use output::tables;
+use wire::convert::schedule::YEAR_WEEKS;
+use wire::names::last_segment;
 use wire::time::timestamp;
-use wire::v1::service_kind::Kind;
 use wire::v1::{self, ErrorReason};
 
 /// The slot of the local consulting room or telemedicine station may start up to this many seconds
@@ -31,111 +35,111 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
     let case = case::require_case(context)?;
     let slot = hours::require_slot(context).await?;
     let facility = context.facility(&slot.service).await?;
-    let local_resources = if places::is_remote(slot.kind) {
-        Some(local_resources(context, &slot).await?)
-    } else {
-        None
-    };
-    let query = context.fields.only(&["case", "need", "service", "start", "by"]);
-    let query = query.with("place", &slot.name);
-    let number = |name: &str, label, max: usize| {
-        html! { label {
-            (context.translate(label))
-            input type="number" name=(name) min="1" max=(max)
-                value=(context.fields.text(name)) required[name == "count"];
-        } }
-    };
-    let series = html! {
-        h2 { (t!(context, "web-desk-series-visits-time")) }
-        p.hint { (t!(context, "web-desk-enter-only-number-visits")) }
-        div.numbers {
-            (number("count", t!("web-desk-number-visits"), SERIES_VISITS_MAX))
-            label {
-                (t!(context,
-                    "web-desk-days-mon-thu")) input name="days" value=(context.fields.text("days"));
-            }
-            (number("weeks", t!("web-desk-interval-weeks"),
-                wire::convert::schedule::YEAR_WEEKS.into()))
-        }
-        div.actions {
-            button { (t!(context, "web-desk-book-all-none")) }
-            button name="some" value="1" { (t!(context, "web-desk-book-available")) }
-        }
-    };
+    let patient = patient::case_card(context, &case).await;
     let needs_consent = context.fields.has("ask")
         || matches!(
             failure.and_then(PageError::reason),
             Some(ErrorReason::NeedsPermission | ErrorReason::PermissionTooShort)
         );
+    let mut rooms = None;
+    if places::is_remote(slot.kind) {
+        let own = context.own_facility().await?;
+        rooms = Some(rooms_card(context, &slot, &own, &free_rooms(context, &slot, &own).await?)?);
+    }
+
+    let slip = booking::slip_lines(context, &facility, &slot.service, slot.start_time);
     let body = html! {
-        @if let Some(failure) = failure { (forms::alert(&failure.message(context))) }
+        (patient)
+        @if let Some(failure) = failure { (Notice::error(failure.message(context))) }
         @if let Some(id) = context.fields.parsed::<u64>("permit") {
-            (forms::success(&t!(context, "web-care-consent-recorded", id)))
-            p { (consents::link(context, id)) }
+            (Notice::success(t!(context, "web-care-consent-recorded", id))
+                .action(consents::link(context, id)))
         }
-        (patient::case_card(context, &case).await)
-        dl.slip { (booking::slip_lines(context, &facility, &slot.service, slot.start_time)) }
-        @if let Some(local_resources) = local_resources { (local_resources) }
-        @if needs_consent { (series_consent::card(context, &facility)?) }
-        (forms::form("series", query, series))
+        div.split.halves {
+            div.column {
+                @if needs_consent { (series_consent::card(context, &facility)?) }
+                (ui::optional(rooms.as_ref()))
+                (series_card(context, &slot, !needs_consent && rooms.is_none()))
+            }
+            (Card::default().part(slip))
+        }
     };
-    context.page(t!(context, "web-desk-book-several-places"), body)
+    let page = Page::new(t!(context, "web-desk-book-several-places"));
+    page.wide().own_heading().render(context, body)
 }
 
-/// Renders the choice of local rooms and stations that are free for the whole teleconsultation.
-async fn local_resources(
+fn series_card(context: &RequestContext<'_>, slot: &v1::Slot, is_main: bool) -> Card {
+    let query = context.fields.only(&["case", "need", "service", "start", "by"]);
+    let field =
+        |kind, name, label| Field::input(kind, name, label).value(context.fields.text(name));
+    let content = html! {
+        p.soft { (t!(context, "web-desk-enter-only-number-visits")) }
+        (ui::field_grid(html! {
+            (field("number", "count", t!(context, "web-desk-number-visits"))
+                .min(1).max(SERIES_VISITS_MAX).required())
+            (field("text", "days", t!(context, "web-desk-days-mon-thu")))
+            (field("number", "weeks", t!(context, "web-desk-interval-weeks"))
+                .min(1).max(YEAR_WEEKS))
+        }))
+        (ui::action_bar(html! {
+            (Button::submit(t!(context, "web-desk-book-all-none")).main_if(is_main))
+            (Button::submit(t!(context, "web-desk-book-available")).value("some", 1))
+        }))
+    };
+
+    Card::new(t!(context, "web-desk-series-visits-time")).body(ui::form(
+        "series",
+        query.with("place", &slot.name),
+        content,
+    ))
+}
+
+/// Fetches the desk's own rooms and stations that are free for a whole teleconsultation.
+async fn free_rooms(
     context: &RequestContext<'_>,
     slot: &v1::Slot,
-) -> Result<Markup, PageError> {
-    let own_facility = context.own_facility().await?;
-    let start = datetime::moment(slot.start_time);
-    let end = datetime::moment(slot.end_time);
+    own: &v1::Facility,
+) -> Result<Vec<v1::Slot>, PageError> {
+    let start = datetime::moment(slot.start_time.required("start_time")?);
+    let end = datetime::moment(slot.end_time.required("end_time")?);
     let earliest_time = timestamp(Moment::from_seconds(start.seconds() - ROOM_LEAD_SECONDS_MAX));
     let latest_time = timestamp(start.plus_seconds(1));
+    let lasts = |room: &v1::Slot| room.end_time.is_some_and(|it| datetime::moment(it) >= end);
+
     let mut free = Vec::new();
-    for item in own_facility.services.iter().filter(|item| item.name != slot.service) {
-        if matches!(item.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))) {
-            continue;
-        }
+    for item in own.services.iter().filter(|it| it.name != slot.service && !is_ward(it)) {
         let parent = item.name.clone();
         let response = rpc!(
             context,
             Capacities.list_slots(ListSlotsRequest { parent, earliest_time, latest_time })
         )?;
-        free.extend(
-            response
-                .slots
-                .into_iter()
-                .find(|local_slot| datetime::moment(local_slot.end_time) >= end),
-        );
+        free.extend(response.slots.into_iter().find(lasts));
     }
-    let choice = html! {
-        @for (name, label) in [
-            ("room", t!("web-desk-consulting-room")),
-                ("station", t!("web-desk-telemedicine-station"))
-        ] {
-            label for=(name) { (context.translate(label)) }
-            select id=(name) name=(name) {
-                option value="" { (t!(context, "web-desk-not-needed")) }
-                @for local_slot in &free { option value=(local_slot.name) {
-                    (context.kind_label(local_slot.kind))
-                    " (" (wire::names::last_segment(&local_slot.service))
-                    ")"
-                } }
-            }
-        }
-        p { button.main { (t!(context, "web-desk-hold-all-together")) } }
+    Ok(free)
+}
+
+fn rooms_card(
+    context: &RequestContext<'_>,
+    slot: &v1::Slot,
+    own: &v1::Facility,
+    free: &[v1::Slot],
+) -> Result<Card, PageError> {
+    let hour = datetime::format_hour(slot.start_time.required("start_time")?, &own.time_zone);
+    let clocks = context.zone_label(&own.time_zone);
+    let card = Card::new(t!(context, "web-desk-facility-hour-clocks", hour, clocks));
+    if free.is_empty() {
+        return Ok(card.body(t!(context, "web-desk-nothing-facility-free")));
+    }
+
+    let rooms = free.iter().map(|room| (&*room.name, context.service_label(own, &room.service)));
+    let options = [("", t!(context, "web-desk-not-needed").to_owned())].into_iter().chain(rooms);
+    let content = html! {
+        (Field::select("room", t!(context, "web-desk-consulting-room"), options.clone()))
+        (Field::select("station", t!(context, "web-desk-telemedicine-station"), options))
+        (ui::action_bar(Button::submit(t!(context, "web-desk-hold-all-together")).main()))
     };
     let query = context.fields.only(&["case", "need"]).with("place", &slot.name);
-    let hour = datetime::format_hour(slot.start_time, &own_facility.time_zone);
-    Ok(html! {
-        h2 {
-            (t!(context, "web-desk-facility-hour-clocks", hour,
-                clocks = context.zone_label(&own_facility.time_zone)))
-        }
-        @if free.is_empty() { p { (t!(context, "web-desk-nothing-facility-free")) } }
-        @else { (forms::form("keep", query, choice)) }
-    })
+    Ok(card.body(ui::form("keep", query, content)))
 }
 
 /// Records the consent that a series needs, and returns to its form.
@@ -157,44 +161,46 @@ pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
         Err(failure) => return Box::pin(render(context, Some(&failure))).await,
     };
     let facility = context.facility(context.fields.text("place")).await?;
-    let body = html! {
-        dl.slip { (booking::slip_lines(context, &facility, context.fields.text("service"), None)) }
-        ul.rows { @for item in &response.visits { li {
-            p { (capitalize(&context.date_time(item.start_time, &response.time_zone))) }
-            @match wire::names::last_segment(&item.booking) {
-                "" => {
-                    span.late {
-                        (context.cell_text(tables::schedules::visit_problem(item.problem)))
-                    }
-                }
-                id => {
-                    a href=(booking::url(id)) { (t!(context, "web-booking-number")) " " (id) }
-                }
-            }
-        } } }
-        div.actions {
-            a.button.main href=(HOME) { (t!(context, "web-desk-next-patient")) }
-            button type="button" data-print { (t!(context, "web-booking-print")) }
-        }
-    };
+
+    let mut rows = Vec::new();
+    for visit in &response.visits {
+        let when = context.date_time(visit.start_time.required("start_time")?, &response.time_zone);
+        let problem = tables::schedules::visit_problem(visit.problem);
+        rows.push(match last_segment(&visit.booking) {
+            "" => Item::new(capitalize(&when)).end(Tag::warning(context.cell_title(problem))),
+            id => Item::link(capitalize(&when), booking::url(id)).end(Tag::good(t!(
+                context,
+                "web-desk-booking-id",
+                id
+            ))),
+        });
+    }
+
     let booked = response.visits.iter().filter(|item| !item.booking.is_empty()).count();
-    context.page(
-        &t!(context, "web-desk-visits-booked", booked, visits_count = response.visits.len()),
-        body,
-    )
+    let title = t!(context, "web-desk-visits-booked", booked, visits_count = rows.len());
+    let slip = booking::slip_lines(context, &facility, context.fields.text("service"), None);
+    let actions = ui::action_bar(html! {
+        (Button::link(t!(context, "web-desk-next-patient"), HOME).main())
+        (Button::print(t!(context, "web-booking-print")))
+    });
+    context.page(&title, html! { (Card::default().part(slip).list(rows)) (actions) })
 }
 
 async fn book(context: &RequestContext<'_>) -> Result<v1::BookSeriesResponse, PageError> {
     let fields = &context.fields;
     let invalid = |error| context.invalid_input(&error);
-    let days = fields.has("days").then(|| shifts::parse_days(fields.text("days")));
+    let weekdays = match fields.text("days") {
+        "" => Vec::new(),
+        days => shifts::parse_days(days).map_err(invalid)?,
+    };
+
     rpc_write!(
         context,
         Bookings.book_series(BookSeriesRequest {
             place: context.required_field("place")?,
             person: case::require_case(context)?.person(),
             count: shifts::parse_number::<1>(fields.text("count")).map_err(invalid)?,
-            weekdays: days.transpose().map_err(invalid)?.unwrap_or_default(),
+            weekdays,
             every_weeks: shifts::parse_number::<1>(fields.text("weeks")).map_err(invalid)?,
             best_effort: fields.has("some"),
         })

@@ -1,18 +1,20 @@
 //! The time of the first symptom or the diagnosis, from which a pathway's time limit runs.
 
 use super::{case, need, referral};
-use crate::components::forms::{self, TextInput};
 use crate::components::{datetime, layout};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use crate::ui::{self, Button, Field};
 use i18n::t;
 use input::values::ValueError;
 use input::values::pathways::check_onset_day;
 use input::values::time::parse_past_time;
-use ledger::model::{Moment, Pathway};
+use ledger::model::Moment;
 use maud::{Markup, html};
 use prost_types::Timestamp;
+use serde::Deserialize;
 use wire::convert::pathway::check_onset;
 use wire::v1::{self, ErrorReason};
 
@@ -23,46 +25,63 @@ pub fn of_case(case: &Case, pathway: i32) -> Option<Timestamp> {
     wire::time::timestamp(Moment::from_seconds(seconds))
 }
 
-/// Returns the seconds since a need's onset; 0 if it has none.
-pub fn elapsed_seconds(context: &RequestContext<'_>, need: &v1::Need) -> u32 {
-    let onset = need.onset_time.map_or(context.now, |time| datetime::moment(Some(time)));
-    u32::try_from(context.now.seconds_since(onset)).unwrap_or(u32::MAX)
+/// Returns the seconds since a limit started to run; 0 if it starts now.
+pub fn elapsed_seconds(context: &RequestContext<'_>, start: Option<Timestamp>) -> u32 {
+    let start = start.map_or(context.now, datetime::moment);
+    u32::try_from(context.now.seconds_since(start)).unwrap_or(u32::MAX)
 }
 
-/// Saves the time in the case's referral, or else keeps it for the search.
+#[derive(Deserialize)]
+struct OnsetForm {
+    #[serde(default)]
+    pathway: i32,
+    onset: Option<String>,
+}
+
+/// Saves the time on its own.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let mut case = case::require_case(context)?.with("onset", "");
-    if context.fields.has("onset") {
-        let zone = datetime::zone(&context.own_facility().await?.time_zone);
-        let invalid = |error| context.invalid_field(t!(context, "pathway-onset-column"), &error);
-        let typed = parse_past_time(context.fields.text("onset")).map_err(invalid)?;
-        let onset = typed.resolve_in(zone).map_err(invalid)?;
-        check_onset_day(typed, onset, context.now).map_err(invalid)?;
-        check_onset(onset, context.now).map_err(ValueError::FormattedMessage).map_err(invalid)?;
-
-        if let Some(id) = Box::pin(correct_referral(context, &case, onset)).await? {
-            let url = referral::url(id);
-            case.with("made", &url).save(context);
-            return layout::redirect(&url);
-        }
-
-        let pathway = context.fields.text("pathway");
-        case = case.with_sealed("onset", pathway, &onset.seconds().to_string());
-    }
+    let form = context.form::<OnsetForm>()?;
+    let mut case = case::require_case(context)?;
+    let corrected = Box::pin(set(context, &mut case, form.pathway, form.onset.as_deref())).await?;
 
     case.save(context);
-    layout::redirect(&need::query(context).to_url("case"))
+    layout::redirect(&corrected.map_or_else(|| need::query(context).to_url("case"), referral::url))
+}
+
+/// Saves the time in the case's referral and returns its ID, or else keeps it for the search.
+pub async fn set(
+    context: &RequestContext<'_>,
+    case: &mut Case,
+    pathway: i32,
+    text: Option<&str>,
+) -> Result<Option<u64>, PageError> {
+    *case = case.with("onset", "");
+    let Some(text) = text else { return Ok(None) };
+
+    let zone = datetime::zone(&context.own_facility().await?.time_zone);
+    let invalid = |error| context.invalid_field(t!(context, "pathway-onset-column"), &error);
+    let typed = parse_past_time(text).map_err(invalid)?;
+    let onset = typed.resolve_in(zone).map_err(invalid)?;
+    check_onset_day(typed, onset, context.now).map_err(invalid)?;
+    check_onset(onset, context.now).map_err(ValueError::FormattedMessage).map_err(invalid)?;
+
+    let corrected = Box::pin(correct_referral(context, case, pathway, onset)).await?;
+    *case = match corrected {
+        Some(id) => case.with("made", &referral::url(id)),
+        None => case.with_sealed("onset", &pathway.to_string(), &onset.seconds().to_string()),
+    };
+    Ok(corrected)
 }
 
 /// Saves the onset in the case's referral for this pathway, and returns the referral if it took it.
 async fn correct_referral(
     context: &RequestContext<'_>,
     case: &Case,
+    pathway: i32,
     onset: Moment,
 ) -> Result<Option<u64>, PageError> {
     let Some(item) = need::fetch_bed_referral(context, case).await else { return Ok(None) };
-    let pathway = context.fields.parsed::<i32>("pathway");
-    if item.need.map(|need| need.pathway) != pathway {
+    if item.need.map(|need| need.pathway) != Some(pathway) {
         return Ok(None);
     }
 
@@ -79,42 +98,33 @@ async fn correct_referral(
     }
 }
 
-/// Renders the form, which asks for the event that the rule counts from.
-pub fn form(
+/// Names the event that a rule counts from.
+pub fn label(context: &RequestContext<'_>, rule: &v1::PathwayRule) -> &'static str {
+    match rule.within_onset {
+        Some(_) => t!(context, "pathway-onset-symptoms"),
+        None => t!(context, "pathway-onset-diagnosis"),
+    }
+}
+
+/// Renders the field with the `saved` time or, after an error, with what the clerk typed.
+pub fn field(
     context: &RequestContext<'_>,
     rule: &v1::PathwayRule,
-    case_need: &need::CaseWithNeed,
-    zone: &str,
+    saved: Option<String>,
+    error: Option<String>,
 ) -> Markup {
-    let label = if rule.within_onset.is_some() {
-        t!(context, "pathway-onset-symptoms")
-    } else {
-        t!(context, "pathway-onset-diagnosis")
-    };
-    let time = case_need.need.onset_time;
-    let (value, hint) = if time.is_some() {
-        let duration = datetime::format_duration(elapsed_seconds(context, &case_need.need) / 60);
-        (datetime::format_exact_time(time, zone), t!(context, "pathway-onset-elapsed", duration))
-    } else {
-        (String::new(), t!(context, "pathway-onset-unknown").to_owned())
-    };
-
-    let elapsed = elapsed_seconds(context, &case_need.need).into();
-    let is_too_late = Pathway::ALL
-        .into_iter()
-        .any(|it| it as i32 == rule.pathway && it.is_too_late_for_fallback(elapsed));
-
-    let referred = case_need.referral.as_ref().and_then(|item| item.need.as_ref());
-    let is_unsaved = referred.is_some_and(|need| need.onset_time != time);
-    let button = t!(context, "pathway-onset-apply");
-    let line = TextInput { name: "onset", label, hint: &hint, value: &value, error: None, button };
-    let fields = need::query(context).with("pathway", rule.pathway);
-    html! {
-        (forms::form("onset", fields, line.render_with_focus(false)))
-        @if is_too_late { (forms::alert(t!(context, "pathway-too-late-for-thrombolysis"))) }
-        @if is_unsaved { (forms::alert(t!(context, "pathway-onset-unsaved"))) }
-        @if of_case(&case_need.case, rule.pathway).is_some() {
-            (forms::button("onset", need::query(context), t!(context, "pathway-onset-remove")))
-        }
+    let mut hidden = with("onset_pathway", rule.pathway);
+    let mut field = Field::text("onset", label(context, rule))
+        .hint(t!(context, "pathway-onset-unknown"))
+        .autofocus(error.is_some() || context.fields.text("edit") == "onset")
+        .button(Button::submit(t!(context, "pathway-onset-apply")));
+    if error.is_some() {
+        hidden = hidden.with("was_onset", context.fields.text("was_onset"));
+        field = field.value(context.fields.text("onset")).error(error);
+    } else if let Some(saved) = saved {
+        hidden = hidden.with("was_onset", &saved);
+        field = field.value(saved);
     }
+
+    html! { (ui::hidden_inputs(&hidden)) (field) }
 }

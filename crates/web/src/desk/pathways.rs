@@ -1,14 +1,16 @@
-//! The buttons that choose an emergency pathway, and what a desk is told about it.
+//! The choice of an emergency pathway, and what a desk is told about it.
 
 use super::need::CaseWithNeed;
 use super::{onset, referral};
-use crate::components::pathway::{capability_names, treatment_label};
-use crate::components::{datetime, forms, places};
+use crate::components::pathway::capability_names;
+use crate::components::{datetime, places};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::ui::{Button, Notice};
 use i18n::t;
 use input::values::need::ParsedNeed;
+use ledger::model::Pathway;
 use maud::{Markup, html};
 use output::tables::pathways;
 use wire::v1::{self, BedArea, TreatmentTier, Triage};
@@ -30,125 +32,87 @@ pub fn toggle(typed: &mut ParsedNeed, pathway: v1::Pathway) {
     }
 }
 
-/// Renders a button for each of the policy's pathways.
-pub fn buttons(
+/// Returns a question while a pathway that the reason suggests has no answer.
+pub fn question_text(
     context: &RequestContext<'_>,
     rules: &[v1::PathwayRule],
     typed: &ParsedNeed,
-) -> Markup {
-    let label = |rule: &v1::PathwayRule| context.cell_text(pathways::pathway(rule.pathway));
-    html! { @if !rules.is_empty() {
-        fieldset {
-            legend { (t!(context, "pathway-choose")) }
-            @for rule in rules {
-                button name="pathway" value=(rule.pathway) formnovalidate
-                    aria-pressed=(typed.pathway == rule.pathway) { (label(rule)) }
-            }
-        }
-    } }
-}
-
-/// Fails with a question while a pathway that the reason suggests has no answer.
-pub fn require_answer(
-    context: &RequestContext<'_>,
-    rules: &[v1::PathwayRule],
-    typed: &ParsedNeed,
-) -> Result<(), PageError> {
-    let Some(pathway) = typed.unanswered_pathways(rules).into_iter().next() else { return Ok(()) };
+) -> Option<String> {
+    let pathway = typed.unanswered_pathways(rules).into_iter().next()?;
     let name = context.cell_text(pathways::pathway(pathway.into()));
-    Err(PageError::InvalidInput(t!(context, "pathway-suggested", name)))
+    Some(t!(context, "pathway-suggested", name))
 }
 
-/// Renders the answers to that question. None has the focus, so Enter alone decides nothing.
-pub fn answer_buttons(
+/// Returns that question with its answers. None has the focus, so Enter alone decides nothing.
+pub fn question(
     context: &RequestContext<'_>,
     rules: &[v1::PathwayRule],
     typed: &ParsedNeed,
-) -> Markup {
-    let suggested = typed.unanswered_pathways(rules);
-    html! { @if !suggested.is_empty() { div.row {
-        @for pathway in suggested {
+) -> Option<Notice> {
+    Some(Notice::warning(question_text(context, rules, typed)?).action(html! { div.chips {
+        @for pathway in typed.unanswered_pathways(rules) {
             @let name = context.cell_text(pathways::pathway(pathway.into()));
-            button name="pathway" value=(pathway as i32) { (t!(context, "pathway-accept", name)) }
+            (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway as i32))
         }
-        button name="pathway" value="0" { (t!(context, "pathway-decline")) }
-    } } }
+        (Button::submit(t!(context, "pathway-decline")).value("pathway", 0))
+    } }))
 }
 
-/// Renders a pathway's rule, and an alert if the best place does not meet it.
+/// Returns the time limit of a need's pathway.
+pub fn limit_seconds(request: &CaseWithNeed) -> Option<u32> {
+    let rule = request.rule.as_ref()?;
+    request.need.onset_time.and(rule.within_onset).or(rule.within)?.seconds.try_into().ok()
+}
+
+/// Renders what a need's pathway requires, and how soon.
 pub fn render_rule(
     context: &RequestContext<'_>,
-    rule: &v1::PathwayRule,
-    case_need: &CaseWithNeed,
-    best: Option<&v1::Candidate>,
+    request: &CaseWithNeed,
 ) -> Result<Markup, PageError> {
-    let need = &case_need.need;
-    let has_preferred_bed = case_need.referral.as_deref().is_some_and(|item| {
+    let Some(rule) = &request.rule else { return Ok(html! {}) };
+    let missing = || context.input_error(t!("pathway-limit-missing"));
+    let duration = datetime::format_duration(limit_seconds(request).ok_or_else(missing)? / 60);
+    let capabilities = capability_names(context, &rule.capabilities);
+
+    Ok(html! { p {
+        b { (t!(context, "pathway-needs", capabilities, duration)) }
+        @if !rule.approved { " " small { (t!(context, "pathway-unapproved")) } }
+    } })
+}
+
+/// Whether the patient already has a bed for the preferred treatment.
+pub fn has_preferred_bed(request: &CaseWithNeed) -> bool {
+    request.referral.as_deref().is_some_and(|item| {
         referral::accepted_offer(item).is_some()
             && item.alert == 0
             && item.treatment.as_ref().is_some_and(|it| it.tier() == TreatmentTier::Primary)
-    });
-    let capabilities = capability_names(context, &rule.capabilities);
-    let elapsed_seconds = onset::elapsed_seconds(context, need);
-    let limit = need.onset_time.and(rule.within_onset).or(rule.within);
-    let seconds = limit.and_then(|limit| u32::try_from(limit.seconds).ok());
-    let seconds = seconds.ok_or_else(|| context.input_error(t!("pathway-limit-missing")))?;
-    let duration = datetime::format_duration(seconds / 60);
-    Ok(html! {
-        p {
-            strong { (t!(context, "pathway-needs", capabilities, duration)) }
-            @if !rule.approved { " " small { (t!(context, "pathway-unapproved")) } }
-        }
-        @if has_preferred_bed {
-            (forms::alert(t!(context, "pathway-already-booked")))
-        } @else if best.and_then(|place| minutes_late(place, elapsed_seconds)) != Some(0) {
-            (forms::alert(t!(context, "pathway-none-in-time")))
-        }
     })
+}
+
+/// Renders what the clerk must know before choosing a hospital for a pathway.
+pub fn render_warnings(context: &RequestContext<'_>, request: &CaseWithNeed) -> Markup {
+    let need = &request.need;
+    let elapsed = onset::elapsed_seconds(context, need.onset_time).into();
+    let pathway = Pathway::ALL.into_iter().find(|it| *it as i32 == need.pathway);
+    let referred = request.referral.as_ref().and_then(|item| item.need.as_ref());
+
+    html! {
+        @if has_preferred_bed(request) { (Notice::warning(t!(context, "pathway-already-booked"))) }
+        @if pathway.is_some_and(|it| it.is_too_late_for_fallback(elapsed)) {
+            (Notice::warning(t!(context, "pathway-too-late-for-thrombolysis")))
+        }
+        @if referred.is_some_and(|it| it.onset_time != need.onset_time) {
+            (Notice::warning(t!(context, "pathway-onset-unsaved")))
+        }
+    }
 }
 
 /// Renders the two steps of a pathway whose time limit cannot be met.
 pub fn render_plan(context: &RequestContext<'_>, plan: Option<&v1::TreatmentPlan>) -> Markup {
-    html! { @if let Some(plan) = plan {
-        @let steps = pathways::plan_steps(plan).map(|step| step.into_language(context.language));
-        (forms::alert(&steps.join(" ")))
-    } }
-}
+    let Some(plan) = plan else { return html! {} };
+    let [first, next] = pathways::plan_steps(plan).map(|it| it.into_language(context.language));
 
-/// Renders the treatment that a search result provides, and whether it is late.
-pub fn render_treatment(
-    context: &RequestContext<'_>,
-    place: &v1::Candidate,
-    elapsed_seconds: u32,
-) -> Markup {
-    let late = minutes_late(place, elapsed_seconds);
-    html! {
-        @if let Some(treatment) = &place.treatment {
-            small { (treatment_label(context, treatment)) }
-        }
-        @if let Some(minutes) = late.filter(|minutes| *minutes > 0) {
-            @let duration = datetime::format_duration(minutes);
-            small.late { (t!(context, "pathway-late", duration)) }
-        }
-    }
-}
-
-/// Returns the minutes by which a place misses the limit, if it has the preferred treatment and a
-/// road.
-fn minutes_late(place: &v1::Candidate, elapsed_seconds: u32) -> Option<u32> {
-    let treatment = place.treatment.as_ref()?;
-    if treatment.tier() != TreatmentTier::Primary || place.unreachable {
-        return None;
-    }
-    let cost = place.cost?;
-    let seconds =
-        cost.way_seconds.saturating_add(cost.wait_seconds).saturating_add(elapsed_seconds);
-    Some(seconds.saturating_sub(treatment.limit_seconds).div_ceil(60))
-}
-
-/// Whether a search result is at the desk's own facility, and is known to provide the treatment.
-pub fn is_own_treatment(place: &v1::Candidate, origin: &v1::Facility) -> bool {
-    place.facility == origin.name && place.treatment.is_some() && !place.capability_unknown
+    html! { (Notice::warning(first).advice(next)) }
 }
 
 /// Returns the capabilities of the preferred treatment of a referral's pathway, if it has one.

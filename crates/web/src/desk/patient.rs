@@ -1,11 +1,11 @@
-//! The header that identifies the patient at the top of the desk's pages.
+//! The banner that identifies the patient at the top of the desk's pages.
 
-use crate::components::forms;
 use crate::components::patients::PatientsByCase;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Facts, Icon, PatientBanner};
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
@@ -59,7 +59,7 @@ pub fn fallback_name(context: &RequestContext<'_>, person: &[u8]) -> String {
 /// Renders a button that opens a case for a known person.
 pub fn open_case_button(person: &[u8], fields: Fields, label: &str) -> Markup {
     html! { @if let Ok(person) = Uuid::from_slice(person) {
-        (forms::button("./", fields.with("card", person), label))
+        (Button::submit(label).post("./", fields.with("card", person)))
     } }
 }
 
@@ -70,19 +70,6 @@ pub struct PatientHeader {
 }
 
 impl PatientHeader {
-    /// Describes the patient at the desk.
-    pub fn from_case(
-        context: &RequestContext<'_>,
-        case: &Case,
-        details: Option<&v1::PersonDetails>,
-    ) -> Self {
-        let details = details.cloned().unwrap_or_default();
-        let mark = case.0.text("mark");
-        let facts = vec![context.age_and_sex(&to_case_summary(context, &details)), details.phone];
-        let name = if details.full_name.is_empty() { mark.to_owned() } else { details.full_name };
-        Self { name, facts }
-    }
-
     /// Describes the patient of the hold, booking or referral `item`, whose number is `number`.
     pub fn from_item(
         context: &RequestContext<'_>,
@@ -114,6 +101,27 @@ impl PatientHeader {
     }
 }
 
+/// Returns the banner of the patient at the desk.
+pub fn banner<'a>(
+    context: &RequestContext<'_>,
+    case: &'a Case,
+    details: Option<&'a v1::PersonDetails>,
+    end: Markup,
+) -> PatientBanner<'a> {
+    let name = details.map(|it| it.full_name.as_str()).filter(|name| !name.is_empty());
+    let age = details.map(|it| context.age_and_sex(&to_case_summary(context, it)));
+    let facts = Facts::default()
+        .with(t!(context, "web-desk-coverage"), case.0.text("covered"))
+        .with_some(t!(context, "web-desk-mobile"), details.map(|it| ui::telephone(&it.phone)));
+
+    PatientBanner {
+        name: name.unwrap_or(case.0.text("mark")),
+        chips: ui::optional(age),
+        facts,
+        end,
+    }
+}
+
 /// Renders the patient at the desk, with a link back to their case.
 pub async fn case_card(context: &RequestContext<'_>, case: &Case) -> Markup {
     let details = fetch_details(context, &case.person()).await;
@@ -126,6 +134,6 @@ pub fn render_case_card(
     case: &Case,
     details: Option<&v1::PersonDetails>,
 ) -> Markup {
-    let back = html! { a.button href=(case.url()) { (t!(context, "web-desk-back-patient")) } };
-    html! { div.card { (PatientHeader::from_case(context, case, details).render(&back)) } }
+    let back = Button::link(t!(context, "web-desk-back-patient"), case.url()).icon(Icon::Back);
+    html! { (banner(context, case, details, html! { (back.quiet()) })) }
 }

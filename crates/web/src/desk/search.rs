@@ -2,15 +2,16 @@
 
 use super::{case, patient, referral, worklists};
 use crate::components::booking::{self, BookingView};
-use crate::components::{forms, layout};
+use crate::components::layout;
 use crate::incidents;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
+use crate::ui::{Button, Card, Item, Notice};
 use i18n::t;
 use input::values::wristband::Wristband;
-use maud::{Markup, html};
+use maud::html;
 use wire::names::last_segment;
 use wire::v1;
 
@@ -61,9 +62,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         },
     };
     match opened {
-        Err(failure) => {
-            Box::pin(worklists::render_home(context, forms::alert(&failure.message(context)))).await
-        }
+        Err(failure) => Box::pin(worklists::home_with_error(context, &failure)).await,
         opened => opened,
     }
 }
@@ -117,43 +116,51 @@ async fn find_by_name(context: &RequestContext<'_>, name: &str) -> PageResult {
     }
     let mut rows = Vec::new();
     for entry in &found.matches {
-        rows.push(render_match(context, entry).await);
+        rows.push(match_row(context, entry, &direct_bookings(context, entry).await)?);
     }
-    let matches = html! { section.matches {
-        (forms::list_with_count(t!(context, "web-desk-matching-patients"), rows.into_iter()))
-        @if found.incomplete { p { (t!(context, "web-desk-search-incomplete")) } }
-        @if found.truncated { p { (t!(context, "web-desk-more-patients-match")) } }
-    } };
+
+    let card = Card::new(t!(context, "web-desk-matching-patients")).id("matches");
+    let matches = html! {
+        (card.counted_list(rows.iter()))
+        @if found.incomplete { (Notice::warning(t!(context, "web-desk-search-incomplete"))) }
+        @if found.truncated { (Notice::warning(t!(context, "web-desk-more-patients-match"))) }
+    };
     worklists::render_home(context, matches).await
 }
 
-async fn render_match(context: &RequestContext<'_>, entry: &v1::PatientMatch) -> Markup {
-    let details = entry.details.clone().unwrap_or_default();
+/// Returns a patient's bookings, except those that are listed under their referral's number.
+async fn direct_bookings(context: &RequestContext<'_>, entry: &v1::PatientMatch) -> Vec<u64> {
     let (referrals, bookings): (Vec<_>, Vec<_>) =
         entry.names.iter().partition(|name| name.starts_with("referrals/"));
     let mut direct = Vec::new();
     for id in bookings.iter().filter_map(|name| last_segment(name).parse::<u64>().ok()) {
-        // A referral's booking is listed under the referral's number only.
         let is_listed = !referrals.is_empty()
             && BookingView::fetch_with_group(context, id)
                 .await
                 .is_ok_and(|booking| referrals.contains(&&booking.commitment.referral));
         direct.extend((!is_listed).then_some(id));
     }
-    html! {
-        p {
-            strong { (details.full_name) } br;
-            small { (context.age_and_sex(&patient::to_case_summary(context, &details))) }
+    direct
+}
+
+fn match_row(
+    context: &RequestContext<'_>,
+    entry: &v1::PatientMatch,
+    bookings: &[u64],
+) -> Result<Item, PageError> {
+    let details = entry.details.as_ref().required("details")?;
+    let age = context.age_and_sex(&patient::to_case_summary(context, details));
+
+    Ok(Item::new(&details.full_name).meta(&[&age]).end(html! {
+        @for id in entry.names.iter().filter_map(|name| name.strip_prefix("referrals/")) {
+            (Button::link(t!(context, "web-desk-referral-id", id), referral::url(id)))
         }
-        @for id in referrals.iter().map(|name| last_segment(name)) {
-            a.button href=(referral::url(id)) { (t!(context, "web-desk-referral-id", id)) }
-        }
-        @for id in direct {
-            a.button href=(booking::url(id)) { (t!(context, "web-desk-booking-id", id)) }
+        @for id in bookings {
+            (Button::link(t!(context, "web-desk-booking-id", id), booking::url(id)))
         }
         (patient::open_case_button(&entry.person, Fields::default(),
             t!(context, "web-desk-open-patient")))
-    }
+    }))
 }
 
 #[cfg(test)]

@@ -1,12 +1,13 @@
 //! The consent for a series of visits at another institution.
 
 use super::{case, codes};
-use crate::components::datetime::DAY_SECONDS;
-use crate::components::{consent, forms, places};
+use crate::components::datetime::{self, DAY_SECONDS};
+use crate::components::{consent, places};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
+use crate::ui::{self, Button, Field};
 use i18n::t;
 use input::shifts;
 use ledger::model::Moment;
@@ -26,8 +27,8 @@ pub fn query(context: &RequestContext<'_>) -> Fields {
 /// Returns the end of a consent that covers the series in the form.
 fn expiry(context: &RequestContext<'_>) -> Result<Moment, PageError> {
     let number = |name| u64::from(context.fields.parsed::<u16>(name).unwrap_or(1).max(1));
-    let days = shifts::parse_days(context.fields.text("days")).unwrap_or_default();
-    let weeks = number("count").div_ceil(days.len().max(1) as u64) * number("weeks");
+    let days = shifts::parse_days(context.fields.text("days")).map_or(1, |days| days.len());
+    let weeks = number("count").div_ceil(days.max(1) as u64) * number("weeks");
     let series_days = 7 * weeks.min(YEAR_WEEKS.into());
     let start = Moment::from_micros(context.required_field("start")?);
     Ok(consent_term::after_visit(start.plus_seconds(series_days * DAY_SECONDS)))
@@ -36,19 +37,19 @@ fn expiry(context: &RequestContext<'_>) -> Result<Moment, PageError> {
 /// Renders the forms that record the consent for `facility`'s institution.
 pub fn card(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<Markup, PageError> {
     let institution = places::institution_label(&facility.institution);
-    let day = context.format_date(timestamp(expiry(context)?), &facility.time_zone);
+    let day =
+        context.format_day(datetime::zone(&facility.time_zone).to_local(expiry(context)?).date);
     let fields = html! {
-        label { (t!(context, "web-desk-credential-code")) input name="code" autocomplete="off"; }
-        div.actions { button { (t!(context, "web-consent-patient-consents")) } }
-    };
-    Ok(html! {
         h2 { (t!(context, "web-desk-record-consent")) }
         p { (t!(context, "web-desk-series-consent", institution)) }
         p { (t!(context, "web-desk-series-consent-until", day)) }
-        div.columns {
-            div.card { (forms::form("series-consent", query(context), fields)) }
-            (codes::consent_card(context, query(context), "series-consent", query(context)))
-        }
+        (Field::text("code", t!(context, "web-desk-credential-code")))
+        (ui::action_bar(Button::submit(t!(context, "web-consent-patient-consents")).main()))
+    };
+
+    Ok(html! {
+        (ui::panel(ui::form("series-consent", query(context), fields)))
+        (codes::consent_card(context, query(context), "series-consent", query(context)))
     })
 }
 

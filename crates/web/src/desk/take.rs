@@ -2,16 +2,49 @@
 
 use super::need::{self, CaseWithNeed};
 use super::{agreed, destination, outcome, referral, summary};
-use crate::components::{booking, error_page, forms, hours, layout, pathway};
+use crate::components::{booking, error_page, hours, layout, pathway};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag, with};
+use crate::ui::Button;
 use i18n::t;
-use maud::html;
+use maud::{Render, html};
+use serde::Deserialize;
 use wire::convert::details::validate_summary;
 use wire::names::last_segment;
 use wire::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
+
+#[derive(Deserialize)]
+struct PlaceForm {
+    place: Option<String>,
+    /// The consulting room and the station that a teleconsultation also needs.
+    room: Option<String>,
+    station: Option<String>,
+    /// Whether to book without a hold.
+    now: Flag,
+    /// Whether the patient needs this place as well as another.
+    another: Flag,
+    /// Whether an emergency ward replaces the needed type of bed.
+    emergency: Flag,
+    /// The requirement that the clerk gives up.
+    without: Option<String>,
+}
+
+impl PlaceForm {
+    /// Reads the need, reduced to what the clerk has settled for.
+    async fn read_need(&self, context: &RequestContext<'_>) -> Result<CaseWithNeed, PageError> {
+        let mut case_need = CaseWithNeed::read(context).await?;
+        if let Some(Kind::Bed(bed)) = &mut case_need.need.kind {
+            if self.emergency.is_set() {
+                bed.set_area(v1::BedArea::Emergency);
+            }
+            bed.isolation &= !matches!(self.without.as_deref(), Some("isolation" | "both"));
+            bed.ventilator &= !matches!(self.without.as_deref(), Some("ventilator" | "both"));
+        }
+        Ok(case_need)
+    }
+}
 
 /// Holds a place, requesting consent if needed. In an emergency, books it at once. An emergency bed
 /// is booked through a referral, which tracks the transfer and which colleagues can continue.
@@ -20,36 +53,31 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn take_place(context: &RequestContext<'_>) -> PageResult {
-    let mut case_need = CaseWithNeed::read(context).await?;
-    let place = match context.fields.text("place") {
-        "" => hours::require_slot(context).await?.name,
-        place => place.to_owned(),
+    let form = context.form::<PlaceForm>()?;
+    let case_need = form.read_need(context).await?;
+    let place = match form.place {
+        Some(place) => place,
+        None => hours::require_slot(context).await?.name,
     };
-    if let Some(Kind::Bed(bed)) = &mut case_need.need.kind
-        && context.fields.has("now")
-    {
-        let without = context.fields.text("without");
-        if context.fields.has("emergency") {
-            bed.set_area(v1::BedArea::Emergency);
-        }
-        bed.isolation &= !["isolation", "both"].contains(&without);
-        bed.ventilator &= !["ventilator", "both"].contains(&without);
-        return match referral_to_move(context, &case_need).await {
-            Some(item) => Box::pin(move_bed(context, &case_need, &item, &place)).await,
-            None => Box::pin(create_referral(context, &case_need, &place)).await,
+    if case_need.is_bed() && form.now.is_set() {
+        let Some(item) = referral_to_move(context, &case_need).await else {
+            return Box::pin(create_referral(context, &case_need, &place)).await;
         };
+        // A redirected referral keeps its number.
+        destination::redirect(context, item.id, &place).await?;
+        return finish(context, &case_need, &item.name, with("id", item.id), true).await;
     }
-    let all = [&place, context.fields.text("room"), context.fields.text("station")];
-    let all = all.into_iter().filter(|place| !place.is_empty());
+
+    let all = [&place].into_iter().chain(&form.room).chain(&form.station);
     let legs = all.map(|place| v1::Leg { candidates: single_candidate(place) }).collect();
     let person = case_need.case.person();
     let triage = case_need.triage;
     let ask_person = true;
-    let another = context.fields.has("another");
+    let another = form.another.is_set();
     let overcapacity_reason = agreed::overcapacity_reason(context);
     let agreed_time = agreed::submitted_time(context).await?;
     let summary = valid_summary(&case_need);
-    let granted = if context.fields.has("now") {
+    let granted = if form.now.is_set() {
         rpc_write!(context, Bookings.book(BookRequest { legs, person, triage, another, summary }))
     } else {
         rpc_write!(
@@ -67,55 +95,49 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         )
     };
     let granted = match granted {
-        Err(failure) if failure.reason() == Some(ErrorReason::ReferralPending) => {
-            return pending_referral_page(context, failure);
-        }
-        Err(failure) if is_other_age(&failure) => {
-            return Err(context.input_error(t!("web-desk-ward-excludes-age")));
-        }
-        Err(failure) if agreed_time.is_some() => return agreed::rejected(context, failure),
-        Err(failure)
-            if matches!(
-                failure.reason(),
-                Some(ErrorReason::HasAnother | ErrorReason::TooManyVisits)
-            ) =>
-        {
-            let fields = context.fields.clone().with("another", 1);
-            let button =
-                forms::button("keep", fields, t!(context, "web-desk-book-despite-conflict"));
-            return Ok(error_page::page_with_action(context, &failure, &button));
-        }
-        granted => granted?,
+        Ok(granted) => granted,
+        Err(failure) => return rejected(context, failure),
     };
+
     let other = granted.in_the_way.first().map_or("", |name| last_segment(name));
-    let grant = granted.grants.first().cloned().unwrap_or_default();
+    let grant = granted.grants.first().required("grant")?;
     let query = with("id", grant.id).with("other", other);
-    send_summary_and_open(
-        context,
-        &case_need,
-        &grant.name,
-        query,
-        "booking",
-        granted.summary_omitted,
-    )
-    .await
+    finish(context, &case_need, &grant.name, query, granted.summary_omitted).await
 }
 
-/// Whether the ward was rejected for the patient's age. The search has checked everything else.
-fn is_other_age(failure: &PageError) -> bool {
-    failure.reason() == Some(ErrorReason::InvalidArgument)
-        && failure.rejected_field().as_deref() == Some("legs[0].candidates[0]")
+/// Explains why a place was not taken, and offers the way forward.
+fn rejected(context: &RequestContext<'_>, failure: PageError) -> PageResult {
+    let is_ward_invalid = failure.rejected_field().as_deref() == Some("legs[0].candidates[0]");
+
+    match failure.reason() {
+        Some(ErrorReason::ReferralPending) if let Some(name) = failure.metadata("referral") => {
+            let id = last_segment(&name);
+            let link = Button::link(t!(context, "web-desk-referral-id", id), referral::url(id));
+            let pending = context.input_error(t!("web-desk-agreed-referral"));
+            Ok(error_page::page_with_action(context, &pending, &link.render()))
+        }
+        // The search has checked everything about the ward but the patient's age.
+        Some(ErrorReason::InvalidArgument) if is_ward_invalid => {
+            Err(context.input_error(t!("web-desk-ward-excludes-age")))
+        }
+        _ if context.page == "agreed" => agreed::rejected(context, failure),
+        Some(ErrorReason::HasAnother | ErrorReason::TooManyVisits) => {
+            let label = t!(context, "web-desk-book-despite-conflict");
+            offer_override(context, &failure, "another", label)
+        }
+        _ => Err(failure),
+    }
 }
 
-/// Links to the referral that stopped a direct booking.
-fn pending_referral_page(context: &RequestContext<'_>, failure: PageError) -> PageResult {
-    let name = failure.metadata("referral").ok_or(failure)?;
-    let id = last_segment(&name);
-    let link = html! {
-        p { a.button href=(referral::url(id)) { (t!(context, "web-desk-referral-id", id)) } }
-    };
-    let pending = context.input_error(t!("web-desk-agreed-referral"));
-    Ok(error_page::page_with_action(context, &pending, &link))
+/// Shows a failure, with a button that repeats the form with `flag` set.
+pub fn offer_override(
+    context: &RequestContext<'_>,
+    failure: &PageError,
+    flag: &str,
+    label: &str,
+) -> PageResult {
+    let button = Button::submit(label).post(&context.page, context.fields.clone().with(flag, 1));
+    Ok(error_page::page_with_action(context, failure, &button))
 }
 
 /// Links to the direct booking that stopped a referral, and offers to refer the patient anyway.
@@ -124,8 +146,8 @@ fn booked_bed_page(context: &RequestContext<'_>, failure: PageError) -> PageResu
     let id = last_segment(&names);
     let fields = context.fields.clone().with("another", 1);
     let actions = html! {
-        p { a.button href=(booking::url(id)) { (t!(context, "web-desk-booking-id", id)) } }
-        (forms::button(&context.page, fields, t!(context, "web-desk-book-despite-conflict")))
+        (Button::link(t!(context, "web-desk-booking-id", id), booking::url(id)))
+        (Button::submit(t!(context, "web-desk-book-despite-conflict")).post(&context.page, fields))
     };
     let booked = context.input_error(t!("web-desk-bed-already-booked"));
     Ok(error_page::page_with_action(context, &booked, &actions))
@@ -146,21 +168,9 @@ async fn referral_to_move(
     (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
 }
 
-/// Redirects a referral to another ward, so that it keeps its number.
-async fn move_bed(
-    context: &RequestContext<'_>,
-    case_need: &CaseWithNeed,
-    item: &v1::Referral,
-    ward: &str,
-) -> PageResult {
-    destination::redirect(context, item.id, ward).await?;
-    send_summary_and_open(context, case_need, &item.name, with("id", item.id), "referral", true)
-        .await
-}
-
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.
 pub async fn refer(context: &RequestContext<'_>) -> PageResult {
-    let case_need = CaseWithNeed::read(context).await?;
+    let case_need = context.form::<PlaceForm>()?.read_need(context).await?;
     outcome::track(context, Box::pin(create_referral(context, &case_need, ""))).await
 }
 
@@ -197,15 +207,7 @@ async fn create_referral(
     } else if created.preferred_ward_refused || is_worse {
         query = query.with(if tier == 0 { "missed" } else { "outdated" }, 1);
     }
-    send_summary_and_open(
-        context,
-        case_need,
-        &created.name,
-        query,
-        "referral",
-        created.summary_omitted,
-    )
-    .await
+    finish(context, case_need, &created.name, query, created.summary_omitted).await
 }
 
 /// Returns the summary to send with a request. An invalid one must not cost the patient the place.
@@ -215,14 +217,14 @@ fn valid_summary(case_need: &CaseWithNeed) -> Option<v1::CaseSummary> {
 
 /// Sends the case summary unless the request stored it, and redirects to the page of `item`. A
 /// failure to send is only a warning, because the patient already has the place.
-async fn send_summary_and_open(
+async fn finish(
     context: &RequestContext<'_>,
     case_need: &CaseWithNeed,
     item: &str,
     query: Fields,
-    page: &str,
     is_omitted: bool,
 ) -> PageResult {
+    let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
     let made = query.only(&["id", "other"]).to_url(page);
     case_need.case.with("made", &made).with(outcome::UNRESOLVED, "").save(context);
     let is_stored = !is_omitted && valid_summary(case_need).is_some();

@@ -11,6 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use input::values::need::NEED_CHARACTERS_MAX;
 use prost::bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use uuid::Uuid;
@@ -20,23 +21,26 @@ use uuid::Uuid;
 #[derive(Clone)]
 pub struct Case(pub Fields);
 
-fn clerk_id(context: &RequestContext<'_>) -> u64 {
-    context.caller.author.unwrap_or_default().principal
+fn clerk_id(context: &RequestContext<'_>) -> Option<u64> {
+    context.caller.author.map(|author| author.principal)
 }
 
 impl Case {
     /// Creates a case that is not yet saved.
     pub fn new(context: &RequestContext<'_>, person: &[u8]) -> Self {
-        let fields = with("case", format!("{:08x}", rand::random::<u32>()))
-            .with("person", Uuid::from_slice(person).unwrap_or_default().simple())
-            .with("clerk", clerk_id(context));
-        Self(fields.with("opened", context.now.seconds()))
+        let person: String = person.iter().map(|byte| format!("{byte:02x}")).collect();
+        let mut fields = with("case", format!("{:08x}", rand::random::<u32>()));
+        if let Some(clerk) = clerk_id(context) {
+            fields = fields.with("clerk", clerk);
+        }
+        Self(fields.with("person", person).with("opened", context.now.seconds()))
     }
 
     /// Returns this clerk's cases, most recently used first.
     pub fn all(context: &RequestContext<'_>) -> Vec<Self> {
         let all = context.cookie("cases").split('|').map(|entry| Fields::read(entry.as_bytes()));
-        all.filter(|entry| entry.parsed("clerk") == Some(clerk_id(context))).map(Self).collect()
+        let own = all.filter(|entry| entry.parsed("clerk") == clerk_id(context));
+        own.filter(|entry| entry.parsed::<Uuid>("person").is_some()).map(Self).collect()
     }
 
     /// Returns the case that the URL or form refers to.
@@ -52,9 +56,9 @@ impl Case {
         Self::all(context).into_iter().find(|case| case.person() == person)
     }
 
-    /// Returns the patient's ID.
+    /// Returns the patient's ID, which [`Self::all`] has checked.
     pub fn person(&self) -> Bytes {
-        Bytes::copy_from_slice(self.0.parsed::<Uuid>("person").unwrap_or_default().as_bytes())
+        self.0.parsed("person").into_iter().flat_map(Uuid::into_bytes).collect()
     }
 
     /// Returns the query fields that identify the case in a URL.
@@ -65,9 +69,23 @@ impl Case {
         }
     }
 
-    /// Returns the URL of the case's page, including the care need that was last saved in the case.
+    /// Returns the URL of the case's page, with the need and the start that were last saved.
     pub fn url(&self) -> String {
-        self.query().with("need", self.0.text("need")).to_url("case")
+        let query = self.query().with("need", self.0.text("need"));
+        match self.unseal("near", "near") {
+            Some(start) => query.with("near", start).to_url("case"),
+            None => query.to_url("case"),
+        }
+    }
+
+    /// Returns a copy whose searches start at a location, or at the desk's facility if it is empty.
+    pub fn with_start(&self, start: &str) -> Self {
+        let start: String = start.trim().chars().take(NEED_CHARACTERS_MAX).collect();
+        if start.is_empty() {
+            self.with("near", "")
+        } else {
+            self.with_sealed("near", "near", &start)
+        }
     }
 
     /// Returns a copy that stores the care need `need`, and `typed`, the clerk's text from which it

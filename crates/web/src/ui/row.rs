@@ -89,7 +89,7 @@ impl Render for Item {
 
 /// A row that offers a destination.
 pub struct Destination<'a> {
-    /// The number of its pin on the map.
+    /// The number of its pin on the map; 0 for none.
     pub rank: usize,
     pub is_recommended: bool,
     pub name: &'a str,
@@ -108,7 +108,7 @@ impl Render for Destination<'_> {
     fn render(&self) -> Markup {
         html! { li.option.sel[self.is_recommended] {
             div.what.row {
-                span.disc.rank { (self.rank) }
+                @if self.rank > 0 { span.disc.rank { (self.rank) } }
                 div.grow { b { (self.name) } (self.meta) p.chips { (self.chips) } }
             }
             (self.time_bar)

@@ -16,7 +16,7 @@ const LETTER_WIDTH: f64 = 7.0;
 const LINE_HEIGHT: f64 = 18.0;
 
 /// An equirectangular projection that is true to scale at the map's centre.
-pub(super) struct Projection {
+pub struct Projection {
     centre: [f64; 2],
     units_per_degree: [f64; 2],
 }
@@ -63,13 +63,13 @@ struct Town {
 }
 
 /// Renders the base map. No name covers one of `marks`, each of which has the size of a pin.
-pub(super) fn render(projection: &Projection, marks: &[Point]) -> Markup {
+pub fn render(projection: &Projection, marks: &[Point]) -> Markup {
     let land = land_path(projection);
     html! {
-        @if !land.is_empty() { path.land d=(land) {} }
+        @if !land.is_empty() { path.land.here d=(land) {} }
         @for town in place_towns(projection, marks) { g.town {
-            circle cx=(town.point.0) cy=(town.point.1) r="1.5" {}
-            text x=(town.point.0) y=(town.label_y) dy="4" { (town.name) }
+            circle.axis cx=(town.point.0) cy=(town.point.1) r="1.5" {}
+            text.axis x=(town.point.0) y=(town.label_y) dy="4" { (town.name) }
         } }
     }
 }

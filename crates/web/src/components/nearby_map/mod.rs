@@ -1,6 +1,6 @@
 //! A map of hospitals around a patient's position, with state borders and towns.
 
-mod base;
+pub mod base;
 
 use crate::components::places;
 use crate::request::context::RequestContext;
@@ -45,26 +45,26 @@ pub fn render(
     marks.extend(rings.map(|(_, radius)| (0.0, radius + 7.0)));
     marks.extend_from_slice(&pins);
     html! { figure.card.nearby {
-        svg viewBox="-150 -150 300 300" role="img" aria-label=(title) {
+        svg.chart.local viewBox="-150 -150 300 300" role="img" aria-label=(title) {
             (base::render(&projection, &marks))
             @for (ring, radius) in rings {
-                circle.ring r=(radius) {}
-                text.scale y=(radius + 11.0) { (ring) " km" }
+                circle.range r=(radius) {}
+                text.axis y=(radius + 11.0) { (ring) " km" }
             }
-            text.scale x="-136" y="-134" { "↑ N" }
+            text.axis x="-136" y="-134" { "↑ N" }
             @for (point, pin) in points.iter().zip(&pins) {
-                line x1=(point.0) y1=(point.1) x2=(pin.0) y2=(pin.1) {}
-                circle cx=(point.0) cy=(point.1) r="2" {}
+                line.lead x1=(point.0) y1=(point.1) x2=(pin.0) y2=(pin.1) {}
+                circle.axis cx=(point.0) cy=(point.1) r="2" {}
             }
-            rect x="-5" y="-5" width="10" height="10" rx="2" {}
+            rect.solid x="-5" y="-5" width="10" height="10" rx="2" {}
             @for (nth, (place, (x, y))) in all.iter().zip(&pins).enumerate() {
-                g.pin.chosen[nth == 0] transform={ "translate(" (x) " " (y) ")" } {
+                g.pin.on[nth == 0] transform={ "translate(" (x) " " (y) ")" } {
                     title { (place.facility_display_name) }
                     circle r="11" {} text y="4.5" { (nth + 1) }
                 }
             }
         }
-        figcaption { small { "■ " (start_name) } }
+        figcaption.foot { small { "■ " (start_name) } }
     } }
 }
 
