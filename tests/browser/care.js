@@ -68,7 +68,7 @@ const RESULT = `%PDF-1.7\n${"Resultado de muestra\n".repeat(60_000)}`;
 async function collectMedicine({ citizen, ward, operator, demo }) {
   await waitForSamples(citizen);
   await operator.open("/web/operator/");
-  await operator.expectText(/DesabastoInsulina de muestra.* 6/);
+  await operator.expectText(/Desabasto Insulina de muestra.* 6 recetas/);
   await operator.activate("Desabasto");
   await operator.expectText(/Insulina de muestra.*6\s*12/, "operator-shortages");
   await operator.close();

@@ -293,7 +293,7 @@ export const clinicTasks = {
     await operator.expectText("contrato o circular: es obligatorio");
     await operator.page.fill("[name=source]", "Circular 1");
     await operator.submit();
-    await operator.expectText(`${date} · <b>Feria</b> · Circular 1`, "operations-holidays");
+    await operator.expectText(`<b>Feria</b> ${date} Circular 1`, "operations-holidays");
     await recompute();
     assert.ok((await lastFreeDay(demo, service)) < date);
     await operator.activate("Quitar");

@@ -24,7 +24,7 @@ export const diversionTasks = {
     await ward.expectText(suspended);
 
     await operator.open("/web/operator/");
-    await operator.activate("Suspensiones:");
+    await operator.activate(/[1-9]\d* suspensi/);
     await operator.expectText(suspended);
     await operator.open(`/web/operator/?hospital=${clues}`);
     await operator.activate("Suspender o reanudar");

@@ -1,6 +1,7 @@
 // A coordinator follows an incident to its end, and an operator evacuates a hospital.
 
 import assert from "node:assert/strict";
+import { expectOneScreen } from "./operator.js";
 import { newCurp } from "./patients.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
@@ -15,9 +16,45 @@ async function fill(user, values) {
 
 /** @param {Fixture["desk"]} user */
 async function cancelTransfers(user) {
-  await user.expand("Cancelar traslados pendientes");
+  await user.activate("Cancelar traslados pendientes");
+  await user.expectText("No se puede deshacer", "incident-cancel");
   await user.activate("Sí, liberar");
   await user.expectText("Sin traslados pendientes");
+}
+
+/** Reads the wristbands on every page of the board. @param {Fixture["desk"]} user */
+async function listWristbands(user) {
+  const all = new Set();
+  for (;;) {
+    for (const label of await user.page.locator("#wristbands a[id]").allTextContents())
+      all.add(label);
+    const next = user.page.locator("#pages a", { hasText: "Siguientes" });
+    if (!(await next.count())) return all;
+    await next.focus();
+    await user.submit();
+  }
+}
+
+/**
+ * Checks that the wall and the state show an evacuation that has a red patient.
+ * @param {Fixture["operator"]} operator @param {string} facility
+ */
+async function expectAlerts(operator, facility) {
+  const { page } = operator;
+  await operator.open("/web/operator/");
+  await operator.expectUpdate(
+    /sin «Enterado» [1-9].*Rojo.*Incidentes activos [1-9].*Evacuación.*Hospitales cerrados [1-9]/,
+    "operations-wall-alerts",
+  );
+  await expectOneScreen(page, "#alerts");
+
+  await operator.open(`/web/operator/?state=${facility.split("/")[1].slice(0, 2)}`);
+  await operator.expectText(
+    /sin «Enterado» [1-9].*Rojo.*Evacuación.*edificio cerrado.*\d cerrado.*\d incidente/,
+    "operations-state-alerts",
+  );
+  assert.ok(await page.locator('#calls a[href^="tel:"]').count());
+  await expectOneScreen(page, "#map");
 }
 
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
@@ -37,7 +74,7 @@ export const incidentTasks = {
     const near = `${facility.position.latitude},${facility.position.longitude}`;
     await fill(desk, { title: "Volcadura de autobús", near });
     await desk.activate("Agregar y asignar");
-    await desk.expectText("que sumen de 1 a 999");
+    await desk.expectText("que sumen de 1 a 999", "incident-add");
     await fill(desk, { yellow: "1", green: "1" });
     await desk.activate("Ver la distribución");
     await desk.expectText("no se ha reservado nada", "incident-preview");
@@ -57,7 +94,7 @@ export const incidentTasks = {
     assert.ok(planned.facility, "a yellow patient is placed at once");
     await fill(desk, { wristband: `${id}-2` });
     await desk.activate("Buscar pulsera");
-    assert.deepEqual(await desk.page.locator("#wristbands a").allTextContents(), [`${id}-002`]);
+    assert.deepEqual(await desk.page.locator("#wristbands a[id]").allTextContents(), [`${id}-002`]);
     await desk.open("/web/desk/");
     await desk.expectText(`Pulsera ${id}-001 · Referencia`);
     await desk.page.fill("#find", `${id}-001`);
@@ -72,11 +109,11 @@ export const incidentTasks = {
     const { commitment } = await demo.call("desk", redirect, { ward: ownWard });
     await fill(desk, { minutes: "10" });
     await desk.activate("Registrar salida");
-    await desk.expectText("En traslado · llega");
+    await desk.expectText("En traslado Llega");
     await desk.activate(`${id}-001`);
     await fill(desk, { minutes: "25" });
     await desk.activate("Corregir la hora de llegada");
-    await desk.expectText("En traslado · llega");
+    await desk.expectText("En traslado Llega");
 
     const card = `li:has(a:text-is("Pulsera ${id}-001"))`;
     await ward.open("/web/ward/");
@@ -125,11 +162,29 @@ export const incidentTasks = {
     await operator.expectText("(conteo:", "evacuation-preview");
     assert.deepEqual(await suspensions(), []);
     // The whole hospital would take the beds that other tasks need.
-    await fill(operator, { yellow: "2" });
+    await fill(operator, { red: "1", yellow: "1" });
     await operator.activate("Cerrar la recepción y evacuar");
     try {
       await operator.expectText("Por llegar: 2 de 2", "evacuation-board");
       assert.equal((await suspensions())[0].reason, "SUSPENSION_REASON_BUILDING");
+      const id = operator.id();
+      await expectAlerts(operator, facility);
+      await operator.activate("Evacuación", "#incidents");
+
+      await operator.activate(`Registrar salida ${id}-001`, "#wristbands");
+      assert.match(await operator.page.innerText("#wristbands li:has(:target)"), /En traslado/);
+
+      // No hospital has such a bed, so these patients take none.
+      await fill(operator, { green: "200", bed: "UCI adulto con aislamiento y ventilador" });
+      await operator.activate("Agregar y asignar");
+      await operator.expectText("Por llegar: 202 de 202");
+      await expectOneScreen(operator.page, "#triage-totals .scroll, #add");
+      assert.equal((await listWristbands(operator)).size, 202);
+
+      const [departed] = (await demo.call("operator", `incidents/${id}`)).patients;
+      await demo.call("operator", `${departed.referral}:close`, {
+        reason: "CLOSE_REASON_WITHDRAWN",
+      });
       await cancelTransfers(operator);
       const { latitude, longitude } = (await demo.call("operator", facility)).facility.position;
       await operator.open(`/web/emergency?near=${latitude},${longitude}`);

@@ -2,13 +2,44 @@
 
 import assert from "node:assert/strict";
 import { PORTALS } from "./fixture.js";
+import { DESKTOP } from "./visitor.js";
+
+const WALL = { width: 1920, height: 1080 };
+
+/**
+ * Checks that a page needs no scrolling on a wall or a laptop, even under the outage banner.
+ * @param {import("playwright-core").Page} page
+ * @param {string} parts The parts that must not scroll either, while there is no outage
+ */
+export async function expectOneScreen(page, parts) {
+  for (const size of [WALL, DESKTOP]) {
+    await page.setViewportSize(size);
+    assert.deepEqual(await page.evaluate(findOverflow, parts), [], `at ${size.width} px`);
+  }
+}
+
+/** @param {string} parts */
+function findOverflow(parts) {
+  /** @param {string} selector */
+  const overflowing = (selector) =>
+    Array.from(document.querySelectorAll(selector))
+      .filter((it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1)
+      .map((it) => it.outerHTML.slice(0, 80));
+  const found = overflowing(`html, ${parts}`);
+
+  const banner = document.getElementById("stale");
+  banner?.removeAttribute("hidden");
+  found.push(...(banner?.offsetHeight ? overflowing("html") : ["no outage banner"]));
+  banner?.setAttribute("hidden", "");
+  return found;
+}
 
 /** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
 export const operatorTasks = {
   async "an operator sees overdue referrals and their facilities"({ desk, operator }) {
     await operator.open("/web/operator/");
     await operator.expectText("El sistema acepta reservas");
-    const before = Number(await operator.page.innerText("#late .tag >> nth=0"));
+    const before = Number(await operator.page.innerText('#alerts [href$="#late"] .badge'));
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("UCI adulto con aislamiento y ventilador, rojo");
@@ -16,9 +47,9 @@ export const operatorTasks = {
     await desk.activate("Referir");
     const overdue = `con plazo vencido ${before + 1}`;
     await operator.expectUpdate(new RegExp(`${overdue}.*Hospital`), "operations-wall-overdue");
-    await operator.activate("Ver todas");
+    await operator.activate("con plazo vencido");
     await operator.activate("Aguascalientes", "#beds");
-    const row = new RegExp(`Referencia ${desk.id()} ·.*Responsable del siguiente paso.*Hospital`);
+    const row = new RegExp(`Referencia ${desk.id()} .*Responsable del siguiente paso.*Hospital`);
     await operator.expectText(row, "operations-overdue");
     await operator.open("/web/operator/");
     await desk.expand("Cerrar la referencia");
@@ -30,22 +61,28 @@ export const operatorTasks = {
     const viewport = page.viewportSize() ?? assert.fail("the page has a viewport");
     for (const language of ["en", "es"]) {
       await operator.open(`/web/operator/?lang=${language}`);
-      await page.setViewportSize({ width: 1920, height: 1080 });
+      await expectOneScreen(page, ".panels .card, .panels .scroll");
+      await page.setViewportSize(WALL);
       assert.deepEqual(await page.evaluate(measureWall), { size: [1920, 1080], small: [] });
     }
     await page.setViewportSize(viewport);
-    await operator.expectText(/Ocupación nacional\d+\s%.*\d+–\d+\s%/, "operations-wall");
+    await operator.expectText(/Ocupación nacional \d+\s%.*\d+–\d+\s%/, "operations-wall");
     assert.equal(await page.locator(".map path").count(), 32);
     assert.equal(await page.locator("#fullest tbody tr").count(), 5);
   },
 
-  async "an operator drills down from the wall and exports the history"({ operator }) {
+  async "an operator drills down from the wall and exports the history"({ operator, demo }) {
     await operator.open("/web/operator/");
     await operator.activate("Hospitalización", "nav");
     await operator.activate("Ver todos");
     await operator.expectText("Todo el país · Hospitalización", "operations-country");
     assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,hospitalización,\d+,/m);
     await operator.activate("Sonora", "#beds");
+    await operator.expectText("Sonora, ahora", "operations-state-map");
+    const { hospitals } = await demo.call("operator", "occupancy?region=SR&allAreas=true");
+    const markers = operator.page.locator('#map a[href*="hospital="]');
+    assert.equal(await markers.count(), hospitals.length);
+    await operator.activate("Hospitales y cifras");
     await operator.expectText(
       /Sonora · Hospitalización.*80\s% de probabilidad/,
       "operations-state",

@@ -31,7 +31,7 @@ export const serviceTasks = {
     const { facility: before } = await get();
 
     await operator.open("/web/operator/");
-    await operator.activate("Agregar un servicio");
+    await operator.activate("Servicios");
     await operator.submit("OCIMB999980");
     await operator.expectText(/CLUES de la unidad médica/, "operations-facility");
     assert.equal(await operator.page.locator("main [role=alert]").count(), 1);

@@ -48,7 +48,7 @@ pub const IMPORT_FACILITIES_MAX: usize = 2_000;
 /// a write, for which the browser waits.
 pub const IMPORT_CHANGES_MAX: usize = 500;
 
-/// Maximum number of patients listed on an incident's board. A search finds the others.
+/// The number of patients on one page of an incident's board.
 pub const INCIDENT_ROWS_MAX: usize = 50;
 
 /// Maximum number of result pages fetched for one list: 100,000 entries.

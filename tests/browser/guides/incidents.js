@@ -7,13 +7,6 @@ import { photograph } from "./camera.js";
 
 /** @typedef {import("../steps.js").Visitor} Visitor @typedef {import("../demo.js").Demo} Demo */
 
-/**
- * Photographs the last element that matches `area`, with the button `label` outlined.
- * @param {Visitor} user @param {string} area @param {string} name @param {string} label
- */
-const showButton = ({ page }, area, name, label) =>
-  photograph(page.locator(area).last(), name, page.getByRole("button", { name: label }));
-
 /** Opens an incident next to the staff's hospital. @param {Visitor} desk @param {Demo} demo */
 async function openIncident(desk, demo) {
   const { facility } = await demo.call("ward", (await demo.call("ward", "caller")).facility);
@@ -28,19 +21,16 @@ async function openIncident(desk, demo) {
   await desk.page.fill("[name=red]", "1");
   await desk.page.fill("[name=yellow]", "2");
   await desk.activate("Ver la distribución");
-  await showButton(desk, ".incident > .card", "incidents-open", "Agregar y asignar");
   await desk.activate("Agregar y asignar");
   await desk.expectText("Coloca las pulseras");
 }
 
 /** @param {Visitor} desk @param {string} wristband */
 async function recordDeparture(desk, wristband) {
-  await desk.activate(wristband);
-  await showButton(desk, "#assignment", "incidents-departure", "Registrar salida");
-  await desk.activate("Registrar salida");
-  await desk.expectText("En traslado · llega");
-  const list = desk.page.locator("#wristbands");
-  await photograph(list, "incidents-board", list.getByRole("link").nth(1));
+  const button = desk.page.locator("#wristbands button").first();
+  await photograph(desk.page.locator(".panels"), "incidents-board", button);
+  await desk.activate(`Registrar salida ${wristband}`);
+  await desk.expectText("En traslado Llega");
 }
 
 /** @param {Visitor} ward @param {string} wristband */
@@ -50,19 +40,18 @@ async function receivePatient(ward, wristband) {
   await ward.reloadUntil(`Pulsera ${wristband}`);
   await ward.activate("Enterado", card);
   await ward.activate("Llegó", card);
-  await ward.activate("Estado", ".tabs");
+  await ward.activate("Estado", "header");
   await ward.activate("Incidentes");
   await ward.activate("Volcadura");
   await ward.activate(wristband);
   await ward.page.fill("[name=curp]", newCurp());
-  await showButton(ward, ".incident", "incidents-identify", "Identificar al paciente");
   await ward.activate("Identificar al paciente");
   await ward.expectText("Paciente identificado");
 }
 
 /** @param {Visitor} user */
 async function cancelTransfers(user) {
-  await user.expand("Cancelar traslados pendientes");
+  await user.activate("Cancelar traslados pendientes");
   await user.activate("Sí, liberar");
   await user.expectText("Sin traslados pendientes");
 }
@@ -70,13 +59,12 @@ async function cancelTransfers(user) {
 /** @param {Visitor} ward */
 async function evacuate(ward) {
   const confirm = "Cerrar la recepción y evacuar";
-  await ward.activate("Estado", ".tabs");
+  await ward.activate("Estado", "header");
   await ward.activate("Evacuar el hospital");
   await ward.activate("Ver la distribución");
-  await showButton(ward, ".incident > .card", "incidents-evacuation", confirm);
   await ward.activate(confirm);
   await cancelTransfers(ward);
-  await ward.activate("Estado", ".tabs");
+  await ward.activate("Estado", "header");
   await ward.activate("Reanudar");
 }
 
@@ -84,7 +72,7 @@ async function evacuate(ward) {
 export async function takePictures(browser) {
   const demo = await startQuietDemo(100);
   // A live update would remove a picture's outline.
-  const options = { script: false, viewport: { width: 800, height: 720 } };
+  const options = { script: false };
   /** @param {string} role */
   const signIn = (role) =>
     createVisitor(browser, demo.address, { ...options, token: demo.token(role) });

@@ -2,7 +2,7 @@
 
 import { DESKTOP } from "../visitor.js";
 import { photograph } from "./camera.js";
-import { button, card, chooseFile, withHospital } from "./hospital.js";
+import { chooseFile, withHospital } from "./hospital.js";
 
 /** @typedef {import("../steps.js").Visitor} Visitor @typedef {import("../demo.js").Demo} Demo */
 
@@ -10,6 +10,7 @@ import { button, card, chooseFile, withHospital } from "./hospital.js";
 export async function takePictures(browser) {
   await withHospital(browser, async (user, demo) => {
     const clues = (await demo.call("ward", "caller")).facility.split("/")[1];
+    await user.page.setViewportSize(DESKTOP);
     await user.open("/web/operator/");
     await user.expand("Iniciar sesión con clave de acceso");
     await user.page.getByLabel("Clave de acceso").fill(demo.token("operator"));
@@ -26,12 +27,8 @@ async function suspend(user, clues) {
   await user.activate("Suspender o reanudar");
   await user.activate("Suspender Recepción");
   await user.page.getByLabel("Saturación").check();
-  await photograph(
-    card(user, "¿Por qué?").locator("form"),
-    "operations-suspend",
-    button(user, /^2 h/),
-  );
-  await user.activate(/^2 h/);
+  await user.page.getByLabel(/^2 h/).check();
+  await user.activate("Suspender ahora");
   await user.activate("Reanudar Recepción");
 }
 
@@ -40,23 +37,20 @@ async function confirmBeds(user, demo, clues) {
   const service = { code: "piso-2", kind: { bed: { area: "BED_AREA_GENERAL" } }, beds: 12 };
   await demo.call("ward", `facilities/${clues}/services`, { service });
   await user.activate("Sala de situación", "header");
-  await user.activate("Agregar un servicio");
+  await user.activate("Servicios");
   await user.activate("Importar una hoja de cálculo");
   const headings = "CLUES,Nombre de la unidad,Servicio,Tipo de cama,Camas";
   await chooseFile(user, "salas.csv", headings, `${clues},,Piso 2,general,12`);
   await user.activate("Revisar los cambios");
-  await photograph(user.page.locator("main"), "operations-confirm", button(user, "Confirmar"));
   await user.activate("Confirmar e importar");
   await user.expectText("Servicios que cambiaron: 1");
 }
 
 /** @param {Visitor} user */
 async function watch(user) {
-  await user.page.setViewportSize(DESKTOP);
   await user.activate("Sala de situación", "header");
-  const states = user.page.locator("#fullest");
-  await photograph(states, "operations-wall", states.locator("tbody a").first());
-  await user.activate("Alertas");
+  await photograph(user.page.locator(".panels"), "operations-wall", user.page.locator("#alerts"));
+  await user.activate("del sistema");
   await user.expectText("Estado del sistema");
   await user.activate("Sala de situación", "header");
   await user.activate("Desabasto");

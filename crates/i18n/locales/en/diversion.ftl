@@ -76,6 +76,9 @@ diversion-how-long = Suspend for
 diversion-hours-until = { $hours } h, until { $time }
 diversion-effect = It ends by itself. Meanwhile new patients go elsewhere. Those on their way keep their beds, and their senders are alerted. With saturation, patients still come if there is no alternative nearby.
 diversion-back = Back without changes
-diversion-count = Suspensions: { $count }
+diversion-count = { $count ->
+    [one] { $count } suspension
+   *[other] { $count } suspensions
+    }
 diversion-manage = Suspend or resume
 diversion-require = Require a capability

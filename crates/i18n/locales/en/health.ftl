@@ -107,7 +107,10 @@ health-severity-critical = critical
 
 ## The operator's page.
 
-health-link = Alerts: { $count }
+health-link = { $count ->
+    [one] { $count } system alert
+   *[other] { $count } system alerts
+    }
 health-page-title = System health
 health-page-healthy = Nothing needs attention.
 health-page-node = Server { $id }

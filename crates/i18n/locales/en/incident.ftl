@@ -14,7 +14,10 @@ incident-column-need = bed
 incident-column-minutes = minutes to treatment
 incident-column-identified = identified
 incident-preview-only = This is a preview: nothing is booked.
-incident-unplaced = Patients without a bed: { $count }. Once added, they stay in the search.
+incident-unplaced = { $count ->
+    [one] { $count } patient has no bed. Once they are added, the search continues.
+   *[other] { $count } patients have no bed. Once they are added, the search continues.
+    }
 incident-uncounted = { $ward } has no bed report. Add its patients yourself.
 incident-opened-notice = Follow the incident: cupo incident show { $id }
 incident-stays-closed = An evacuation closes the building for 30 days, unless staff resume intake sooner. It takes no patients, and its appointments in that time must be rescheduled. Cancelling the transfers does not reopen it.
@@ -47,7 +50,10 @@ incident-open = Open an incident
 incident-evacuate = Evacuate the hospital
 incident-evacuation-of = Evacuation: { $name }
 incident-from-counts = Leave the numbers empty to use each ward's last count of occupied beds.
-incident-counted = { $ward }: { $count } (counted: { $time })
+incident-counted = { $count ->
+    [one] { $ward }: { $count } patient (counted: { $time })
+   *[other] { $ward }: { $count } patients (counted: { $time })
+    }
 incident-add = Add patients
 incident-added = Put on wristbands { $first } to { $last }.
 incident-added-one = Put on wristband { $first }.
@@ -57,6 +63,32 @@ incident-assign = Add and assign
 incident-confirm-evacuation = Close intake and evacuate
 incident-progress = Yet to arrive: { $pending } of { $total }
 incident-finished = No transfers pending
+incident-active = Active incidents
+incident-opened-ago = Opened { $age } ago
+incident-patient-count = { $count ->
+    [one] { $count } patient
+   *[other] { $count } patients
+    }
+incident-hospital-count = { $count ->
+    [one] { $count } hospital
+   *[other] { $count } hospitals
+    }
+incident-red-count = { $count } red
+incident-orange-count = { $count } orange
+incident-yellow-count = { $count } yellow
+incident-green-count = { $count } green
+incident-no-answer = No answer
+incident-treated-within = Treated within { $time }
+incident-arrives-at = Arrives: { $time }
+incident-rows-shown = { $first } to { $last } of { $total }, most urgent first
+incident-previous-rows = Previous
+incident-next-rows = Next
+incident-show-all = Show all
+incident-no-match = No wristband has that number.
+incident-send-here = Send here
+incident-other-bed = Special bed (e.g. ICU)
+incident-cancel-question = Cancel the pending transfers of “{ $title }”?
+incident-cancel-effects = Patients who are still on site lose their beds. Those who have left keep theirs. This cannot be undone.
 incident-partial = You see only the patients who are sent to your hospital.
 incident-patients = Patients
 incident-by-wristband = Patients by wristband

@@ -12,7 +12,7 @@ web-operator-remove = Remove
 
 web-operator-whole-country = The whole country
 web-operator-overdue-referrals = Overdue referrals
-web-operator-referred = Referred by:
+web-operator-referred = Sent by
 web-operator-all-beds = All beds
 web-operator-free-beds-state = Free beds by state
 web-operator-fewer-bed-ten-free = ⚠ fewer than one bed in ten is free · ▼ ▲ change since { $duration } ago
@@ -23,9 +23,12 @@ web-operator-free = Free
 web-operator-beds = Beds
 web-operator-late-reports = Late reports
 web-operator-bookings-without-bed = Bookings without a bed
-web-operator-system-taking-bookings = The system is taking bookings · leader: server { $leader } of { $members_count } · revision { $revision }
+web-operator-system-taking-bookings = The system is taking bookings. Server { $leader } of { $members_count } leads it (revision { $revision }).
 web-operator-server-not-responding = Server { $id } is not responding. Notify the system administrators.
-web-operator-server-task-failed = On server { $node_id }, task { $task } failed (failures: { $count }). Notify IT support.
+web-operator-server-task-failed = { $count ->
+    [one] On server { $node_id }, task { $task } failed { $count } time. Tell IT.
+   *[other] On server { $node_id }, task { $task } failed { $count } times. Tell IT.
+    }
 web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Notify the system administrators.
 web-operator-see-all = See all
 web-operator-server-cannot-take = Server { $node_id } cannot take bookings: its last known data is shown. Notify the system administrators.
@@ -61,19 +64,25 @@ web-operator-more-areas = More
 web-operator-national = National occupancy
 web-operator-occupancy = Occupancy
 # A change in occupancy, in percentage points.
-web-operator-points = { $change } pp
+web-operator-points = { $change } pts
 # Follows the change in occupancy over the last day.
 web-operator-in-day = in 24 h
-web-operator-of-beds = { $taken } of { $all } beds
+web-operator-of-beds = { $all ->
+    [one] { $taken } of { $all } bed
+   *[other] { $taken } of { $all } beds
+    }
 web-operator-free-beds = Free beds
 web-operator-paediatric-beds = { $beds } paediatric
 web-operator-ventilators = { $ventilators } with a ventilator
 # Label of the number of referred patients who are being transferred.
 web-operator-travelling = In transfer
-web-operator-searching = Awaiting a place: { $searching }
+web-operator-searching = { $searching } waiting
 # Label of the number of beds in wards without a recent report.
 web-operator-stale = Unreported
-web-operator-stale-count = Unreported beds: { $stale }
+web-operator-stale-count = { $stale ->
+    [one] { $stale } bed not reported
+   *[other] { $stale } beds not reported
+    }
 web-operator-stale-hint = Counted as neither free nor taken
 web-operator-last-day = Last 24 hours
 web-operator-last-weeks = Last eight weeks
@@ -96,6 +105,29 @@ web-operator-by-area = By area
 web-operator-export = Download figures (CSV)
 web-operator-export-history = Download history (CSV)
 web-operator-none-overdue = Every referral is on time.
+web-operator-unacknowledged = Unacknowledged emergency patients
+web-operator-arrives-in = Arrives in
+web-operator-closed-hospitals = Closed hospitals
+web-operator-hospital-closed = Closed
+web-operator-suspensions = Closures and suspensions
+web-operator-state-now = { $state }, now
+web-operator-all-figures = Hospitals and figures
+web-operator-map-open = { $count } open
+web-operator-map-full = { $count } crowded
+web-operator-map-suspended = { $count } with a suspension
+web-operator-map-closed = { $count } closed
+web-operator-map-silent = { $count } not reporting
+web-operator-map-incidents = { $count ->
+    [one] { $count } incident
+   *[other] { $count } incidents
+    }
+web-operator-free-count = { $count } free
+web-operator-prescription-count = { $count ->
+    [one] { $count } prescription
+   *[other] { $count } prescriptions
+    }
+web-operator-taking-bookings = The system is taking bookings
+web-operator-weeks-ago = −{ $weeks } wk
 web-operator-referral = Referral { $id }
 web-operator-next-step = Responsible for the next step: { $owner }
 web-operator-close-service = Close { $code }

@@ -76,6 +76,9 @@ diversion-how-long = Suspender por
 diversion-hours-until = { $hours } h, hasta { $time }
 diversion-effect = Se reanuda sola. Mientras tanto, los pacientes nuevos irán a otro hospital. Los que vienen en camino conservan su lugar, y se avisa a quien los envía. Si es por saturación, seguirán llegando cuando no haya otra opción cercana.
 diversion-back = Volver sin cambios
-diversion-count = Suspensiones: { $count }
+diversion-count = { $count ->
+    [one] { $count } suspensión
+   *[other] { $count } suspensiones
+    }
 diversion-manage = Suspender o reanudar
 diversion-require = Requerir una capacidad

@@ -106,7 +106,10 @@ health-severity-critical = crítico
 
 ## The operator's page.
 
-health-link = Alertas: { $count }
+health-link = { $count ->
+    [one] { $count } alerta del sistema
+   *[other] { $count } alertas del sistema
+    }
 health-page-title = Estado del sistema
 health-page-healthy = Nada requiere atención.
 health-page-node = Servidor { $id }

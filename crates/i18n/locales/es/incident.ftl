@@ -14,7 +14,10 @@ incident-column-need = cama
 incident-column-minutes = minutos hasta la atención
 incident-column-identified = identificado
 incident-preview-only = Es una vista previa: no se ha reservado nada.
-incident-unplaced = Pacientes sin cama: { $count }. Una vez agregados, se les sigue buscando.
+incident-unplaced = { $count ->
+    [one] { $count } paciente sin cama. Una vez agregado, se le sigue buscando.
+   *[other] { $count } pacientes sin cama. Una vez agregados, se les sigue buscando.
+    }
 incident-uncounted = { $ward } no tiene reporte de camas. Agrega a sus pacientes a mano.
 incident-opened-notice = Da seguimiento al incidente: cupo incident show { $id }
 incident-stays-closed = Una evacuación cierra el edificio por 30 días, salvo que se reanude antes la recepción. No recibe pacientes y sus citas de ese periodo deben reprogramarse. Cancelar los traslados no lo reabre.
@@ -47,7 +50,10 @@ incident-open = Abrir un incidente
 incident-evacuate = Evacuar el hospital
 incident-evacuation-of = Evacuación: { $name }
 incident-from-counts = Deja vacías las cantidades para usar el último conteo de camas ocupadas de cada servicio.
-incident-counted = { $ward }: { $count } (conteo: { $time })
+incident-counted = { $count ->
+    [one] { $ward }: { $count } paciente (conteo: { $time })
+   *[other] { $ward }: { $count } pacientes (conteo: { $time })
+    }
 incident-add = Agregar pacientes
 incident-added = Coloca las pulseras { $first } a { $last }.
 incident-added-one = Coloca la pulsera { $first }.
@@ -57,6 +63,44 @@ incident-assign = Agregar y asignar
 incident-confirm-evacuation = Cerrar la recepción y evacuar
 incident-progress = Por llegar: { $pending } de { $total }
 incident-finished = Sin traslados pendientes
+incident-active = Incidentes activos
+incident-opened-ago = Abierto hace { $age }
+incident-patient-count = { $count ->
+    [one] { $count } paciente
+   *[other] { $count } pacientes
+    }
+incident-hospital-count = { $count ->
+    [one] { $count } hospital
+   *[other] { $count } hospitales
+    }
+incident-red-count = { $count ->
+    [one] { $count } rojo
+   *[other] { $count } rojos
+    }
+incident-orange-count = { $count ->
+    [one] { $count } naranja
+   *[other] { $count } naranjas
+    }
+incident-yellow-count = { $count ->
+    [one] { $count } amarillo
+   *[other] { $count } amarillos
+    }
+incident-green-count = { $count ->
+    [one] { $count } verde
+   *[other] { $count } verdes
+    }
+incident-no-answer = Sin respuesta
+incident-treated-within = Atención en { $time } o menos
+incident-arrives-at = Llega: { $time }
+incident-rows-shown = { $first } a { $last } de { $total }, los más graves primero
+incident-previous-rows = Anteriores
+incident-next-rows = Siguientes
+incident-show-all = Ver todos
+incident-no-match = No hay ninguna pulsera con ese número.
+incident-send-here = Enviar aquí
+incident-other-bed = Cama especial (ej. UCI)
+incident-cancel-question = ¿Cancelar los traslados pendientes de «{ $title }»?
+incident-cancel-effects = Quienes siguen en el sitio pierden su cama. Quienes ya salieron la conservan. No se puede deshacer.
 incident-partial = Solo ves a los pacientes enviados a tu hospital.
 incident-patients = Pacientes
 incident-by-wristband = Pacientes por pulsera

@@ -12,7 +12,7 @@ web-operator-remove = Quitar
 
 web-operator-whole-country = Todo el país
 web-operator-overdue-referrals = Referencias con plazo vencido
-web-operator-referred = Refiere:
+web-operator-referred = Lo envía
 web-operator-all-beds = Todas las camas
 web-operator-free-beds-state = Camas libres por estado
 web-operator-fewer-bed-ten-free = ⚠ menos de una cama libre de cada diez · ▼ ▲ cambio respecto a hace { $duration }
@@ -23,9 +23,12 @@ web-operator-free = Libres
 web-operator-beds = Camas
 web-operator-late-reports = Reportes atrasados
 web-operator-bookings-without-bed = Reservas sin cama
-web-operator-system-taking-bookings = El sistema acepta reservas · líder: servidor { $leader } de { $members_count } · revisión { $revision }
+web-operator-system-taking-bookings = El sistema acepta reservas. Lo dirige el servidor { $leader } de { $members_count } (revisión { $revision }).
 web-operator-server-not-responding = El servidor { $id } no responde. Avisa a sistemas.
-web-operator-server-task-failed = En el servidor { $node_id } falló la tarea { $task } (fallas: { $count }). Avisa a sistemas.
+web-operator-server-task-failed = { $count ->
+    [one] En el servidor { $node_id } falló { $count } vez la tarea { $task }. Avisa a sistemas.
+   *[other] En el servidor { $node_id } falló { $count } veces la tarea { $task }. Avisa a sistemas.
+    }
 web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } está detenida. Avisa a sistemas.
 web-operator-see-all = Ver todas
 web-operator-server-cannot-take = El servidor { $node_id } no puede reservar: se muestran sus últimos datos. Avisa a sistemas.
@@ -59,16 +62,25 @@ web-operator-add-service-2 = Agregar el servicio
 web-operator-more-areas = Más
 web-operator-national = Ocupación nacional
 web-operator-occupancy = Ocupación
-web-operator-points = { $change } pp
+web-operator-points = { $change } pts
 web-operator-in-day = en 24 h
-web-operator-of-beds = { $taken } de { $all } camas
+web-operator-of-beds = { $all ->
+    [one] { $taken } de { $all } cama
+   *[other] { $taken } de { $all } camas
+    }
 web-operator-free-beds = Camas libres
-web-operator-paediatric-beds = { $beds } pediátricas
+web-operator-paediatric-beds = { $beds ->
+    [one] { $beds } pediátrica
+   *[other] { $beds } pediátricas
+    }
 web-operator-ventilators = { $ventilators } con ventilador
 web-operator-travelling = En traslado
-web-operator-searching = En espera de lugar: { $searching }
+web-operator-searching = { $searching } en espera
 web-operator-stale = Sin reporte
-web-operator-stale-count = Camas sin reporte: { $stale }
+web-operator-stale-count = { $stale ->
+    [one] { $stale } cama sin reporte
+   *[other] { $stale } camas sin reporte
+    }
 web-operator-stale-hint = No cuentan como libres ni ocupadas
 web-operator-last-day = Últimas 24 horas
 web-operator-last-weeks = Últimas ocho semanas
@@ -88,6 +100,41 @@ web-operator-by-area = Por área
 web-operator-export = Descargar cifras (CSV)
 web-operator-export-history = Descargar historial (CSV)
 web-operator-none-overdue = Todas las referencias van a tiempo.
+web-operator-unacknowledged = Pacientes graves sin «Enterado»
+web-operator-arrives-in = Llega en
+web-operator-closed-hospitals = Hospitales cerrados
+web-operator-hospital-closed = Cerrado
+web-operator-suspensions = Cierres y suspensiones
+web-operator-state-now = { $state }, ahora
+web-operator-all-figures = Hospitales y cifras
+web-operator-map-open = { $count ->
+    [one] { $count } abierto
+   *[other] { $count } abiertos
+    }
+web-operator-map-full = { $count ->
+    [one] { $count } saturado
+   *[other] { $count } saturados
+    }
+web-operator-map-suspended = { $count } con suspensión
+web-operator-map-closed = { $count ->
+    [one] { $count } cerrado
+   *[other] { $count } cerrados
+    }
+web-operator-map-silent = { $count } sin reporte
+web-operator-map-incidents = { $count ->
+    [one] { $count } incidente
+   *[other] { $count } incidentes
+    }
+web-operator-free-count = { $count ->
+    [one] { $count } libre
+   *[other] { $count } libres
+    }
+web-operator-prescription-count = { $count ->
+    [one] { $count } receta
+   *[other] { $count } recetas
+    }
+web-operator-taking-bookings = El sistema acepta reservas
+web-operator-weeks-ago = −{ $weeks } sem
 web-operator-referral = Referencia { $id }
 web-operator-next-step = Responsable del siguiente paso: { $owner }
 web-operator-close-service = Cerrar { $code }

@@ -91,6 +91,14 @@ impl RequestContext<'_> {
         tables::zone_label(name).into_language(self.language)
     }
 
+    /// Renders the time of a live page's last update.
+    pub fn clock(&self, name: &str) -> Markup {
+        let minute = zone(name).to_local(self.now).time.second_of_day() / 60;
+        html! { p.clock id="clock" data-live {
+            small { (self.zone_label(name)) } " " b.big { (format_time_of_day(minute)) }
+        } }
+    }
+
     /// Renders a text that includes the time elapsed since `time`. The closure `text` builds the
     /// text around the placeholder that it is given. The page's script keeps the elapsed time up to
     /// date.

@@ -1,7 +1,7 @@
 //! The map of the states, coloured by occupancy.
 
-use crate::components::occupancy::{COLOUR_THRESHOLDS, colour_class};
 use crate::request::context::RequestContext;
+use crate::ui::{OCCUPANCY_THRESHOLDS, legend_entry, occupancy_class};
 use geography::{MAP_SIZE, Outline};
 use i18n::t;
 use maud::{Markup, html};
@@ -44,7 +44,7 @@ pub fn render(
         svg.map viewBox={ "0 0 " (MAP_SIZE[0]) " " (MAP_SIZE[1]) } aria-hidden="true" {
             @for (outline, percent) in &outlines {
                 @let shape = html! {
-                    path class=[percent.map(colour_class)] d=(outline.path) {
+                    path class=[percent.map(occupancy_class)] d=(outline.path) {
                         title { (outline.state.name) }
                     }
                 };
@@ -55,7 +55,7 @@ pub fn render(
             }
             @for (outline, percent) in &outlines { (label(outline, *percent)) }
         }
-        p.unseen {
+        p.sr {
             (t!(context, "web-front-map")) ": "
             @for state in states {
                 (state.display_name) " "
@@ -71,30 +71,27 @@ fn label(outline: &Outline, percent: Option<u32>) -> Markup {
     let number = percent.map_or_else(|| "–".to_owned(), |percent| percent.to_string());
     html! {
         @if let Some((_, [to_x, to_y])) = OFFSHORE_LABELS.iter().find(|(small, _)| *small == code) {
-            line x1=(x) y1=(y) x2=(to_x) y2=(to_y) {}
-            circle cx=(x) cy=(y) r="3" {}
-            @let (side, gap) = if *to_x < x { ("west", -6) } else { ("east", 6) };
+            line.lead x1=(x) y1=(y) x2=(to_x) y2=(to_y) {}
+            circle.solid cx=(x) cy=(y) r="3" {}
+            @let (side, gap) = if *to_x < x { ("finish", -6) } else { ("start", 6) };
             text class=(side) x=(to_x) y=(to_y) dx=(gap) { (outline.abbreviation) " " (number) }
         } @else {
-            text class=[percent.map(colour_class)] x=(x) y=(y) { (number) }
+            text class=[percent.map(occupancy_class)] x=(x) y=(y) { (number) }
         }
     }
 }
 
 /// Renders the key to the map's colours.
 pub fn legend(context: &RequestContext<'_>) -> Markup {
-    html! {
-        ul.legend aria-hidden="true" {
-            @for (index, from) in COLOUR_THRESHOLDS.iter().enumerate().rev() {
-                li class=(colour_class(*from)) {
-                    @match COLOUR_THRESHOLDS.get(index + 1) {
-                        Some(next) => { (from) "–" (next - 1) " %" },
-                        None => { "≥ " (from) " %" },
-                    }
-                }
-            }
-            li class=(colour_class(0)) { "< " (COLOUR_THRESHOLDS[0]) " %" }
-            li { (t!(context, "web-front-no-data")) }
+    html! { ul.legend aria-hidden="true" {
+        @for (index, from) in OCCUPANCY_THRESHOLDS.iter().enumerate().rev() {
+            @let range = match OCCUPANCY_THRESHOLDS.get(index + 1) {
+                Some(next) => format!("{from}–{} %", next - 1),
+                None => format!("≥ {from} %"),
+            };
+            li { (legend_entry(occupancy_class(*from), range)) }
         }
-    }
+        li { (legend_entry(occupancy_class(0), format!("< {} %", OCCUPANCY_THRESHOLDS[0]))) }
+        li { (legend_entry("track", t!(context, "web-front-no-data"))) }
+    } }
 }

@@ -29,7 +29,17 @@ const CITIZEN_SECTIONS: &[Section] = &[
     ),
 ];
 
-const OPERATIONS_SECTIONS: &[Section] = &[(t!("web-workplace-operations"), Icon::Home, &[""])];
+const OPERATIONS_SECTIONS: &[Section] = &[
+    (t!("web-workplace-operations"), Icon::Live, &["", "status", "suspend", "health", "shortages"]),
+    (
+        t!("incident-all"),
+        Icon::Ambulance,
+        &["incidents", "incident", "incident-add", "incident-patient", "incident-cancel"],
+    ),
+    (t!("web-report-tab"), Icon::Chart, &["report"]),
+    (t!("web-operator-services"), Icon::Bed, &["services", "service-status", "import"]),
+    (t!("web-operator-holidays"), Icon::Calendar, &["holidays"]),
+];
 
 const AUDITOR_SECTIONS: &[Section] = &[
     (t!("web-auditor-search"), Icon::Find, &["", "person", "booking", "journal", "verify"]),

@@ -1,16 +1,20 @@
 //! The form that adds patients: to the incident in the `id` field, to a new evacuation of
 //! `hospital`, or else to a new incident.
 
-use super::{LEVELS, hospitals, incident_name};
-use crate::components::{forms, layout, near};
+use super::LEVELS;
+use super::hospitals::Distribution;
+use crate::components::page::Page;
+use crate::components::{layout, near};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Flag, with};
+use crate::ui::{self, Button, Card, Field, Icon, Notice, Tag};
 use i18n::{Message, t};
 use input::values::need::ParsedNeed;
 use ledger::limits::{INCIDENT_PATIENTS_MAX, INCIDENT_TITLE_BYTES_MAX};
 use maud::{Markup, html};
 use output::tables::pathways;
+use serde::Deserialize;
 use wire::convert::incident::group_need;
 use wire::names::last_segment;
 use wire::v1::{self, JustificationReason as Reason, Pathway};
@@ -25,75 +29,113 @@ const AGE_ROWS: [(&str, Option<v1::AgeGroup>, Message); 2] = [
 const PATHWAYS: [Pathway; 4] =
     [Pathway::Trauma, Pathway::Obstetric, Pathway::HeartAttack, Pathway::Stroke];
 
-pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render_page(context, None, None).await
+/// The form, apart from its table of counts.
+#[derive(Deserialize)]
+struct Form {
+    id: Option<u64>,
+    hospital: Option<String>,
+    #[serde(default)]
+    title: String,
+    reason: Option<i32>,
+    pathway: Option<i32>,
+    bed: Option<String>,
+    /// Books the beds. Without it, the form only previews them.
+    book: Flag,
 }
 
-/// Previews the distribution or, with the `book` field, books it.
-pub async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let is_preview = !context.fields.has("book");
-    match send(context, is_preview).await {
-        Ok(response) if is_preview => render_page(context, Some(response), None).await,
-        Ok(response) => {
-            let wristband = |it: &v1::IncidentPatient| it.wristband.clone();
-            let fields = with("id", last_segment(&response.incident.unwrap_or_default().name))
-                .with("first", response.patients.first().map(wristband).unwrap_or_default())
-                .with("last", response.patients.last().map(wristband).unwrap_or_default());
-            layout::redirect(&fields.with("at", response.revision).to_url("incident"))
-        }
-        // The error page keeps the request ID. A new form could add the patients twice.
-        Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) if failure.rejected_field().as_deref() == Some("groups.count") => {
-            render_page(context, None, Some(t!(context, "incident-bad-count").to_owned())).await
-        }
-        Err(failure) => render_page(context, None, Some(failure.message(context))).await,
+/// Why the form was rejected, and the field to show that beside.
+struct Rejection {
+    field: Option<&'static str>,
+    error: PageError,
+}
+
+impl From<PageError> for Rejection {
+    fn from(error: PageError) -> Self {
+        Self { field: None, error }
     }
 }
 
-fn evacuated_facility(context: &RequestContext<'_>) -> Option<String> {
-    context
-        .fields
-        .has("hospital")
-        .then(|| format!("facilities/{}", context.fields.text("hospital")))
+/// Renders the form. A POST previews the distribution or books it.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let form: Form = context.form()?;
+    let mut view = View { context, evacuated: None, preview: None, rejection: None };
+    if let Some(clues) = &form.hospital {
+        view.evacuated = Some(context.facility(&format!("facilities/{clues}")).await?);
+    }
+    if !context.is_post() {
+        return view.render(form.id);
+    }
+
+    match send(context, &form).await {
+        Ok(response) if form.book.is_set() => {
+            let fields = with("id", last_segment(&response.incident.required("incident")?.name))
+                .with("first", &response.patients.first().required("patients")?.wristband)
+                .with("last", &response.patients.last().required("patients")?.wristband);
+            return layout::redirect(&fields.with("at", response.revision).to_url("incident"));
+        }
+        Ok(response) => view.preview = Some(Distribution::load(context, response).await?),
+        // The error page keeps the request ID. A new form could add the patients twice.
+        Err(it) if it.error.is_retryable() => return Err(it.error),
+        Err(it) if it.error.rejected_field().as_deref() == Some("groups.count") => {
+            view.rejection = Some(context.input_error(t!("incident-bad-count")).into());
+        }
+        Err(rejection) => view.rejection = Some(rejection),
+    }
+    view.render(form.id)
+}
+
+/// Returns the form as a card of the incident's board.
+pub(super) fn card(context: &RequestContext<'_>) -> Card {
+    let view = View { context, evacuated: None, preview: None, rejection: None };
+    let content = html! { (view.patient_fields()) div.chips { (view.buttons()) } };
+    let form = ui::form("incident-add", context.fields.only(&["id"]), content);
+    Card::new(t!(context, "incident-add")).id("add").body(form)
 }
 
 async fn send(
     context: &RequestContext<'_>,
-    preview: bool,
-) -> Result<v1::IncidentResponse, PageError> {
-    let bed = parse_bed(context).await?;
-    let groups = parse_groups(context, bed.as_ref())?;
-    if context.fields.has("id") {
-        let name = incident_name(context)?;
-        return rpc_write!(
+    form: &Form,
+) -> Result<v1::IncidentResponse, Rejection> {
+    let beside = |field| move |error| Rejection { field: Some(field), error };
+    let bed = parse_bed(context, form).await.map_err(beside("bed"))?;
+    let groups = parse_groups(context, bed.as_ref(), form.pathway)?;
+    let preview = !form.book.is_set();
+
+    if let Some(id) = form.id {
+        let name = format!("incidents/{id}");
+        return Ok(rpc_write!(
             context,
             Incidents.add_incident_patients(AddIncidentPatientsRequest { name, groups, preview })
-        );
+        )?);
     }
-    let hospital = evacuated_facility(context);
-    let site = if hospital.is_some() { None } else { Some(near::position(context)?) };
-    rpc_write!(
+
+    let (site, evacuated_facility) = match &form.hospital {
+        Some(clues) => (None, format!("facilities/{clues}")),
+        None => (Some(near::position(context).map_err(beside("near"))?), String::new()),
+    };
+    Ok(rpc_write!(
         context,
         Incidents.create_incident(CreateIncidentRequest {
-            title: context.fields.text("title").to_owned(),
+            title: form.title.clone(),
+            justification: form.reason.ok_or(PageError::NotFound)?,
             site,
-            evacuated_facility: hospital.unwrap_or_default(),
-            justification: context.required_field("reason")?,
+            evacuated_facility,
             groups,
             preview,
         })
-    )
+    )?)
 }
 
 /// Parses the typed bed. A pathway that its text suggests needs a yes or a no.
-async fn parse_bed(context: &RequestContext<'_>) -> Result<Option<v1::Need>, PageError> {
-    if !context.fields.has("bed") {
-        return Ok(None);
-    }
+async fn parse_bed(
+    context: &RequestContext<'_>,
+    form: &Form,
+) -> Result<Option<v1::Need>, PageError> {
+    let Some(text) = &form.bed else { return Ok(None) };
     let invalid = |error| context.invalid_input(&error);
-    let typed = ParsedNeed::parse(context.fields.text("bed")).map_err(invalid)?;
+    let typed = ParsedNeed::parse(text).map_err(invalid)?;
 
-    if !context.fields.has("pathway")
+    if form.pathway.is_none()
         && let Some(policy) = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy
         && let Some(pathway) = typed.unanswered_pathways(&policy.pathways).first()
     {
@@ -106,16 +148,16 @@ async fn parse_bed(context: &RequestContext<'_>) -> Result<Option<v1::Need>, Pag
 fn parse_groups(
     context: &RequestContext<'_>,
     bed: Option<&v1::Need>,
+    pathway: Option<i32>,
 ) -> Result<Vec<v1::PatientGroup>, PageError> {
     let mut groups = Vec::new();
     for (prefix, age, _) in AGE_ROWS {
-        let need = group_need(bed.cloned(), age.map(i32::from), context.fields.parsed("pathway"));
         for (triage, level) in LEVELS {
             let field = format!("{prefix}{level}");
-            if !context.fields.text(&field).is_empty() {
+            if context.fields.has(&field) {
                 let invalid = || context.input_error(t!("incident-bad-count"));
                 let count = context.fields.parsed(&field).ok_or_else(invalid)?;
-                let need = Some(need.clone());
+                let need = Some(group_need(bed.cloned(), age.map(i32::from), pathway));
                 groups.push(v1::PatientGroup { count, triage: triage.into(), need });
             }
         }
@@ -123,132 +165,125 @@ fn parse_groups(
     Ok(groups)
 }
 
-async fn render_page(
-    context: &RequestContext<'_>,
-    preview: Option<v1::IncidentResponse>,
-    failure: Option<String>,
-) -> PageResult {
-    let hospital = match evacuated_facility(context) {
-        Some(name) => Some(context.facility(&name).await?),
-        None => None,
-    };
-    let title = match &hospital {
-        Some(it) => t!(context, "incident-evacuation-of", name = it.display_name),
-        None if context.fields.has("id") => t!(context, "incident-add").to_owned(),
-        None => t!(context, "incident-open").to_owned(),
-    };
-    let distribution = match &preview {
-        Some(preview) => hospitals::render(context, preview).await?,
-        None => html! {},
-    };
-    let body = html! {
-        @if let Some(failure) = &failure { (forms::alert(failure)) }
-        div.incident {
-            div.card { (form(context, preview.is_some())) }
-            @if let Some(preview) = &preview { div {
-                p { strong { (t!(context, "incident-preview-only")) } }
-                @if let Some(site) = near::name(context) { p { (site) } }
-                @if let Some(hospital) = &hospital {
-                    @for ward in &preview.wards { (render_count(context, hospital, ward)) }
-                }
-                (distribution)
-            } }
-        }
-        @if context.fields.has("id") { p {
-            a href=(context.fields.only(&["id"]).to_url("incident")) {
-                (t!(context, "incident-back"))
-            }
-        } }
-    };
-    context.page(&title, body)
+struct View<'a> {
+    context: &'a RequestContext<'a>,
+    evacuated: Option<v1::Facility>,
+    preview: Option<Distribution>,
+    rejection: Option<Rejection>,
 }
 
-fn render_count(
-    context: &RequestContext<'_>,
-    hospital: &v1::Facility,
-    counted: &v1::EvacuatedWard,
-) -> Markup {
-    let ward = context.service_label(hospital, &counted.ward);
-    let time = context.format_short_time(counted.count_time, &hospital.time_zone);
-    match counted.occupied {
-        Some(count) => html! { p { (t!(context, "incident-counted", ward, count, time)) } },
-        None => html! { p.late { (t!(context, "incident-uncounted", ward)) } },
+impl View<'_> {
+    fn render(&self, id: Option<u64>) -> PageResult {
+        let context = self.context;
+        let title = match &self.evacuated {
+            Some(it) => t!(context, "incident-evacuation-of", name = it.display_name),
+            None if id.is_some() => t!(context, "incident-add").to_owned(),
+            None => t!(context, "incident-open").to_owned(),
+        };
+        let back = id.map_or_else(|| "incidents".into(), |id| with("id", id).to_url("incident"));
+        let page = Page::new(&title).back(back);
+        let page = if self.preview.is_some() { page.wide() } else { page };
+
+        let fields = html! { @if id.is_none() { (self.opening_fields()) } (self.patient_fields()) };
+        let content = html! {
+            (ui::optional(self.error(None).map(Notice::error)))
+            @if self.evacuated.is_some() { (Notice::warning(t!(context, "incident-stays-closed"))) }
+            @if let Some(preview) = &self.preview {
+                div.split.halves { (self.render_preview(preview)) (ui::panel(fields)) }
+            } @else { (ui::panel(fields)) }
+            (ui::action_bar(self.buttons()))
+        };
+        let keys = context.fields.only(&["id", "hospital"]);
+        page.render(context, ui::form("incident-add", keys, content))
     }
-}
 
-/// Renders the form. An evacuation can be confirmed only after its preview.
-pub(super) fn form(context: &RequestContext<'_>, was_previewed: bool) -> Markup {
-    let fields = &context.fields;
-    let content = html! {
-        @if !fields.has("id") { (opening_fields(context)) }
-        @for (prefix, _, label) in AGE_ROWS { fieldset {
-            legend { (context.translate(label)) }
-            div.casualties { @for (triage, level) in LEVELS { label {
-                @let name = format!("{prefix}{level}");
-                (context.triage_label(triage.into()))
-                input type="number" name=(name) min="0" max=(INCIDENT_PATIENTS_MAX)
-                    value=(fields.text(&name));
+    fn render_preview(&self, preview: &Distribution) -> Markup {
+        let context = self.context;
+        let site = ui::optional(near::name(context));
+
+        html! { div.column {
+            (Notice::warning(t!(context, "incident-preview-only")).advice(site))
+            @if let Some(hospital) = &self.evacuated { ul.card.list { @for it in &preview.wards {
+                @let ward = context.service_label(hospital, &it.ward);
+                @if let Some((count, time)) = it.occupied.zip(it.count_time) {
+                    @let time = context.format_short_time(time, &hospital.time_zone);
+                    li { (t!(context, "incident-counted", ward, count, time)) }
+                } @else { li { (Tag::warning(t!(context, "incident-uncounted", ward))) } }
             } } }
+            (preview.hospitals(context))
+            (preview.map(context))
         } }
-        label {
-            (t!(context, "incident-pathway"))
-            select name="pathway" {
-                option value="" { (t!(context, "incident-no-pathway")) }
-                // The default above is not an answer to a pathway that the typed bed suggests.
-                @if fields.has("bed") {
-                    option value="0" selected[fields.parsed("pathway") == Some(0)] {
-                        (t!(context, "incident-decline-pathway"))
-                    }
-                }
-                @for pathway in PATHWAYS.map(i32::from) {
-                    option value=(pathway) selected[fields.parsed("pathway") == Some(pathway)] {
-                        (context.cell_text(pathways::pathway(pathway)))
-                    }
-                }
-            }
-        }
-        label { (t!(context, "incident-need")) input name="bed" value=(fields.text("bed")); }
-        div.actions {
-            button { (t!(context, "incident-preview")) }
-            @if !fields.has("hospital") {
-                button.main name="book" value="1" { (t!(context, "incident-assign")) }
-            } @else if was_previewed {
-                button.main name="book" value="1" { (t!(context, "incident-confirm-evacuation")) }
-            }
-        }
-    };
-    forms::form("incident-add", fields.only(&["id", "hospital"]), content)
-}
+    }
 
-fn opening_fields(context: &RequestContext<'_>) -> Markup {
-    let fields = &context.fields;
-    let reasons = [
-        (Reason::LifeInDanger as i32, t!("web-desk-patient-life-danger")),
-        (Reason::UnableToConsent as i32, t!("web-desk-patient-unable-consent")),
-        (Reason::NoneNearer as i32, t!("web-desk-no-nearer-place")),
-        (Reason::OwnInstitutionFull as i32, t!("web-desk-own-institution-full")),
-    ];
-    let chosen = fields.parsed::<i32>("reason");
-    html! {
-        @if fields.has("hospital") {
-            p { (t!(context, "incident-stays-closed")) }
-            p.hint { (t!(context, "incident-from-counts")) }
-        } @else {
-            label {
-                (t!(context, "incident-title"))
-                input name="title" required maxlength=(INCIDENT_TITLE_BYTES_MAX)
-                    value=(fields.text("title"));
+    fn error(&self, field: Option<&str>) -> Option<String> {
+        let rejection = self.rejection.as_ref().filter(|it| it.field == field)?;
+        Some(rejection.error.message(self.context))
+    }
+
+    fn text_field(&self, name: &str, label: Message) -> Field {
+        let error = self.error(Some(name));
+        let field = Field::text(name, self.context.translate(label));
+        field.value(self.context.fields.text(name)).autofocus(error.is_some()).error(error)
+    }
+
+    fn opening_fields(&self) -> Markup {
+        let context = self.context;
+        let reasons = [
+            (Reason::LifeInDanger as i32, t!(context, "web-desk-patient-life-danger")),
+            (Reason::UnableToConsent as i32, t!(context, "web-desk-patient-unable-consent")),
+            (Reason::NoneNearer as i32, t!(context, "web-desk-no-nearer-place")),
+            (Reason::OwnInstitutionFull as i32, t!(context, "web-desk-own-institution-full")),
+        ];
+
+        html! {
+            @if self.evacuated.is_none() {
+                (self.text_field("title", t!("incident-title")).required()
+                    .max_length(INCIDENT_TITLE_BYTES_MAX))
+                (self.text_field("near", t!("incident-site")).required())
             }
-            label {
-                (t!(context, "incident-site"))
-                input name="near" required value=(fields.text("near"));
-            }
+            (Field::select("reason", t!(context, "incident-reason"), reasons)
+                .value(context.fields.text("reason")))
+            @if self.evacuated.is_some() { p.soft { (t!(context, "incident-from-counts")) } }
         }
-        label {
-            (t!(context, "incident-reason"))
-            select name="reason" { @for (value, label) in reasons {
-                option value=(value) selected[chosen == Some(value)] { (context.translate(label)) }
-            } }
+    }
+
+    fn patient_fields(&self) -> Markup {
+        let context = self.context;
+        let mut options = vec![(String::new(), t!(context, "incident-no-pathway").to_owned())];
+        // The default is not an answer to a pathway that the typed bed suggests.
+        if context.fields.has("bed") {
+            options.push(("0".to_owned(), t!(context, "incident-decline-pathway").to_owned()));
         }
+        for pathway in PATHWAYS.map(i32::from) {
+            options.push((pathway.to_string(), context.cell_text(pathways::pathway(pathway))));
+        }
+
+        html! {
+            div.tiles.counts { @for (prefix, _, label) in AGE_ROWS { fieldset {
+                legend { (context.translate(label)) }
+                div.cols.tight { @for (triage, level) in LEVELS {
+                    @let name = format!("{prefix}{level}");
+                    (Field::input("number", &name, ui::triage(context, triage.into()))
+                        .min(0).max(INCIDENT_PATIENTS_MAX).value(context.fields.text(&name)))
+                } }
+            } } }
+            (Field::select("pathway", t!(context, "incident-pathway"), options)
+                .value(context.fields.text("pathway")))
+            (self.text_field("bed", t!("incident-other-bed")))
+        }
+    }
+
+    /// Renders the buttons. An evacuation can be confirmed only after its preview.
+    fn buttons(&self) -> Markup {
+        let context = self.context;
+        let book = |label: &str| Button::submit(label).value("book", 1);
+        let book = match (&self.evacuated, &self.preview) {
+            (None, _) => Some(book(t!(context, "incident-assign")).icon(Icon::Plus).main()),
+            (Some(_), Some(_)) => Some(book(t!(context, "incident-confirm-evacuation")).danger()),
+            (Some(_), None) => None,
+        };
+
+        let preview = Button::submit(t!(context, "incident-preview")).main_if(book.is_none());
+        html! { (preview) (ui::optional(book)) }
     }
 }

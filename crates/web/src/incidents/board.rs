@@ -1,81 +1,130 @@
 //! An incident's live board.
 
-use super::patient::{Phase, render_status};
-use super::{add, hospitals, incident_name, patient_url, progress, title};
-use crate::components::{forms, layout};
+use super::hospitals::Distribution;
+use super::patient::{self, Phase};
+use super::{add, board_url, patient_url, progress, title};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::limits::INCIDENT_ROWS_MAX;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageResult, Required};
+use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Confirmation, Field, Icon, Item, Notice, Table};
 use i18n::t;
 use input::values::wristband::Wristband;
 use maud::{Markup, html};
+use serde::Deserialize;
 use std::collections::BTreeMap;
+use wire::names::last_segment;
 use wire::v1;
 
+#[derive(Deserialize)]
+struct Query {
+    id: u64,
+    /// The wristband to search for, or its end.
+    wristband: Option<String>,
+    /// The zero-based page of the list of patients.
+    #[serde(default)]
+    page: usize,
+    /// The first and the last wristband that have just been added.
+    first: Option<String>,
+    last: Option<String>,
+}
+
+/// Returns the fields that keep the board on the same patients.
+pub(super) fn list_fields(context: &RequestContext<'_>) -> Fields {
+    context.fields.only(&["id", "wristband", "page"])
+}
+
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let name = incident_name(context)?;
-    let consistency = context.read_consistency();
-    let board = rpc!(context, Incidents.get_incident(GetIncidentRequest { name, consistency }))?;
-    let incident = board.incident.as_ref().ok_or(PageError::NotFound)?;
-    let distribution = hospitals::render(context, &board).await?;
-    let fields = &context.fields;
-    let id = fields.only(&["id"]);
-    let first = fields.text("first");
-    let last = fields.text("last");
-    let exists = |wristband: &str| board.patients.iter().any(|it| it.wristband == wristband);
-    let is_search = !fields.text("wristband").trim().is_empty();
-    let patients = html! {
-        div.card id="wristbands" data-live { (render_patients(context, incident, &board.patients)) }
+    let query: Query = context.form()?;
+    let board = Distribution::load(context, super::fetch(context, query.id, None).await?).await?;
+    render(context, &query, &board)
+}
+
+fn render(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> PageResult {
+    let incident = &board.incident;
+    let id = with("id", query.id);
+    let can_add = incident.complete && incident.accepts_patients;
+    let add = Button::link(t!(context, "incident-add"), id.to_url("incident-add"));
+    let cancel = Button::link(t!(context, "incident-cancel"), id.to_url("incident-cancel"));
+    let actions = html! {
+        @if can_add { span.handheld { (add.icon(Icon::Plus).main()) } }
+        (ui::action_menu(context, "more", html! {
+            (Button::link(t!(context, "incident-all"), "incidents"))
+            @if incident.complete && incident.pending_count > 0 { hr; (cancel) }
+        }))
+        (context.clock(&incident.time_zone))
     };
-    let body = html! {
-        @if exists(first) && first == last {
-            (forms::success(&t!(context, "incident-added-one", first)))
-        } @else if exists(first) && exists(last) {
-            (forms::success(&t!(context, "incident-added", first, last)))
+
+    let search = Field::input("search", "wristband", t!(context, "incident-wristband"))
+        .hide_label()
+        .value(context.fields.text("wristband"))
+        .button(Button::submit(t!(context, "incident-find")).icon(Icon::Find));
+    let body = html! { div.panels.incident {
+        div.column {
+            (ui::optional(describe_added(context, query, board).map(Notice::success)))
+            (Card::new(t!(context, "incident-by-wristband"))
+                .aside(ui::filter_form("incident", &id, search))
+                .part(render_patients(context, query, board)))
         }
-        @if !incident.complete { p.hint { (t!(context, "incident-partial")) } }
-        div.incident { form.card action="incident" {
-            (forms::hidden_inputs(&id))
-            label {
-                (t!(context, "incident-wristband"))
-                input name="wristband" value=(fields.text("wristband"));
-            }
-            button { (t!(context, "incident-find")) }
-        } }
-        div.incident {
-            @if is_search { (patients) }
-            div {
-                div.card id="triage-totals" data-live {
-                    p { strong { (progress(context, incident)) } }
-                    (render_totals(context, &board.patients))
-                }
-                @if incident.complete && incident.accepts_patients { section.card {
-                    h2 { (t!(context, "incident-add")) }
-                    (add::form(context, false))
-                } }
-                div id="distribution" data-live { (distribution) }
-            }
-            @if !is_search { (patients) }
-        }
-        @if incident.complete && incident.pending_count > 0 { details {
-            summary { (t!(context, "incident-cancel")) }
-            @if !incident.evacuated_facility.is_empty() {
-                p { (t!(context, "incident-stays-closed")) }
-            }
-            (forms::button("incident-cancel", id, t!(context, "incident-cancel-confirm")))
-        } }
+        (totals(context, &board.patients))
+        div id="map" data-live { (board.map(context)) }
+        (board.hospitals(context))
+        @if can_add { (add::card(context)) }
+    } };
+
+    let partial = (!incident.complete).then(|| t!(context, "incident-partial"));
+    let opened = super::opened(context, incident);
+    Page::new(&title(context, incident))
+        .subtitle(ui::meta(&[&progress(context, incident), &opened, &ui::optional(partial)]))
+        .layout("room dark")
+        .live("incident-live")
+        .actions(actions)
+        .render(context, body)
+}
+
+fn describe_added(
+    context: &RequestContext<'_>,
+    query: &Query,
+    board: &Distribution,
+) -> Option<String> {
+    let exists = |label: &&String| board.patients.iter().any(|it| it.wristband == **label);
+    let first = query.first.as_ref().filter(exists)?;
+    let last = query.last.as_ref().filter(exists)?;
+
+    Some(match first == last {
+        true => t!(context, "incident-added-one", first),
+        false => t!(context, "incident-added", first, last),
+    })
+}
+
+/// Asks before the patients who are still on site are withdrawn.
+pub async fn confirm_cancel(context: &RequestContext<'_>) -> PageResult {
+    let Query { id, .. } = context.form()?;
+    let incident = super::fetch(context, id, None).await?.incident.required("incident")?;
+
+    let is_evacuation = !incident.evacuated_facility.is_empty();
+    let closure = ui::optional(is_evacuation.then(|| t!(context, "incident-stays-closed")));
+    let question = Confirmation {
+        question: &t!(context, "incident-cancel-question", title = title(context, &incident)),
+        consequences: &[&t!(context, "incident-cancel-effects"), &closure],
+        confirm: Button::submit(t!(context, "incident-cancel-confirm")),
+        keep: Button::link(t!(context, "incident-back"), board_url(&incident)),
     };
-    context.live_page(&title(context, incident), "incident-live", body)
+    let form = ui::form("incident-cancel", with("id", id), question.render());
+    Page::new(t!(context, "incident-cancel")).own_heading().render(context, form)
 }
 
 /// Withdraws the patients who are still on site.
 pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
-    let name = incident_name(context)?;
+    let Query { id, .. } = context.form()?;
+    let name = format!("incidents/{id}");
     let board = rpc_write!(context, Incidents.cancel_incident(CancelIncidentRequest { name }))?;
-    layout::redirect(&context.fields.only(&["id"]).with("at", board.revision).to_url("incident"))
+    layout::redirect(&with("id", id).with("at", board.revision).to_url("incident"))
 }
 
-fn render_totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Markup {
+fn totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Card {
     let mut by_level = BTreeMap::<i32, [u32; 4]>::new();
     let mut totals = [0; 4];
     for patient in patients {
@@ -83,9 +132,9 @@ fn render_totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient])
         by_level.entry(patient.triage).or_default()[column] += 1;
         totals[column] += 1;
     }
+
     let cells = |counts: [u32; 4]| {
-        let sum: u32 = counts.iter().sum();
-        html! { @for count in counts { td { (count) } } td { strong { (sum) } } }
+        html! { @for count in counts { td { (count) } } td.b { (counts.iter().sum::<u32>()) } }
     };
     let total = t!(context, "incident-total");
     let headings = [
@@ -98,44 +147,74 @@ fn render_totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient])
     ];
     let rows = html! {
         @for (level, counts) in by_level {
-            tr { th scope="row" { (context.triage_label(level)) } (cells(counts)) }
+            tr { th scope="row" { (ui::triage(context, level)) } (cells(counts)) }
         }
-        tr { th scope="row" { (total) } (cells(totals)) }
+        tr.b { th scope="row" { (total) } (cells(totals)) }
     };
-    forms::table(t!(context, "incident-patients"), &headings, rows)
+    let table = Table::new(t!(context, "incident-patients"), &headings, rows);
+    Card::default().live("triage-totals").part(table)
 }
 
-/// Renders the patients who have yet to arrive, the most urgent first, and then the others.
-fn render_patients(
+/// Renders one page of the patients: those who have yet to arrive, the most urgent first, and then
+/// the others. A departure does not move its row, so a second tap cannot hit another patient.
+fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> Markup {
+    let mut patients: Vec<_> = board.patients.iter().collect();
+    if let Some(typed) = query.wristband.as_deref().map(str::trim) {
+        let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
+        patients.retain(|it| it.wristband.ends_with(&wanted));
+    }
+    patients.sort_by_key(|it| (Phase::of(it).max(Phase::InTransit), it.triage));
+
+    let total = patients.len();
+    let page = query.page.min(total.saturating_sub(1) / INCIDENT_ROWS_MAX);
+    let start = page * INCIDENT_ROWS_MAX;
+    let last = total.min(start + INCIDENT_ROWS_MAX);
+    let page_link = |label: &str, page: usize| {
+        Button::link(label, list_fields(context).with("page", page).to_url("incident"))
+    };
+
+    html! {
+        ul.list.pane id="wristbands" data-live {
+            @for patient in &patients[start..last] { (row(context, &board.incident, patient)) }
+        }
+        div.foot.chips id="pages" data-live {
+            p.grow.soft {
+                @if total == 0 { (t!(context, "incident-no-match")) }
+                @else { (t!(context, "incident-rows-shown", first = start + 1, last, total)) }
+            }
+            @if query.wristband.is_some() {
+                (Button::link(t!(context, "incident-show-all"), board_url(&board.incident)))
+            }
+            @if page > 0 { (page_link(t!(context, "incident-previous-rows"), page - 1)) }
+            @if last < total { (page_link(t!(context, "incident-next-rows"), page + 1)) }
+        }
+    }
+}
+
+fn row(
     context: &RequestContext<'_>,
     incident: &v1::Incident,
-    all: &[v1::IncidentPatient],
-) -> Markup {
-    let typed = context.fields.text("wristband").trim();
-    let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
-    let mut patients: Vec<_> = all.iter().filter(|it| it.wristband.ends_with(&wanted)).collect();
-    patients.sort_by_key(|it| (Phase::of(it).max(Phase::InTransit), it.triage, Phase::of(it)));
-    let count = patients.len().saturating_sub(INCIDENT_ROWS_MAX);
-    patients.truncate(INCIDENT_ROWS_MAX);
-    let headings = [
-        t!(context, "incident-wristband"),
-        t!(context, "incident-triage"),
-        t!(context, "incident-hospital"),
-        t!(context, "incident-stage"),
-    ];
-    let rows = html! { @for patient in patients { tr {
-        th scope="row" {
-            a href=(patient_url(&incident.name, &patient.referral)) { (patient.wristband) }
-        }
-        td { (context.triage_label(patient.triage)) }
-        td {
-            (patient.facility_display_name) br;
-            small { (context.need_label(patient.need.as_ref())) }
-        }
-        td { (render_status(context, patient, &incident.time_zone)) }
-    } } };
-    html! {
-        @if count > 0 { p.hint { (t!(context, "incident-not-shown", count)) } }
-        (forms::table(t!(context, "incident-by-wristband"), &headings, rows))
+    patient: &v1::IncidentPatient,
+) -> Item {
+    let url = patient_url(&incident.name, &patient.referral);
+    let referral = last_segment(&patient.referral);
+    let lead = html! {
+        a.b id={ "patient-" (referral) } href=(url) { (patient.wristband) }
+        (ui::triage(context, patient.triage))
+    };
+    let row = Item::new(&patient.facility_display_name)
+        .lead(lead)
+        .meta(&[&context.need_label(patient.need.as_ref())])
+        .detail(patient::render_tags(context, patient));
+    if !incident.complete || Phase::of(patient) != Phase::OnSite || patient.facility.is_empty() {
+        return row.end(patient::render_stage(context, patient, &incident.time_zone));
     }
+
+    let label = html! { (t!(context, "incident-depart")) span.sr { " " (patient.wristband) } };
+    // Without an estimate, the patient's page asks for the travel time.
+    let Some(minutes) = patient::travel_minutes(patient) else {
+        return row.end(Button::link(label, url));
+    };
+    let fields = list_fields(context).with("referral", referral).with("minutes", minutes);
+    row.end(Button::submit(label).post(patient::PAGE, fields))
 }

@@ -1,80 +1,118 @@
-//! The distribution of an incident's patients, as a table of hospitals and a map.
+//! The distribution of an incident's patients, as a list of hospitals and a map.
 
-use crate::components::{datetime, forms, nearby_map, places};
+use super::patient;
+use crate::components::{datetime, nearby_map, places};
+use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, Required};
+use crate::ui::{self, Card, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
 use std::collections::BTreeMap;
-use wire::v1;
+use wire::v1::{self, IncidentPatient, Triage};
 
-pub(super) async fn render(
-    context: &RequestContext<'_>,
-    board: &v1::IncidentResponse,
-) -> Result<Markup, PageError> {
-    let directory =
-        context.fetch_directory(board.patients.iter().map(|it| &it.facility).collect()).await?;
-    let mut by_hospital: BTreeMap<&str, Vec<&v1::IncidentPatient>> = BTreeMap::new();
-    for patient in board.patients.iter().filter(|it| it.close_reason == 0) {
-        by_hospital.entry(&patient.facility).or_default().push(patient);
-    }
-    let count = by_hospital.remove("").map_or(0, |unplaced| unplaced.len());
-    let mut hospitals: Vec<_> = by_hospital.into_iter().collect();
-    hospitals.sort_by_key(|(_, patients)| distance(patients).unwrap_or(u32::MAX));
-    let pins = hospitals.iter().map_while(|(name, patients)| {
-        Some(v1::Candidate {
-            facility_display_name: directory.get(name).display_name.clone(),
-            position: directory.get(name).position,
-            distance_metres: Some(distance(patients)?),
-            ..Default::default()
-        })
-    });
-    let pins: Vec<_> = pins.collect();
-    let headings = [
-        t!(context, "incident-hospital"),
-        t!(context, "incident-patients"),
-        t!(context, "incident-longest"),
-        t!(context, "incident-notice"),
-    ];
-    let rows = html! { @for (index, (name, patients)) in hospitals.iter().enumerate() { tr {
-        th scope="row" { (index + 1) ". " (places::facility_label(directory.get(name))) }
-        (render_load(context, patients))
-    } } };
-    Ok(html! {
-        @if count > 0 { p.late { (t!(context, "incident-unplaced", count)) } }
-        @if !hospitals.is_empty() {
-            (forms::table(t!(context, "incident-hospitals"), &headings, rows))
-        }
-        @if let Some(incident) = &board.incident {
-            (nearby_map::render(context, incident.site, &incident.title, &pins))
-        }
-    })
+/// An incident, its patients and their hospitals.
+pub(super) struct Distribution {
+    pub incident: v1::Incident,
+    pub patients: Vec<IncidentPatient>,
+    /// The counts on which the preview of an evacuation is based.
+    pub wards: Vec<v1::EvacuatedWard>,
+    directory: FacilityDirectory,
 }
 
-fn distance(patients: &[&v1::IncidentPatient]) -> Option<u32> {
+impl Distribution {
+    pub async fn load(
+        context: &RequestContext<'_>,
+        response: v1::IncidentResponse,
+    ) -> Result<Self, PageError> {
+        let v1::IncidentResponse { incident, patients, wards, .. } = response;
+        let names = patients.iter().map(|it| &it.facility).collect();
+        let directory = context.fetch_directory(names).await?;
+        Ok(Self { incident: incident.required("incident")?, patients, wards, directory })
+    }
+
+    /// Returns each hospital with its patients, the nearest first.
+    fn by_hospital(&self) -> Vec<(&v1::Facility, Vec<&IncidentPatient>)> {
+        let mut groups: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+        for patient in self.open_patients().filter(|it| !it.facility.is_empty()) {
+            groups.entry(&patient.facility).or_default().push(patient);
+        }
+
+        let mut all: Vec<_> =
+            groups.into_iter().map(|(name, it)| (self.directory.get(name), it)).collect();
+        all.sort_by_key(|(_, patients)| distance(patients).unwrap_or(u32::MAX));
+        all
+    }
+
+    fn open_patients(&self) -> impl Iterator<Item = &IncidentPatient> {
+        self.patients.iter().filter(|it| it.close_reason == 0)
+    }
+
+    pub fn hospitals(&self, context: &RequestContext<'_>) -> Card {
+        let mut card = Card::new(t!(context, "incident-hospitals")).live("distribution");
+        let count = self.open_patients().filter(|it| it.facility.is_empty()).count();
+        if count > 0 {
+            card = card.body(Notice::warning(t!(context, "incident-unplaced", count)));
+        }
+
+        let hospitals = self.by_hospital().into_iter().enumerate();
+        card.counted_list(hospitals.map(|(index, (hospital, patients))| {
+            row(context, hospital, &patients).lead(html! { span.disc.rank { (index + 1) } })
+        }))
+    }
+
+    pub fn map(&self, context: &RequestContext<'_>) -> Markup {
+        let pins = self.by_hospital().into_iter().map(|(hospital, _)| v1::Candidate {
+            facility_display_name: hospital.display_name.clone(),
+            position: hospital.position,
+            ..Default::default()
+        });
+        let pins: Vec<_> = pins.collect();
+        nearby_map::render(context, self.incident.site, &self.incident.title, &pins)
+    }
+}
+
+fn distance(patients: &[&IncidentPatient]) -> Option<u32> {
     patients.iter().find_map(|it| Some(it.route.as_ref()?.distance_metres))
 }
 
-fn render_load(context: &RequestContext<'_>, patients: &[&v1::IncidentPatient]) -> Markup {
-    let mut by_level = BTreeMap::<i32, u32>::new();
+fn row(
+    context: &RequestContext<'_>,
+    hospital: &v1::Facility,
+    patients: &[&IncidentPatient],
+) -> Item {
+    let mut by_level = BTreeMap::<Triage, u32>::new();
     for patient in patients {
-        *by_level.entry(patient.triage).or_default() += 1;
+        *by_level.entry(patient.triage()).or_default() += 1;
     }
+
     let longest = patients.iter().copied().filter_map(incidents::minutes_to_treatment).max();
-    let warning = patients.iter().copied().find_map(incidents::warning);
-    let receipt = patients.iter().find_map(|it| it.acknowledgement.as_ref());
-    html! {
-        td { @for (level, count) in by_level {
-            div { strong { (count) } " " (context.triage_label(level)) }
-        } }
-        td { (longest.map(datetime::format_duration).unwrap_or_default()) }
-        td {
-            @if let Some(warning) = warning {
-                span.late { (context.cell_title(warning)) }
-            } @else if let Some(receipt) = receipt {
-                (context.cell_title(labels::acknowledgement(receipt.status)))
-            }
+    let longest = longest.map(datetime::format_duration);
+    let longest = ui::optional(longest.map(|time| t!(context, "incident-treated-within", time)));
+    let institution = places::institution_label(&hospital.institution);
+    let notice = patients.iter().find_map(|it| patient::warning(context, it)).or_else(|| {
+        let receipt = patients.iter().find_map(|it| it.acknowledgement.as_ref())?;
+        Some(Tag::good(context.cell_title(labels::acknowledgement(receipt.status))).icon(Icon::Ok))
+    });
+
+    Item::new(&hospital.display_name)
+        .meta(&[&institution, &ui::telephone(&hospital.telephone), &longest])
+        .end(html! { p.chips {
+            @for (level, count) in by_level { (count_chip(context, level, count)) }
+            (ui::optional(notice))
+        } })
+}
+
+fn count_chip(context: &RequestContext<'_>, level: Triage, count: u32) -> Markup {
+    let text = match level {
+        Triage::Red => t!(context, "incident-red-count", count),
+        Triage::Orange => t!(context, "incident-orange-count", count),
+        Triage::Yellow => t!(context, "incident-yellow-count", count),
+        Triage::Green => t!(context, "incident-green-count", count),
+        Triage::Blue | Triage::Unspecified => {
+            return html! { (count) " " (ui::triage(context, level.into())) };
         }
-    }
+    };
+    ui::triage_chip(level.into(), text)
 }

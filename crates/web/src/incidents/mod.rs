@@ -5,13 +5,15 @@ mod board;
 mod hospitals;
 mod patient;
 
-use crate::components::{forms, live};
+use crate::components::live;
+use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Icon, Item, Tag};
 use i18n::t;
-use maud::html;
+use maud::Markup;
 use wire::names::last_segment;
 use wire::v1::{self, Triage};
 
@@ -28,10 +30,11 @@ routes! {
     GET "incident" => board::page;
     GET "incident-live" => stream;
     GET "incident-add" => add::page;
-    POST "incident-add" => add::submit;
+    POST "incident-add" => add::page;
+    GET "incident-cancel" => board::confirm_cancel;
     POST "incident-cancel" => board::cancel;
     GET "incident-patient" => patient::page;
-    POST "incident-patient" => patient::change;
+    POST "incident-patient" => patient::page;
 }
 
 /// Whether the request is for one of these pages.
@@ -47,11 +50,33 @@ pub fn patient_url(incident: &str, referral: &str) -> String {
         .to_url("incident-patient")
 }
 
-fn incident_name(context: &RequestContext<'_>) -> Result<String, PageError> {
-    Ok(format!("incidents/{}", context.required_field::<u64>("id")?))
+/// Returns the URL of an incident's board.
+pub fn board_url(incident: &v1::Incident) -> String {
+    with("id", last_segment(&incident.name)).to_url("incident")
 }
 
-fn title(context: &RequestContext<'_>, incident: &v1::Incident) -> String {
+/// Fetches the incidents that the user takes part in, newest first.
+pub async fn fetch_all(
+    context: &RequestContext<'_>,
+    consistency: Option<v1::Consistency>,
+) -> Result<Vec<v1::Incident>, PageError> {
+    Ok(rpc_list!(context, Incidents.list_incidents(ListIncidentsRequest { consistency }).incidents))
+}
+
+/// Fetches an incident with all its patients, or with one and their alternative wards.
+async fn fetch(
+    context: &RequestContext<'_>,
+    id: u64,
+    referral: Option<u64>,
+) -> Result<v1::IncidentResponse, PageError> {
+    let name = format!("incidents/{id}");
+    let referral = referral.map_or_else(String::new, |id| format!("referrals/{id}"));
+    let consistency = context.read_consistency();
+    rpc!(context, Incidents.get_incident(GetIncidentRequest { name, referral, consistency }))
+}
+
+/// Returns an incident's description, or names the hospital that it evacuates.
+pub fn title(context: &RequestContext<'_>, incident: &v1::Incident) -> String {
     if incident.evacuated_facility.is_empty() {
         return incident.title.clone();
     }
@@ -69,21 +94,27 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
     live::periodic_stream(context)
 }
 
+fn opened(context: &RequestContext<'_>, incident: &v1::Incident) -> Markup {
+    let text = |age: &str| t!(context, "incident-opened-ago", age);
+    ui::optional(incident.open_time.map(|time| context.render_elapsed(text, time)))
+}
+
+/// Returns a row that opens an incident's board.
+pub fn row(context: &RequestContext<'_>, incident: &v1::Incident) -> Item {
+    let tag = if incident.pending_count > 0 { Tag::good } else { Tag::plain };
+
+    Item::link(title(context, incident), board_url(incident))
+        .meta(&[&opened(context, incident)])
+        .end(tag(progress(context, incident)))
+}
+
 async fn list(context: &RequestContext<'_>) -> PageResult {
-    let all: Vec<v1::Incident> =
-        rpc_list!(context, Incidents.list_incidents(ListIncidentsRequest {}).incidents);
-    let links = all.iter().map(|it| {
-        let opened = context.format_short_time(it.open_time, &it.time_zone);
-        let label = format!("{} · {opened} · {}", title(context, it), progress(context, it));
-        (label, with("id", last_segment(&it.name)).to_url("incident"))
-    });
-    let body = html! {
-        p { a.button.main href="incident-add" { (t!(context, "incident-open")) } }
-        @if all.is_empty() {
-            p { (t!(context, "incident-none")) }
-        } @else {
-            (forms::link_list(links))
-        }
-    };
-    context.page(t!(context, "incident-all"), body)
+    let all = fetch_all(context, None).await?;
+
+    let mut card = Card::default().list(all.iter().map(|it| row(context, it)));
+    if all.is_empty() {
+        card = card.part(ui::empty_state(Icon::Ambulance, t!(context, "incident-none"), ""));
+    }
+    let open = Button::link(t!(context, "incident-open"), "incident-add").icon(Icon::Plus).main();
+    Page::new(t!(context, "incident-all")).actions(open).render(context, card)
 }

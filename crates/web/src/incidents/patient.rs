@@ -1,18 +1,40 @@
 //! One patient of an incident: their departure, triage level, hospital and identity.
 
-use super::{LEVELS, incident_name};
-use crate::components::{forms, layout, pathway, places};
+use super::{LEVELS, board};
+use crate::components::page::Page;
+use crate::components::{layout, pathway, places};
 use crate::referrals::closing;
 use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::Fields;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
-use wire::v1::{self, CloseReason, ReferralStage as Stage};
+use serde::Deserialize;
+use wire::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 
-const PAGE: &str = "incident-patient";
+pub(super) const PAGE: &str = "incident-patient";
+
+/// The patient, and the fields of whichever form was submitted.
+#[derive(Deserialize)]
+struct Form {
+    id: u64,
+    referral: u64,
+    /// The ward to redirect the patient to.
+    ward: Option<String>,
+    triage: Option<i32>,
+    close: Option<i32>,
+    /// The ward that was telephoned, and the triage level that it was told.
+    called: Option<String>,
+    urgency: Option<i32>,
+    /// The travel time of a patient who has departed.
+    minutes: Option<u16>,
+    curp: Option<String>,
+    alive: Flag,
+    unidentify: Flag,
+}
 
 /// Where a patient is, in the order of the board's columns.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,7 +46,7 @@ pub(super) enum Phase {
 }
 
 impl Phase {
-    pub(super) fn of(patient: &v1::IncidentPatient) -> Self {
+    pub(super) fn of(patient: &IncidentPatient) -> Self {
         match patient.stage() {
             Stage::Closed => Self::Closed,
             Stage::Departed => Self::InTransit,
@@ -34,238 +56,257 @@ impl Phase {
     }
 }
 
-pub(super) fn render_status(
+pub(super) fn render_stage(
     context: &RequestContext<'_>,
-    patient: &v1::IncidentPatient,
+    patient: &IncidentPatient,
     zone: &str,
 ) -> Markup {
-    let phase = Phase::of(patient);
-    let text = match phase {
-        Phase::OnSite if patient.facility.is_empty() => t!(context, "incident-no-bed").to_owned(),
-        Phase::OnSite => t!(context, "incident-on-site").to_owned(),
-        Phase::InTransit => t!(context, "incident-in-transit").to_owned(),
-        Phase::Received => context.cell_title(labels::referral_stage(patient.stage)),
-        Phase::Closed => context.cell_title(labels::close_reason(patient.close_reason)),
-    };
+    html! { p.right { @match Phase::of(patient) {
+        Phase::OnSite if patient.facility.is_empty() => {
+            (Tag::warning(t!(context, "incident-no-bed")))
+        },
+        Phase::OnSite => (t!(context, "incident-on-site")),
+        Phase::InTransit => {
+            (t!(context, "incident-in-transit")) " "
+            @if let Some(time) = patient.announced_time {
+                @let time = context.format_short_time(time, zone);
+                small { (t!(context, "incident-arrives-at", time)) }
+            }
+        },
+        Phase::Received => (context.cell_title(labels::referral_stage(patient.stage))),
+        Phase::Closed => (context.cell_title(labels::close_reason(patient.close_reason))),
+    } } }
+}
+
+/// Returns a problem with the patient's bed, or their ward's missing acknowledgement.
+pub(super) fn warning(context: &RequestContext<'_>, patient: &IncidentPatient) -> Option<Tag> {
+    let text = context.cell_title(incidents::warning(patient)?);
+    let status = patient.acknowledgement.as_ref().map(v1::WardAcknowledgement::status);
+    let has_time = patient.alert == 0 && status == Some(v1::AcknowledgementStatus::Pending);
+    Some(if has_time { Tag::pending(text) } else { Tag::warning(text) })
+}
+
+pub(super) fn render_tags(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
     html! {
-        (text)
-        @if phase == Phase::InTransit && patient.announced_time.is_some() {
-            @let time = context.format_short_time(patient.announced_time, zone);
-            " · " (t!(context, "web-ward-arrives-at", time))
-        }
-        @if let Some(warning) = incidents::warning(patient) {
-            br; span.late { (context.cell_title(warning)) }
-        }
-        @if patient.identified { br; small { (t!(context, "incident-identified")) } }
+        (ui::optional(warning(context, patient)))
+        @if patient.identified { (Tag::good(t!(context, "incident-identified"))) }
     }
 }
 
-fn referral_name(context: &RequestContext<'_>) -> Result<String, PageError> {
-    Ok(format!("referrals/{}", context.required_field::<u64>("referral")?))
+pub(super) fn travel_minutes(patient: &IncidentPatient) -> Option<u32> {
+    patient.route.as_ref().map(|route| route.way_seconds.div_ceil(60).max(1))
 }
 
 fn keys(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["id", "referral"])
 }
 
+/// Renders the patient. A POST applies one of the page's forms.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, None).await
+    let form: Form = context.form()?;
+    let mut error = None;
+    if context.is_post() {
+        match apply(context, &form).await {
+            Ok(url) => return layout::redirect(&url),
+            Err(failure) if failure.is_retryable() => return Err(failure),
+            Err(failure) => error = Some(failure.message(context)),
+        }
+    }
+
+    let board = super::fetch(context, form.id, Some(form.referral)).await?;
+    let mut names: Vec<_> = board.alternatives.iter().map(|row| &row.service).collect();
+    names.extend(board.patients.iter().map(|it| &it.facility));
+    let directory = context.fetch_directory(names).await?;
+    render(context, &board, &directory, error)
 }
 
-async fn render(context: &RequestContext<'_>, failure: Option<String>) -> PageResult {
-    let board = rpc!(
-        context,
-        Incidents.get_incident(GetIncidentRequest {
-            name: incident_name(context)?,
-            referral: referral_name(context)?,
-            consistency: context.read_consistency(),
-        })
-    )?;
-    let incident = board.incident.as_ref().ok_or(PageError::NotFound)?;
-    let patient = board.patients.first().ok_or(PageError::NotFound)?;
-    let mut names: Vec<_> = board.alternatives.iter().map(|row| &row.service).collect();
-    names.push(&patient.facility);
-    let directory = context.fetch_directory(names).await?;
+fn render(
+    context: &RequestContext<'_>,
+    board: &v1::IncidentResponse,
+    directory: &FacilityDirectory,
+    mut error: Option<String>,
+) -> PageResult {
+    let incident = board.incident.as_ref().required("incident")?;
+    let patient = board.patients.first().required("patients")?;
     let can_move = incident.complete && Phase::of(patient) < Phase::Received;
-    let identity = html! {
-        label { "CURP" input name="curp" required autocomplete="off"; }
-        p.hint { (t!(context, "incident-identify-hint")) }
+    let curp_error = error.take_if(|_| context.fields.has("curp") && !patient.identified);
+
+    let hospital = directory.get(&patient.facility);
+    let destination = Item::new(&hospital.display_name)
+        .lead(ui::disc(Icon::Ambulance))
+        .meta(&[
+            &places::institution_label(&hospital.institution),
+            &ui::telephone(&hospital.telephone),
+        ])
+        .detail(render_tags(context, patient))
+        .end(render_stage(context, patient, &incident.time_zone));
+    let assignment = Card::default().id("assignment").list([destination]);
+    let alternatives = html! {
+        @for row in &board.alternatives { (alternative(context, row, directory.get(&row.service))) }
+        @if board.alternatives.is_empty() { li.soft { (t!(context, "web-desk-no-alternative")) } }
+    };
+
+    let body = html! {
+        (ui::optional(error.map(Notice::error)))
+        (closing::render_undone(context))
+        @if can_move {
+            (assignment.body(render_actions(context, patient)))
+            (Card::new(t!(context, "incident-redirect")).id("alternatives").list([alternatives]))
+        } @else { (assignment) }
+        (render_identity(context, patient, curp_error))
+        @if can_move {
+            (ui::disclosure("close", t!(context, "incident-close"), false,
+                closing::render(context, PAGE, keys(context))))
+        } @else if patient.close_reason() == CloseReason::Died {
+            (closing::render_undo_death(context, PAGE, keys(context)))
+        } @else if matches!(patient.stage(), Stage::Arrived | Stage::Admitted) {
+            (closing::render_death(context, PAGE, keys(context)))
+        }
+    };
+    let need = html! { p.chips {
+        (ui::triage(context, patient.triage)) (context.need_label(patient.need.as_ref()))
+        (pathway::render(context, patient.need.as_ref(), None))
+    } };
+
+    let back = context.fields.only(&["id", "at"]).to_url("incident");
+    Page::new(&format!("{} {}", t!(context, "incident-wristband"), patient.wristband))
+        .subtitle(need)
+        .actions(Button::link(t!(context, "incident-back"), back).icon(Icon::Back))
+        .render(context, body)
+}
+
+fn render_identity(
+    context: &RequestContext<'_>,
+    patient: &IncidentPatient,
+    error: Option<String>,
+) -> Markup {
+    if patient.identified {
+        let undo = Button::submit(t!(context, "incident-undo-identification"));
+        let content = html! {
+            p { (t!(context, "incident-undo-identification-effects")) }
+            (undo.post(PAGE, keys(context).with("unidentify", 1)))
+        };
+        return ui::disclosure("identity", t!(context, "incident-wrong-identity"), false, content);
+    }
+
+    let has_arrived = Phase::of(patient) == Phase::Received;
+    let content = html! {
+        (Field::text("curp", "CURP").hint(t!(context, "incident-identify-hint")).required()
+            .value(context.fields.text("curp")).autofocus(error.is_some()).error(error))
         // Identifying a patient who died records the death of the person with that CURP.
         @if patient.close_reason() == CloseReason::Died { (closing::death_confirmation(context)) }
-        button { (t!(context, "incident-identify")) }
+        p { (Button::submit(t!(context, "incident-identify")).main_if(has_arrived)) }
     };
-    let back = context.fields.only(&["id", "at"]).to_url("incident");
-    let body = html! {
-        @if let Some(failure) = &failure { (forms::alert(failure)) }
-        (closing::render_undone(context))
-        p { a href=(back) { (t!(context, "incident-back")) } }
-        div.incident {
-            div.card id="assignment" {
-                p {
-                    (context.triage_label(patient.triage)) " "
-                    (context.need_label(patient.need.as_ref()))
-                    (pathway::render(context, patient.need.as_ref(), None))
-                }
-                @if !patient.facility.is_empty() {
-                    p { (places::facility_label(directory.get(&patient.facility))) }
-                }
-                p { (render_status(context, patient, &incident.time_zone)) }
-                @if can_move { (render_actions(context, patient)) }
-                @if patient.close_reason() == CloseReason::Died {
-                    (closing::render_undo_death(context, PAGE, keys(context)))
-                } @else if matches!(patient.stage(), Stage::Arrived | Stage::Admitted) {
-                    (closing::render_death(context, PAGE, keys(context)))
-                }
-            }
-            @if can_move { (render_alternatives(context, &board.alternatives, &directory)) }
-            div.card {
-                @if patient.identified { (render_undo_identification(context)) }
-                @else { (forms::form(PAGE, keys(context), identity)) }
-            }
-        }
-    };
-    context.page(&format!("{} {}", t!(context, "incident-wristband"), patient.wristband), body)
+    ui::panel(ui::form(PAGE, keys(context), content))
 }
 
-fn render_undo_identification(context: &RequestContext<'_>) -> Markup {
-    let fields = keys(context).with("unidentify", 1);
-    html! { details {
-        summary { (t!(context, "incident-wrong-identity")) }
-        p { (t!(context, "incident-undo-identification-effects")) }
-        (forms::button(PAGE, fields, t!(context, "incident-undo-identification")))
-    } }
-}
-
-fn render_actions(context: &RequestContext<'_>, patient: &v1::IncidentPatient) -> Markup {
-    let minutes = patient.route.as_ref().map(|route| route.way_seconds.div_ceil(60).max(1));
-    let departure = html! {
-        label {
-            (t!(context, "incident-minutes"))
-            input type="number" name="minutes" min="1" max="1440" required value=[minutes];
-        }
-        button.main {
-            @if Phase::of(patient) == Phase::OnSite { (t!(context, "incident-depart")) }
-            @else { (t!(context, "web-desk-correct-arrival")) }
-        }
+fn render_actions(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+    let label = match Phase::of(patient) {
+        Phase::OnSite => t!(context, "incident-depart"),
+        _ => t!(context, "web-desk-correct-arrival"),
     };
-    let levels = LEVELS.map(|(it, _)| (it as i32, context.cell_title(labels::triage(it.into()))));
+    let mut minutes = Field::input("number", "minutes", t!(context, "incident-minutes"));
+    minutes = minutes.min(1).max(1_440).required().button(Button::submit(label).main());
+    if let Some(estimate) = travel_minutes(patient) {
+        minutes = minutes.value(estimate);
+    }
+
+    let levels = html! { fieldset {
+        legend { (t!(context, "incident-retriage")) }
+        p.chips { @for level in LEVELS.map(|(level, _)| i32::from(level)) {
+            (Button::submit(ui::triage(context, level)).value("triage", level)
+                .selected(level == patient.triage))
+        } }
+    } };
     let awaited = patient.acknowledgement.as_ref().filter(|it| it.acknowledge_time.is_none());
+
     html! {
-        @if !patient.facility.is_empty() {
-            (forms::form(PAGE, keys(context), departure))
-        }
+        @if !patient.facility.is_empty() { (ui::form(PAGE, keys(context), minutes)) }
         @if let Some(awaited) = awaited {
             @let call = keys(context).with("called", &awaited.ward).with("urgency", patient.triage);
-            div.actions { (forms::button(PAGE, call, t!(context, "web-desk-telephoned"))) }
+            (Button::submit(t!(context, "web-desk-telephoned")).icon(Icon::Phone).post(PAGE, call))
         }
-        h2 { (t!(context, "incident-retriage")) }
-        (forms::button_per_value(PAGE, keys(context), "triage", levels))
-        details {
-            summary { (t!(context, "incident-close")) }
-            (closing::render(context, PAGE, keys(context)))
-        }
+        (ui::form(PAGE, keys(context), levels))
     }
 }
 
-fn render_alternatives(
+fn alternative(
     context: &RequestContext<'_>,
-    rows: &[v1::DecisionRow],
-    directory: &FacilityDirectory,
-) -> Markup {
-    html! { section.card id="alternatives" {
-        h2 { (t!(context, "incident-redirect")) }
-        @if rows.is_empty() { p { (t!(context, "web-desk-no-alternative")) } }
-        @for row in rows {
-            @let name = &directory.get(&row.service).display_name;
-            @let tier = pathway::alternative_tier(row);
-            (forms::button(PAGE, keys(context).with("ward", &row.service).with("tier", tier),
-                &t!(context, "web-desk-redirect-to", name)))
-            p {
-                (context.travel_time(row.way_seconds, row.travel_measured)) " "
-                (context.wait_on_arrival(row.wait_seconds))
-            }
-            (pathway::render_alternative(context, row, directory.get(&row.service)))
-        }
-    } }
+    row: &v1::DecisionRow,
+    hospital: &v1::Facility,
+) -> Item {
+    let name = &hospital.display_name;
+    let tier = pathway::alternative_tier(row);
+    let send = Button::submit(html! { (t!(context, "incident-send-here")) span.sr { " " (name) } });
+    let travel = context.travel_time(row.way_seconds, row.travel_measured);
+
+    Item::new(name)
+        .meta(&[&travel, &context.wait_on_arrival(row.wait_seconds)])
+        .detail(pathway::render_alternative(context, row, hospital))
+        .end(send.post(PAGE, keys(context).with("ward", &row.service).with("tier", tier)))
 }
 
-/// Applies the submitted form. After a departure, the coordinator returns to the board.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
-    let next = if context.fields.has("minutes") { "incident" } else { PAGE };
-    let result = if context.fields.has("alive") || context.fields.has("unidentify") {
-        undo(context).await
-    } else {
-        apply(context).await.map(|revision| keys(context).with("at", revision))
-    };
-    match result {
-        Ok(fields) => layout::redirect(&fields.to_url(next)),
-        Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) => render(context, Some(failure.message(context))).await,
+/// Applies the submitted form, and returns the next URL. A departure leads to its row on the board.
+async fn apply(context: &RequestContext<'_>, form: &Form) -> Result<String, PageError> {
+    let name = format!("referrals/{}", form.referral);
+    let next = |revision: u64| keys(context).with("at", revision);
+    let undone = |it: v1::UndoResponse| closing::with_undone(next(it.revision), &it).to_url(PAGE);
+    let death_confirmed = Some(closing::is_death_confirmed(context));
+
+    if form.alive.is_set() {
+        return closing::undo_death(context, name).await.map(undone);
     }
-}
+    if form.unidentify.is_set() {
+        let result =
+            rpc_write!(context, Incidents.undo_identification(UndoIdentificationRequest { name }));
+        return result.map(undone);
+    }
+    if let Some(curp) = &form.curp {
+        let curp =
+            input::values::parse_curp(curp).map_err(|error| context.invalid_input(&error))?;
+        let person = person_reference(v1::person_reference::Person::Curp(curp));
+        let changed = rpc_write!(
+            context,
+            Incidents.identify_patient(IdentifyPatientRequest { name, person, death_confirmed })
+        )?;
+        return Ok(next(changed.revision).to_url(PAGE));
+    }
+    if let Some(minutes) = form.minutes {
+        let expected_time =
+            wire::time::timestamp(context.now.plus_seconds(u64::from(minutes) * 60));
+        let stage = Stage::Departed.into();
+        let changed = rpc_write!(
+            context,
+            Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })
+        )?;
+        let board = board::list_fields(context).with("at", changed.revision).to_url("incident");
+        return Ok(format!("{board}#patient-{}", form.referral));
+    }
 
-/// Undoes the patient's death or identification, and returns the fields of the next page.
-async fn undo(context: &RequestContext<'_>) -> Result<Fields, PageError> {
-    let name = referral_name(context)?;
-    let undone = if context.fields.has("alive") {
-        closing::undo_death(context, name).await?
-    } else {
-        rpc_write!(context, Incidents.undo_identification(UndoIdentificationRequest { name }))?
-    };
-    Ok(closing::with_undone(keys(context).with("at", undone.revision), &undone))
-}
-
-/// Returns the revision of the change.
-async fn apply(context: &RequestContext<'_>) -> Result<u64, PageError> {
-    let name = referral_name(context)?;
-    let fields = &context.fields;
-    let changed = if fields.has("ward") {
-        let ward = fields.text("ward").to_owned();
+    let changed = if let Some(ward) = form.ward.clone() {
         let expected_tier = pathway::expected_tier(context)?;
         rpc_write!(
             context,
             Referrals.redirect_referral(RedirectReferralRequest { name, ward, expected_tier })
         )
-    } else if let Some(triage) = fields.parsed("triage") {
+    } else if let Some(triage) = form.triage {
         rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
-    } else if let Some(reason) = fields.parsed("close") {
-        let death_confirmed = Some(closing::is_death_confirmed(context));
+    } else if let Some(reason) = form.close {
         rpc_write!(
             context,
             Referrals.close_referral(CloseReferralRequest { name, reason, death_confirmed })
         )
-    } else if let Some(urgency) = fields.parsed("urgency") {
+    } else {
+        let (ward, urgency) = form.called.clone().zip(form.urgency).ok_or(PageError::NotFound)?;
         rpc_write!(
             context,
             Referrals.acknowledge_referral(AcknowledgeReferralRequest {
                 name,
-                ward: fields.text("called").to_owned(),
+                ward,
                 urgency,
-                by_telephone: true,
+                by_telephone: true
             })
         )
-    } else if fields.has("minutes") {
-        let seconds = u64::from(context.required_field::<u16>("minutes")?) * 60;
-        let expected_time = wire::time::timestamp(context.now.plus_seconds(seconds));
-        let stage = Stage::Departed.into();
-        rpc_write!(
-            context,
-            Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })
-        )
-    } else {
-        return identify(context, name).await;
     };
-    Ok(changed?.revision)
-}
-
-async fn identify(context: &RequestContext<'_>, name: String) -> Result<u64, PageError> {
-    let curp = input::values::parse_curp(context.fields.text("curp"));
-    let curp = curp.map_err(|error| context.invalid_input(&error))?;
-    let person = person_reference(v1::person_reference::Person::Curp(curp));
-    let death_confirmed = Some(closing::is_death_confirmed(context));
-    let changed = rpc_write!(
-        context,
-        Incidents.identify_patient(IdentifyPatientRequest { name, person, death_confirmed })
-    )?;
-    Ok(changed.revision)
+    Ok(next(changed?.revision).to_url(PAGE))
 }

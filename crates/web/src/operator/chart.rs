@@ -4,6 +4,7 @@
 use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::map::percent_text;
 use crate::request::context::RequestContext;
+use crate::ui::Card;
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -33,29 +34,23 @@ impl Period {
 /// A point on the chart: a time in seconds, and the occupancy at that time in percent.
 type Point = (u64, f64);
 
-/// Renders a chart with its heading.
-pub fn render(
-    context: &RequestContext<'_>,
-    period: Period,
-    samples: &[v1::OccupancySample],
-) -> Markup {
+/// Returns a chart in its card.
+pub fn card(context: &RequestContext<'_>, period: Period, samples: &[v1::OccupancySample]) -> Card {
     let point = |sample: &v1::OccupancySample| {
         let beds = sample.beds.filter(|beds| beds.reporting > 0)?;
         let free = f64::from(beds.free) / f64::from(beds.reporting);
-        Some((datetime::moment(sample.time).seconds(), 100.0 * (1.0 - free)))
+        Some((datetime::moment(sample.time?).seconds(), 100.0 * (1.0 - free)))
     };
     let points: Vec<Point> = samples.iter().filter_map(point).collect();
-    html! {
-        h2 { @match period {
-            Period::Day => (t!(context, "web-operator-last-day")),
-            Period::Weeks => (t!(context, "web-operator-last-weeks")),
-        } }
-        @if points.len() < 2 {
-            p.hint { (t!(context, "web-operator-no-history")) }
-        } @else {
-            (plot(context, period, &points))
-        }
+
+    let card = match period {
+        Period::Day => Card::new(t!(context, "web-operator-last-day")).live("day"),
+        Period::Weeks => Card::new(t!(context, "web-operator-last-weeks")).live("weeks"),
+    };
+    if points.len() < 2 {
+        return card.body(t!(context, "web-operator-no-history"));
     }
+    card.part(plot(context, period, &points))
 }
 
 fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Markup {
@@ -67,6 +62,7 @@ fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Marku
     let [bottom, top] = vertical_axis_range(least, most);
     let x = |time: u64| 100.0 - 100.0 * now.saturating_sub(time).min(length) as f64 / length as f64;
     let y = |percent: f64| 100.0 * (f64::from(top) - percent) / f64::from(top - bottom);
+
     let mut line = String::new();
     let mut shade = String::new();
     for run in points.chunk_by(|before, after| after.0 <= before.0 + gap) {
@@ -77,26 +73,27 @@ fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Marku
         let _ = write!(line, "M{path}h0");
         let _ = write!(shade, "M{:.1} 100 {path}V100z", x(run[0].0));
     }
+
     let (time, last) = points[points.len() - 1];
     let last_text = percent_text(Some(last.round() as u32));
     let share = |value: f64| format!("{value:.1}%");
     let summary = t!(context, "web-operator-chart", least, most, last = last_text);
     html! {
-        div.chart { svg role="img" aria-label=(summary) {
+        div.plot { svg role="img" aria-label=(summary) {
             @for level in [bottom, bottom.midpoint(top), top] {
                 @let height = share(y(level.into()));
-                line x2="100%" y1=(height) y2=(height) {}
-                text.level dx="-0.5em" y=(height) { (percent_text(Some(level))) }
+                line.rule x2="100%" y1=(height) y2=(height) {}
+                text.axis.finish dx="-0.5em" y=(height) { (percent_text(Some(level))) }
             }
             @for (time, label) in time_axis_ticks(context, period) {
-                text.tick x=(share(x(time))) y="100%" dy="1.3em" { (label) }
+                text.axis x=(share(x(time))) y="100%" dy="1.1em" { (label) }
             }
             svg viewBox="0 0 100 100" preserveAspectRatio="none" {
-                path.shade d=(shade) {}
+                path.area d=(shade) {}
                 path.curve d=(line) {}
             }
-            circle cx=(share(x(time))) cy=(share(y(last))) r="6" {}
-            text.last x="100%" dx="0.6em" y=(share(y(last))) { (last_text) }
+            circle.solid cx=(share(x(time))) cy=(share(y(last))) r="6" {}
+            text.start.b x="100%" dx="0.6em" y=(share(y(last))) { (last_text) }
         } }
     }
 }
@@ -119,16 +116,16 @@ fn time_axis_ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, St
         Period::Day => now.saturating_sub(step * 3 / 4) / step * step,
         Period::Weeks => now.saturating_sub(step),
     };
-    let label = |seconds| {
-        let time = wire::time::timestamp(Moment::from_seconds(seconds));
-        if matches!(period, Period::Day) {
-            return datetime::format_hour(time, "");
+    let label = |seconds| match period {
+        Period::Day => {
+            let local = datetime::zone("").to_local(Moment::from_seconds(seconds));
+            datetime::format_time_of_day(local.time.second_of_day() / 60)
         }
-        let date = datetime::format_exact_time(time, "");
-        let number = |range| date.get(range).and_then(|part: &str| part.parse().ok()).unwrap_or(1);
-        let month = t!(context, "web-january-february-march").split(' ').nth(number(5..7) - 1);
-        format!("{} {:.3}", number(8..10), month.unwrap_or_default())
+        Period::Weeks => {
+            t!(context, "web-operator-weeks-ago", weeks = (now - seconds) / (7 * DAY_SECONDS))
+        }
     };
+
     let times = (0..4).map(|index| newest.saturating_sub(index * step));
     let earlier = times.filter(|time| time + 4 * step >= now).map(|time| (time, label(time)));
     earlier.chain([(now, t!(context, "web-operator-now").to_owned())]).collect()

@@ -1,8 +1,9 @@
 //! Renders a region's occupancy figures, for the national dashboard and the region pages.
 
+use super::selection::Region;
 use crate::components::map::percent_text;
-use crate::components::occupancy::COLOUR_THRESHOLDS;
 use crate::request::context::RequestContext;
+use crate::ui::{self, OCCUPANCY_THRESHOLDS, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
@@ -12,66 +13,61 @@ pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {
     region.beds?.percent
 }
 
-/// Renders a card with one large figure.
-pub fn tile(title: &str, figure: &Markup, note: &str) -> Markup {
-    html! { section.card.tile { h2 { (title) } p.figure { (figure) } p.hint { (note) } } }
+/// Renders a region's occupancy as a bar, or a dash if it is unknown.
+pub fn meter(region: &v1::RegionOccupancy) -> Markup {
+    percent(region).map_or_else(|| html! { (percent_text(None)) }, ui::occupancy_meter)
 }
 
 /// Renders the tiles of a region's occupancy and free beds.
-pub fn bed_tiles(context: &RequestContext<'_>, title: &str, total: &v1::RegionOccupancy) -> Markup {
-    let beds = total.beds.unwrap_or_default();
-    let occupancy = html! {
-        b { (percent_text(beds.percent)) }
-        @if let (Some(now), Some(before)) = (beds.percent, total.day_before.and_then(|b| b.percent))
-            && now != before
-        {
-            " " span {
-                (t!(context, "web-operator-points", change = format_change(now, before)))
-                small { (t!(context, "web-operator-in-day")) }
-            }
-        }
-    };
+pub fn bed_tiles(context: &RequestContext<'_>, title: &str, region: &Region) -> Markup {
+    let Region { total, beds, .. } = region;
+    let before = total.day_before.and_then(|beds| beds.percent);
+    let change = beds.percent.zip(before).and_then(|(now, before)| format_change(now, before));
+    let trend = html! { @if let Some(change) = change { span {
+        (t!(context, "web-operator-points", change)) small { (t!(context, "web-operator-in-day")) }
+    } } };
     let taken = context.format_count(beds.reporting.saturating_sub(beds.free));
     let all = context.format_count(beds.reporting);
-    let free = html! { b.free { (context.format_count(beds.free)) } };
+
+    let free = html! { span.own { (context.format_count(beds.free)) } };
     let ventilators = context.format_count(total.free_ventilators);
-    let mut details = t!(context, "web-operator-ventilators", ventilators);
-    if total.free_paediatric > 0 {
-        let beds = context.format_count(total.free_paediatric);
-        details = format!("{} · {details}", t!(context, "web-operator-paediatric-beds", beds));
-    }
+    let paediatric = context.format_count(total.free_paediatric);
+    let kinds = ui::meta(&[
+        &t!(context, "web-operator-ventilators", ventilators),
+        &t!(context, "web-operator-paediatric-beds", beds = paediatric),
+    ]);
+
     html! {
-        (tile(title, &occupancy, &t!(context, "web-operator-of-beds", taken, all)))
-        (tile(t!(context, "web-operator-free-beds"), &free, &details))
+        (ui::key_figure(title, percent_text(beds.percent), trend,
+            t!(context, "web-operator-of-beds", taken, all)))
+        (ui::key_figure(t!(context, "web-operator-free-beds"), free, "", kinds))
     }
 }
 
-/// Formats a change as `▲ 3` or `▼ 3`, or as nothing if there is none.
-pub fn format_change(now: u32, before: u32) -> String {
-    match now.abs_diff(before) {
-        0 => String::new(),
-        size => format!("{}\u{a0}{size}", if now < before { '▼' } else { '▲' }),
-    }
+/// Formats a change as `▲ 3` or `▼ 3`, if there is one.
+pub fn format_change(now: u32, before: u32) -> Option<String> {
+    let arrow = if now < before { '▼' } else { '▲' };
+    (now != before).then(|| format!("{arrow}\u{a0}{}", now.abs_diff(before)))
 }
 
 /// Formats the range of occupancy that is forecast for a state three days from now.
 pub fn format_forecast(state: &v1::RegionOccupancy) -> String {
-    let outlook = state.outlook.unwrap_or_default();
-    let high = percent_text(outlook.high_percent);
-    outlook.low_percent.map_or_else(|| high.clone(), |low| format!("{low}–{high}"))
+    match state.outlook.and_then(|it| it.low_percent.zip(it.high_percent)) {
+        Some((low, high)) => format!("{low}–{}", percent_text(Some(high))),
+        None => percent_text(None),
+    }
 }
 
-/// Renders a warning badge if a state is near an occupancy limit or has reached one.
-pub fn limit_badge(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
-    let outlook = state.outlook.unwrap_or_default();
+/// Renders a tag if a state is near an occupancy limit or has reached one.
+pub fn limit_tag(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
+    let is_fullest = percent(state) >= OCCUPANCY_THRESHOLDS.last().copied();
+
     html! {
-        @if let Some(limit) = outlook.near_limit_percent {
-            span.tag.warn { (t!(context, "web-operator-near-limit", limit)) }
-        } @else if let Some(limit) = outlook.reached_limit_percent {
-            @let is_fullest = percent(state) >= COLOUR_THRESHOLDS.last().copied();
-            span.tag.warn[is_fullest].plain[!is_fullest] {
-                (t!(context, "web-operator-reached-limit", limit))
-            }
+        @if let Some(limit) = state.outlook.and_then(|it| it.near_limit_percent) {
+            (Tag::warning(t!(context, "web-operator-near-limit", limit)))
+        } @else if let Some(limit) = state.outlook.and_then(|it| it.reached_limit_percent) {
+            @let text = t!(context, "web-operator-reached-limit", limit);
+            @if is_fullest { (Tag::warning(text)) } @else { (Tag::plain(text)) }
         }
     }
 }

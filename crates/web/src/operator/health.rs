@@ -1,82 +1,83 @@
-//! The cluster's health: a summary for the national dashboard, and a page with the details.
+//! The cluster's health: a summary for the dashboards, and a page with the details.
 
+use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Card, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::health::severity;
 use wire::v1;
 
-/// Renders whether the cluster takes bookings, and an alarm for each failure.
-pub async fn render(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    let status = rpc!(context, Cluster.get_status(GetStatusRequest {}))?;
-    let problems = rpc!(context, Health.get_health(GetHealthRequest {}))?.problems;
-    let count = problems.iter().filter(|problem| needs_attention(problem)).count();
-    let link = html! {
-        " " a href="health" { span.late[count > 0] { (t!(context, "health-link", count)) } }
-    };
-    // A node that is drained or has a stalled background task is not ready but still takes
-    // bookings, so omit the "cannot take bookings" alarm. The task's own alarm is shown below.
-    let drained = status.members.iter().any(|member| member.drained && member.id == status.node_id);
-    let stalled =
-        status.task_failures.iter().any(|item| item.stalled && item.node_id == status.node_id);
-    let ready_leader = if status.ready { status.leader_id } else { None };
-    let cluster = match ready_leader {
-        None if (drained || stalled) && status.leader_id.is_some() => html! { p { (link) } },
-        None => {
-            html! {
-                p.alarm {
-                    (t!(context, "web-operator-server-cannot-take", node_id = status.node_id))
-                }
-                p { (link) }
-            }
-        }
-        Some(leader) => html! {
-            p {
-                (t!(context, "web-operator-system-taking-bookings", leader,
-                    members_count = status.members.len(), revision = status.revision))
+/// This node's status, and the problems of all nodes.
+pub struct Health {
+    status: v1::GetStatusResponse,
+    problems: Vec<v1::HealthProblem>,
+}
+
+impl Health {
+    pub async fn load(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        let status = rpc!(context, Cluster.get_status(GetStatusRequest {}))?;
+        let problems = rpc!(context, Health.get_health(GetHealthRequest {}))?.problems;
+        Ok(Self { status, problems })
+    }
+
+    /// Renders whether the cluster takes bookings, and an alarm for each failure.
+    pub fn summary(&self, context: &RequestContext<'_>) -> Markup {
+        let Self { status, problems } = self;
+        let node_id = status.node_id;
+        let count = problems.iter().filter(|problem| needs_attention(problem)).count();
+        // A node that is drained or has a stalled task is not ready, but still takes bookings.
+        let is_drained = status.members.iter().any(|it| it.drained && it.id == node_id);
+        let is_stalled = status.task_failures.iter().any(|it| it.stalled && it.node_id == node_id);
+
+        html! { div.row.wrap id="health" data-live {
+            @if status.leader_id.is_none() || !(status.ready || is_drained || is_stalled) {
+                (Notice::error(t!(context, "web-operator-server-cannot-take", node_id)))
+            } @else if status.ready {
+                p.row.tight.soft { (Icon::Success) (t!(context, "web-operator-taking-bookings")) }
                 @for id in &status.silent_member_ids {
-                    " " span.late { (t!(context, "web-operator-server-not-responding", id)) }
+                    (Tag::warning(t!(context, "web-operator-server-not-responding", id)))
                 }
-                (link)
             }
-        },
-    };
-    Ok(html! {
-        (cluster)
-        @for failure in &status.task_failures { p.alarm { (task_failure(context, failure)) } }
-    })
+            @for failure in &status.task_failures { (Tag::warning(task_failure(context, failure))) }
+            a.row.tight href="health" {
+                @if count > 0 { (Icon::Warning) } (t!(context, "health-link", count))
+            }
+        } }
+    }
 }
 
 /// Renders the problems of all nodes, each with its remedy.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let problems = rpc!(context, Health.get_health(GetHealthRequest {}))?.problems;
-    let body = html! { div id="problems" data-live {
-        @if !problems.iter().any(needs_attention) { p { (t!(context, "health-page-healthy")) } }
-        @if !problems.is_empty() {
-            ul.rows { @for problem in &problems { li { (render_problem(context, problem)) } } }
-        }
-    } };
-    context.live_page(t!(context, "health-page-title"), "live", body)
+    let Health { status, problems } = Health::load(context).await?;
+
+    let leader = status.leader_id.filter(|_| status.ready).map(|leader| {
+        let members_count = status.members.len();
+        let revision = status.revision;
+        t!(context, "web-operator-system-taking-bookings", leader, members_count, revision)
+    });
+    let mut card = Card::default().live("problems");
+    if !problems.iter().any(needs_attention) {
+        card = card.part(ui::empty_state(Icon::Ok, t!(context, "health-page-healthy"), ""));
+    }
+
+    let page = Page::new(t!(context, "health-page-title")).subtitle(ui::optional(leader));
+    page.live("live").render(context, card.list(problems.iter().map(|it| row(context, it))))
 }
 
 fn needs_attention(problem: &v1::HealthProblem) -> bool {
     problem.severity() != v1::HealthSeverity::Notice
 }
 
-fn render_problem(context: &RequestContext<'_>, problem: &v1::HealthProblem) -> Markup {
-    let is_alert = needs_attention(problem);
-    html! { p {
-        span.tag.warn[is_alert].plain[!is_alert] {
-            (context.cell_title(severity(problem.severity)))
-        } " "
-        strong {
-            @if let Some(id) = problem.node_id { (t!(context, "health-page-node", id)) " · " }
-            (problem.cause)
-        }
-        br; (problem.remedy) " "
-        span.hint translate="no" { (problem.condition) }
-    } }
+fn row(context: &RequestContext<'_>, problem: &v1::HealthProblem) -> Item {
+    let level = context.cell_title(severity(problem.severity));
+    let node = problem.node_id.map(|id| t!(context, "health-page-node", id));
+
+    Item::new(&problem.cause)
+        .detail(html! { p { (problem.remedy) } })
+        .meta(&[&ui::optional(node), &html! { code translate="no" { (problem.condition) } }])
+        .end(if needs_attention(problem) { Tag::warning(level) } else { Tag::plain(level) })
 }
 
 fn task_failure(context: &RequestContext<'_>, failure: &v1::TaskFailure) -> String {

@@ -1,121 +1,115 @@
 //! Each institution's own holidays.
 
-use crate::components::{forms, layout};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Field, Item, Notice};
 use i18n::{Message, t};
-use input::holidays;
 use maud::html;
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1;
 
-/// The fields of the form: name, type and label.
-const HOLIDAY_FORM_FIELDS: [(&str, &str, Message); 3] = [
+/// The fields of a holiday: name, type and label.
+const FIELDS: [(&str, &str, Message); 3] = [
     ("date", "date", t!("web-operator-date")),
     ("name", "text", t!("web-operator-name")),
     ("source", "text", t!("web-operator-source-contract-circular")),
 ];
 
-/// Fetches all institutions, which fit in one page.
-async fn fetch_institutions(
-    context: &RequestContext<'_>,
-) -> Result<v1::ListInstitutionsResponse, PageError> {
+#[derive(Deserialize)]
+struct Form {
+    /// The institution's code.
+    of: Option<String>,
+    /// The date to remove.
+    remove: Option<String>,
+}
+
+/// Lists the institutions, or one's holidays. A POST adds, replaces or removes a holiday.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let form: Form = context.form()?;
     let page_size = client::limits::PAGE_SIZE_MAX;
     let consistency = linearizable();
-    rpc!(context, Catalogue.list_institutions(ListInstitutionsRequest { page_size, consistency }))
-}
+    let all = rpc!(
+        context,
+        Catalogue.list_institutions(ListInstitutionsRequest { page_size, consistency })
+    )?;
 
-/// Returns the institution in the `of` field, and the revision at which it was read.
-async fn selected_institution(
-    context: &RequestContext<'_>,
-) -> Result<(v1::Institution, u64), PageError> {
-    let all = fetch_institutions(context).await?;
-    let code = context.fields.text("of");
-    let selected = all.institutions.into_iter().find(|item| last_segment(&item.name) == code);
-    Ok((selected.ok_or(PageError::NotFound)?, all.revision))
-}
-
-/// Renders the holidays of the institution whose code is in the `of` query field or, without that
-/// field, the list of institutions.
-pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    if context.fields.has("of") {
-        return render(context, None).await;
+    let Some(code) = form.of else {
+        let rows = all.institutions.iter().map(|it| Item::link(&it.display_name, url(it)));
+        return context.page(t!(context, "web-operator-holidays"), Card::default().list(rows));
+    };
+    let current = all.institutions.iter().find(|it| last_segment(&it.name) == code);
+    let current = current.ok_or(PageError::NotFound)?;
+    if !context.is_post() {
+        return render(context, current, None);
     }
-    let all = fetch_institutions(context).await?;
-    let all = all
-        .institutions
-        .iter()
-        .map(|item| (&item.display_name, with("of", last_segment(&item.name)).to_url("holidays")));
-    context.page(t!(context, "web-operator-holidays"), forms::link_list(all))
+
+    let mut changed = current.clone();
+    let days = &mut changed.holidays.get_or_insert_default().days;
+    let typed = FIELDS.map(|(name, ..)| context.fields.text(name).trim());
+    match (form.remove, input::holidays::parse_holiday(typed)) {
+        (Some(date), _) => days.retain(|day| day.date != date),
+        (None, Ok(day)) => {
+            days.retain(|existing| existing.date != day.date);
+            days.insert(days.partition_point(|existing| existing.date < day.date), day);
+        }
+        (None, Err((index, error))) => {
+            let (name, _, label) = FIELDS[index];
+            let failure = context.invalid_field(context.translate(label), &error);
+            return render(context, current, Some(&(Some(name), failure)));
+        }
+    }
+
+    let institution = Some(changed);
+    let expected_revision = Some(all.revision);
+    match rpc_write!(
+        context,
+        Catalogue.put_institution(PutInstitutionRequest { institution, expected_revision })
+    ) {
+        Ok(_) => layout::redirect(&url(current)),
+        Err(failure) => render(context, current, Some(&(None, failure))),
+    }
 }
 
-async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
-    let (institution, _) = selected_institution(context).await?;
-    let query = context.fields.only(&["of"]);
-    let days = institution.holidays.unwrap_or_default().days;
+fn url(institution: &v1::Institution) -> String {
+    with("of", last_segment(&institution.name)).to_url("holidays")
+}
+
+/// Renders an institution's holidays. `failure` names the field at fault, if there is one.
+fn render(
+    context: &RequestContext<'_>,
+    institution: &v1::Institution,
+    failure: Option<&(Option<&str>, PageError)>,
+) -> PageResult {
+    let code = last_segment(&institution.name);
+    let error = |field| failure.filter(|(at, _)| *at == field).map(|(_, it)| it.message(context));
+    let days: Vec<_> = institution.holidays.iter().flat_map(|it| &it.days).collect();
     let rows = days.iter().map(|day| {
-        html! {
-            p { strong { (day.date) } " · " (day.display_name) " · " (day.source) }
-            @let fields = query.clone().with("remove", &day.date);
-            (forms::button("holidays", fields, t!(context, "web-operator-remove")))
-        }
+        let remove = Button::submit(t!(context, "web-operator-remove"));
+        Item::new(&day.display_name)
+            .meta(&[&day.date, &day.source])
+            .end(remove.post("holidays", with("of", code).with("remove", &day.date)))
     });
     let inputs = html! {
-        div.numbers { @for (name, kind, label) in HOLIDAY_FORM_FIELDS { label {
-            (context.translate(label))
-            input type=(kind) name=(name) value=(context.fields.text(name)) required;
-        } } }
-        p { button { (t!(context, "web-operator-add-day")) } }
-    };
-    let body = html! {
-        @if let Some(error) = error { (forms::alert(error)) }
         p { (t!(context, "web-operator-public-holidays-ley")) }
-        (forms::list_with_count(t!(context, "web-operator-institution-own-holidays"), rows))
-        (forms::form("holidays", query.clone(), inputs))
-        p { (t!(context, "web-operator-days-whose-slots-already")) }
-        pre {
-            "cupo schedule recompute --institution " (last_segment(&institution.name)) " --dry-run"
+        @for (name, kind, label) in FIELDS {
+            (Field::input(kind, name, context.translate(label))
+                .value(context.fields.text(name)).required().error(error(Some(name))))
         }
+        (ui::action_bar(Button::submit(t!(context, "web-operator-add-day")).main()))
     };
-    context.page(
-        &format!("{} · {}", t!(context, "web-operator-holidays"), institution.display_name),
-        body,
-    )
-}
 
-/// Adds a holiday, replacing any on the same date, or removes one.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
-    match apply_change(context).await {
-        Ok(()) => layout::redirect(&context.fields.only(&["of"]).to_url("holidays")),
-        Err(failure) => render(context, Some(&failure.message(context))).await,
-    }
-}
-
-async fn apply_change(context: &RequestContext<'_>) -> Result<(), PageError> {
-    let (mut institution, revision) = selected_institution(context).await?;
-    let days = &mut institution.holidays.get_or_insert_default().days;
-    if context.fields.has("remove") {
-        days.retain(|day| day.date != context.fields.text("remove"));
-    } else {
-        let day = holidays::parse_holiday(
-            HOLIDAY_FORM_FIELDS.map(|(name, ..)| context.fields.text(name).trim()),
-        );
-        let day = day.map_err(|(index, error)| {
-            context.invalid_field(context.translate(HOLIDAY_FORM_FIELDS[index].2), &error)
-        })?;
-        days.retain(|existing| existing.date != day.date);
-        days.push(day);
-        days.sort_by(|item, next| item.date.cmp(&next.date));
-    }
-    let institution = Some(institution);
-    rpc_write!(
-        context,
-        Catalogue.put_institution(PutInstitutionRequest {
-            institution,
-            expected_revision: Some(revision)
-        })
-    )
-    .map(drop)
+    let body = html! {
+        (ui::optional(error(None).map(Notice::error)))
+        (ui::panel(ui::form("holidays", with("of", code), inputs)))
+        (Card::new(t!(context, "web-operator-institution-own-holidays")).counted_list(rows))
+        p.soft { (t!(context, "web-operator-days-whose-slots-already")) }
+        pre { "cupo schedule recompute --institution " (code) " --dry-run" }
+    };
+    let page = Page::new(t!(context, "web-operator-holidays"));
+    page.subtitle(&institution.display_name).render(context, body)
 }

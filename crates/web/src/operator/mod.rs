@@ -1,20 +1,22 @@
 //! The operator's portal: the national dashboard (the "wall"), each region's page, and the
 //! catalogue's forms.
 
+mod alerts;
 mod chart;
 mod figures;
 mod health;
 mod holidays;
-mod overdue;
 mod region;
 mod selection;
 mod services;
 mod shortages;
+mod state;
 mod wall;
 
 use crate::components::{facility_status, live};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use selection::{RegionSelection, Screen};
 
 routes! {
     GET "" => home;
@@ -30,10 +32,10 @@ routes! {
     GET "health" => health::page;
     GET "shortages" => shortages::page;
     GET "holidays" => holidays::page;
-    POST "holidays" => holidays::change;
+    POST "holidays" => holidays::page;
     GET "services" => services::page;
-    POST "services" => services::add;
-    POST "service-status" => services::set_status;
+    POST "services" => services::page;
+    POST "service-status" => services::page;
 }
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {
@@ -42,10 +44,10 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the national dashboard, or the details of the region that the query names.
 async fn home(context: &RequestContext<'_>) -> PageResult {
-    let selection = selection::RegionSelection::parse(context)?;
-    if selection::REGION_FIELDS.iter().any(|name| context.fields.has(name)) {
-        region::page(context, &selection).await
-    } else {
-        wall::page(context, &selection).await
+    let selection = RegionSelection::parse(context)?;
+    match selection.screen {
+        Screen::Wall => wall::page(context, selection).await,
+        Screen::State => state::page(context, selection).await,
+        Screen::Figures => region::page(context, selection).await,
     }
 }

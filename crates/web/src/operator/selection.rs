@@ -1,20 +1,37 @@
 //! The region and bed area that a page's query selects, and the links that change them.
 
+use super::health::Health;
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, Required};
+use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
+use crate::ui::{self, TabLink};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
+use serde::Deserialize;
 use wire::v1::{self, BedArea};
 
-/// The fields that select a region's page: the whole country, a state, or a hospital's CLUES.
-pub const REGION_FIELDS: [&str; 3] = ["all", "state", "hospital"];
+/// The bed areas that have a tab of their own. 0 is the tab for all beds.
+pub const MAIN_AREAS: [i32; 4] =
+    [BedArea::Intensive as i32, BedArea::General as i32, BedArea::Emergency as i32, 0];
 
-/// The bed areas that have a tab of their own. `BedArea::Unspecified` is the tab for all beds.
-const MAIN_AREAS: [BedArea; 4] =
-    [BedArea::Intensive, BedArea::General, BedArea::Emergency, BedArea::Unspecified];
+#[derive(Deserialize)]
+struct Query {
+    /// Selects all the figures of the country or state, in place of its one screen.
+    all: Flag,
+    state: Option<String>,
+    hospital: Option<String>,
+    area: Option<i32>,
+}
+
+/// How a region is shown.
+pub enum Screen {
+    Wall,
+    State,
+    Figures,
+}
 
 /// The region and bed area that the operator is viewing.
 pub struct RegionSelection {
@@ -22,21 +39,51 @@ pub struct RegionSelection {
     pub region: String,
     /// The `BedArea` value as an integer; 0 selects all areas.
     pub area: i32,
+    pub screen: Screen,
+}
+
+/// The figures of the selected region and bed area.
+pub struct Region {
+    pub total: v1::RegionOccupancy,
+    pub beds: v1::BedTotals,
+    pub current: v1::GetOccupancyResponse,
+    pub history: v1::GetOccupancyHistoryResponse,
+    pub health: Health,
+}
+
+impl Region {
+    pub fn title(&self, context: &RequestContext<'_>) -> String {
+        let name = match self.total.display_name.as_str() {
+            "" => t!(context, "web-operator-whole-country"),
+            name => name,
+        };
+        format!("{name} · {}", area_label(context, self.total.area))
+    }
 }
 
 impl RegionSelection {
     /// Reads the query. The default is intensive care in the whole country.
     pub fn parse(context: &RequestContext<'_>) -> Result<Self, PageError> {
-        let area = context.fields.parsed("area").unwrap_or(BedArea::Intensive.into());
+        let query: Query = context.form()?;
+        let area = query.area.unwrap_or(BedArea::Intensive.into());
         BedArea::try_from(area).map_err(|_| PageError::NotFound)?;
-        let region = match (context.fields.text("hospital"), context.fields.text("state")) {
-            ("", "") => String::new(),
-            ("", code) => {
-                geography::find_state(code).ok_or(PageError::NotFound)?.clues_prefix.into()
-            }
-            (clues, _) => format!("facilities/{clues}"),
+
+        let (region, screen) = match (query.hospital, query.state) {
+            (Some(clues), _) => (format!("facilities/{clues}"), Screen::Figures),
+            (None, Some(code)) if geography::find_state(&code).is_some() => (code, Screen::State),
+            (None, Some(_)) => return Err(PageError::NotFound),
+            (None, None) => (String::new(), Screen::Wall),
         };
-        Ok(Self { region, area })
+        Ok(Self { region, area, screen: if query.all.is_set() { Screen::Figures } else { screen } })
+    }
+
+    pub async fn load(&self, context: &RequestContext<'_>) -> Result<Region, PageError> {
+        let current = self.fetch_current(context).await?;
+        let history = self.fetch_history(context).await?;
+        let health = Health::load(context).await?;
+
+        let total = current.total.clone().required("total")?;
+        Ok(Region { beds: total.beds.required("beds")?, total, current, history, health })
     }
 
     /// Fetches the current occupancy of the selected region and bed area.
@@ -72,27 +119,23 @@ impl RegionSelection {
     }
 
     /// Renders the links to the same region in each area.
-    pub fn tabs(&self, context: &RequestContext<'_>) -> Markup {
-        let is_main = |area: i32| MAIN_AREAS.iter().any(|main| i32::from(*main) == area);
-        let tab = |area: i32| {
-            html! {
-                a href=(area_url(context, area))
-                    aria-current=[(area == self.area).then_some("true")] {
-                    (area_label(context, area))
-                }
-            }
+    pub fn area_switch(&self, context: &RequestContext<'_>) -> Markup {
+        let tab = |area| {
+            TabLink::new(area_label(context, area), area_url(context, area), area == self.area)
         };
         let areas = (0..).take_while(|area| BedArea::try_from(*area).is_ok());
+        let others = areas.filter(|area| !MAIN_AREAS.contains(area));
+
         html! {
-            nav.tabs.dark aria-label=(t!(context, "web-operator-area")) {
-                @for area in MAIN_AREAS { (tab(area.into())) }
-                details {
-                    summary.chosen[!is_main(self.area)] { (t!(context, "web-operator-more-areas")) }
-                    div { @for area in areas.filter(|area| !is_main(*area)) { (tab(area)) } }
-                }
-            }
+            (ui::view_switch(t!(context, "web-operator-area"), MAIN_AREAS.map(tab)))
+            (ui::action_menu(context, "areas", html! { @for area in others { (tab(area)) } }))
         }
     }
+}
+
+/// Returns the URL of the page that suspends and resumes a facility's services.
+pub fn status_url(facility: &str) -> String {
+    with("hospital", wire::names::last_segment(facility)).to_url("status")
 }
 
 /// Returns an area's name.
@@ -105,7 +148,7 @@ pub fn area_label(context: &RequestContext<'_>, area: i32) -> String {
 
 /// Returns the URL of the current region's page with the bed area `area` selected.
 pub fn area_url(context: &RequestContext<'_>, area: i32) -> String {
-    context.fields.only(&REGION_FIELDS).with("area", area).to_url(HOME)
+    context.fields.only(&["all", "state", "hospital"]).with("area", area).to_url(HOME)
 }
 
 /// Returns the URL of a region's page, keeping the selected bed area. `region` is the region's name

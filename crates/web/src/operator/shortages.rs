@@ -1,68 +1,57 @@
 //! The medicines that patients wait for, by state.
 
-use crate::components::forms;
+use crate::components::page::Page;
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
-use geography::STATES;
+use crate::request::error::{PageResult, Required};
+use crate::ui::{self, Card, Icon, Item, Table};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The number of shortages that fit on the national dashboard, even if its status line wraps.
-const DASHBOARD_ROWS_MAX: i32 = 1;
-
-fn state_name(shortage: &v1::Shortage) -> &'static str {
+fn state_name(shortage: &v1::Shortage) -> Markup {
     let index = (shortage.state as usize).checked_sub(1);
-    index.and_then(|index| STATES.get(index)).map_or("", |state| state.name)
+    ui::optional(index.and_then(|index| geography::STATES.get(index)).map(|state| state.name))
 }
 
-/// Renders the country's largest shortage for the dashboard.
-pub async fn summary(context: &RequestContext<'_>) -> Markup {
-    let limit = DASHBOARD_ROWS_MAX;
+/// Returns the wall's row with the country's largest shortage.
+pub async fn summary(context: &RequestContext<'_>) -> Item {
+    let limit = 1;
     let consistency = allow_stale();
     let found = rpc!(context, Medicines.get_shortages(GetShortagesRequest { limit, consistency }));
+
+    let row = Item::link(t!(context, "web-care-shortages"), "shortages").lead(Icon::Pill);
     // A busy node rejects searches first, and the dashboard must then still show the beds.
-    html! {
-        h2 { a href="shortages" { (t!(context, "web-care-shortages")) } }
-        @if let Ok(found) = found {
-            @if found.shortages.is_empty() {
-                p.hint { (t!(context, "web-care-no-shortages", min = found.min_lines)) }
-            } @else {
-                ul { @for it in &found.shortages { li {
-                    span { (it.medicine.as_ref().map_or("", |it| &it.description)) } " "
-                    span.hint { (state_name(it)) } " "
-                    b title=(t!(context, "web-care-waiting-prescriptions")) { (it.lines) }
-                } } }
-            }
-        }
-    }
+    let Ok(found) = found else { return row };
+    let Some(largest) = found.shortages.first() else {
+        return row.meta(&[&t!(context, "web-care-no-shortages", min = found.min_lines)]);
+    };
+
+    let medicine = ui::optional(largest.medicine.as_ref().map(|it| &it.description));
+    let count = t!(context, "web-operator-prescription-count", count = largest.lines);
+    row.meta(&[&medicine, &state_name(largest)]).end(count)
 }
 
 /// Renders the largest shortages.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let found = rpc!(context, Medicines.get_shortages(GetShortagesRequest {}))?;
+
+    let title = t!(context, "web-care-waiting-prescriptions");
     let headings = [
-        t!("care-column-medicine"),
-        t!("care-column-clave"),
-        t!("care-column-state"),
-        t!("care-column-lines"),
-        t!("care-column-packs"),
+        t!(context, "care-column-medicine"),
+        t!(context, "care-column-state"),
+        t!(context, "care-column-lines"),
+        t!(context, "care-column-packs"),
     ];
-    let rows = html! { @for it in &found.shortages {
-        @let medicine = it.medicine.clone().unwrap_or_default();
-        tr {
-            th scope="row" { (medicine.description) }
-            td { (medicine.clave) } td { (state_name(it)) }
-            td { (it.lines) } td { (it.packs) }
-        }
-    } };
-    let body = html! {
-        div id="shortages" data-live {
-            (forms::table(t!(context, "web-care-waiting-prescriptions"),
-                &headings.map(|it| context.translate(it)), rows))
-        }
-        p.hint { (t!(context, "care-shortages-suppressed", min = found.min_lines)) }
-    };
-    context.live_page(t!(context, "web-care-shortages"), "live", body)
+    let rows = html! { @for it in &found.shortages { tr {
+        @let medicine = it.medicine.as_ref().required("medicine")?;
+        th scope="row" { (medicine.description) (ui::meta(&[&medicine.clave])) }
+        td { (state_name(it)) } td { (it.lines) } td { (it.packs) }
+    } } };
+    let card = Card::new(title).live("shortages").part(Table::new(title, &headings, rows));
+
+    Page::new(t!(context, "web-care-shortages"))
+        .subtitle(t!(context, "care-shortages-suppressed", min = found.min_lines))
+        .live("live")
+        .render(context, card)
 }
